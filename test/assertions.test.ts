@@ -15,7 +15,7 @@ t.test('no test uses a loose assertion', async (t) => {
   t.strictSame(found, [])
 })
 
-t.test('the check finds each loose form', async (t) => {
+t.test('the check detects each form of loose assertion', async (t) => {
   const loose = [
     't.same(0, false)',
     't.has(found, { list: [] })',
@@ -43,7 +43,7 @@ t.test('the check finds each loose form', async (t) => {
   for (const source of strict) t.strictSame(looseAssertions(source), [], source)
 })
 
-t.test('the matcher refuses what t.match accepts', async (t) => {
+t.test('the strict matcher rejects values that t.match accepts', async (t) => {
   const refused: [actual: unknown, pattern: unknown][] = [
     [['x'], []],
     [{ exposed: [2] }, { exposed: [] }],
@@ -69,7 +69,7 @@ t.test('the matcher refuses what t.match accepts', async (t) => {
   }
 })
 
-t.test('the matcher ignores unlisted properties, and names the place of a mismatch', async (t) => {
+t.test('the matcher ignores unlisted properties, and reports the path of a mismatch', async (t) => {
   const actual = {
     id: 7,
     key: Buffer.of(1),

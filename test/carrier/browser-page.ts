@@ -1,4 +1,4 @@
-/** Runs inside the page of browser.test.ts, bundled. */
+/** The code that is bundled and run inside the page of browser.slow.test.ts. */
 import { openBrowserCarrier } from '../../client/mixnet/browser-carrier.js'
 import type { Asker, CarrierState } from '../../client/mixnet/carrier.js'
 import { openSeparateBrowserCarrier } from '../../client/mixnet/separate-browser-carrier.js'
@@ -33,7 +33,7 @@ async function runCase(index: number, options: PageOptions): Promise<void> {
   })
 }
 
-/** A second opening with the same identity while the first is open; returns the error's code. */
+/** Opens a second transport with the same identity while the first is open, and returns the error code. */
 async function openTwice(options: PageOptions): Promise<string> {
   const first = await open(options, new Inbox())
   try {
@@ -72,7 +72,10 @@ async function untilState(state: CarrierState, from: number): Promise<readonly C
   return kept?.inbox.states ?? []
 }
 
-/** Asks through a lane of the page's carrier, and then through a client for an address that no carrier of the page has. */
+/**
+ * Sends a request through a lane of the page's transport, and then through a separate Nym client, for an address that
+ * no transport of the page has.
+ */
 async function askSeparately(options: PageOptions) {
   const { apiUrl } = options
   const open = openSeparateBrowserCarrier({ apiUrl, workerUrl: 'worker.js', averageHopDelayMs: 0 })

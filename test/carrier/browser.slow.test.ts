@@ -22,7 +22,7 @@ declare const pageApi: PageApi
 
 const messageBytesMax = 128 * 1024
 
-/** Serves the page, both bundles, and the SDK's worker as it is. */
+/** Serves the page, both bundles, and the SDK's unmodified worker script. */
 async function servePage() {
   const bundled = async (path: string) => {
     const entry = fileURLToPath(new URL(path, import.meta.url))
@@ -53,7 +53,7 @@ async function servePage() {
   return { url: `http://127.0.0.1:${port}/`, server }
 }
 
-t.test('the carrier in Chromium', { skip }, async (t) => {
+t.test('the transport works in Chromium', { skip }, async (t) => {
   const network = await startTestNetwork({ gateways: 2 })
   const [peersGateway, pagesGateway] = network.gateways
   if (peersGateway === undefined || pagesGateway === undefined) throw new Error('two gateways')
@@ -78,7 +78,7 @@ t.test('the carrier in Chromium', { skip }, async (t) => {
   page.setDefaultTimeout(120_000)
   await page.goto(url)
 
-  await t.test('passes the conformance suite as asker', async (t) => {
+  await t.test('passes the conformance suite as a client', async (t) => {
     for (const [index, { name }] of askerCases.entries()) {
       await t.test(name, async (t) => {
         const run = page.evaluate(([at, given]) => pageApi.runCase(at, given), [
@@ -89,7 +89,7 @@ t.test('the carrier in Chromium', { skip }, async (t) => {
       })
     }
   })
-  await t.test('one page at a time has an identity', async (t) => {
+  await t.test('only one page at a time can use an identity', async (t) => {
     const outcome = await page.evaluate((given) => pageApi.openTwice(given), options)
     t.equal(outcome, 'configuration')
   })
@@ -101,7 +101,7 @@ t.test('the carrier in Chromium', { skip }, async (t) => {
     t.equal(after, before)
     t.equal(await asked(page, options, 'a question'), 'a question')
   })
-  await t.test('lanes share the identity, and a passing identity is removed', async (t) => {
+  await t.test('lanes share the identity, and a temporary identity is deleted', async (t) => {
     // A page that was closed abruptly leaves its database behind, but no connection that would block the deletion.
     await page.evaluate(async () => {
       const request = indexedDB.open('wasm-client-storage-rookery-separate-00')
@@ -120,7 +120,7 @@ t.test('the carrier in Chromium', { skip }, async (t) => {
     t.equal(new Set([own, ...addresses].map(gatewayOf)).size, 1, 'all at one gateway')
     t.strictSame(databases, ['wasm-client-storage-rookery'])
   })
-  await t.test('a gateway that goes away and comes back is healed', async (t) => {
+  await t.test('reconnects after a gateway restarts', async (t) => {
     const before = await page.evaluate(() => pageApi.untilState('connected', 0))
     t.strictSame(before, ['connected'])
     for (const index of [0, 1]) {
@@ -134,7 +134,7 @@ t.test('the carrier in Chromium', { skip }, async (t) => {
     t.strictSame(states, ['connected', 'reconnecting', 'connected', 'closed'])
   })
 
-  await t.test('a silent gateway is asked once, also by the carriers that follow', async (t) => {
+  await t.test('a silent gateway is tried only once, even by transports opened later', async (t) => {
     const keys = network.gateways.map(({ identity }) => identity)
     const open = (connectTimeoutMs: number) =>
       page.evaluate((given) => pageApi.keepOpen(given), { ...options, connectTimeoutMs })

@@ -1,4 +1,4 @@
-/** Carriers on a local network, as the tests of what happens to them want them. */
+/** Opens transports on a local mixnet, for tests of how they handle network faults. */
 import type { Test } from 'tap'
 import type { Answerer } from '../../client/mixnet/carrier.js'
 import {
@@ -12,11 +12,11 @@ import { startTestNetwork } from './test-network.js'
 export interface OpenedCarrier {
   readonly carrier: Answerer
   readonly inbox: Inbox
-  /** Resolves when a message of the carrier to itself came back. */
+  /** Sends a message from the transport to itself, and resolves when it arrives. */
   hears(text: string): Promise<void>
 }
 
-/** A network that ends with the test, and a way to open carriers on it. */
+/** Starts a local mixnet that closes with the test, and returns it with a function that opens transports on it. */
 export async function startNetwork(t: Test, options: LocalnetOptions = {}) {
   const network = await startTestNetwork({ gateways: 1, ...options })
   t.teardown(() => network.close())
@@ -32,7 +32,7 @@ export async function startNetwork(t: Test, options: LocalnetOptions = {}) {
   return { network, open }
 }
 
-/** Sends a message as often as it takes: a connection that dies takes with it what was written to it. */
+/** Resends a message until it arrives, because a connection that drops loses the data written to it. */
 export async function arrives(
   from: Answerer,
   address: string,

@@ -1,4 +1,4 @@
-/** The carrier while the network around it changes: lists, keys, and who answers for them. */
+/** Tests the transport while the network changes: gateway lists, mix keys, and the nym-apis that serve them. */
 import { execFile } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -16,11 +16,13 @@ import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { keptInMemory } from './kept-in-memory.js'
 import { muteGateway } from './mute-gateway.js'
 
-/** The client looks for a new topology twice in a second, and drops it after ten answers that did not come. */
+/**
+ * Short epochs, with which the client refreshes the topology twice a second and discards it after ten failed refreshes.
+ */
 const hasty = { epochSeconds: 6, rotationEpochs: 10_000 }
 const topologyEndsMs = 8_000
 
-t.test('a gateway with bad marks can still be written to', async (t) => {
+t.test('clients of a badly rated gateway stay reachable', async (t) => {
   const { network, open } = await startNetwork(t, { gateways: 2 })
   const [good, bad] = network.gateways
   const answerer = await open({ preferredGateway: bad?.identity ?? '' })
@@ -29,7 +31,7 @@ t.test('a gateway with bad marks can still be written to', async (t) => {
   await arrives(asker.carrier, answerer.carrier.address, answerer.inbox, 'are you well?')
   await answerer.hears('it can send, too')
 
-  await t.test('but no new identity is made there', async (t) => {
+  await t.test('new identities avoid that gateway', async (t) => {
     for (let i = 0; i < 4; i++) {
       const { carrier } = await open()
       t.ok(carrier.address.endsWith(good?.identity ?? ''))
@@ -37,7 +39,7 @@ t.test('a gateway with bad marks can still be written to', async (t) => {
   })
 })
 
-t.test('a new identity tries each gateway once before it tries one again', async (t) => {
+t.test('a new identity tries each gateway once before it retries one', async (t) => {
   const { network } = await startNetwork(t, { gateways: 3 })
   const keys = network.gateways.map(({ identity }) => identity).sort()
   const directory = new NetworkDirectory({ apiUrls: [network.apiUrl], fetch })
@@ -51,7 +53,7 @@ t.test('a new identity tries each gateway once before it tries one again', async
   t.ok(keys.includes(again.identity))
 })
 
-t.test('without any nym-api messages go on, and a new carrier waits for one', async (t) => {
+t.test('while nym-api is down, messages still flow and a new transport waits for it', async (t) => {
   const { network, open } = await startNetwork(t, hasty)
   const { hears, inbox } = await open()
   await network.faults.stopApi()
@@ -65,7 +67,7 @@ t.test('without any nym-api messages go on, and a new carrier waits for one', as
   await (await patient).hears('when it was back')
 })
 
-t.test('of several nym-apis the first that answers is asked', async (t) => {
+t.test('uses the first of several nym-apis that responds', async (t) => {
   const { network, open } = await startNetwork(t)
   const apiUrl = ['http://127.0.0.1:9/api', `${network.apiUrl}/elsewhere`, network.apiUrl]
   await (await open({ apiUrl })).hears('through the third')
@@ -73,7 +75,7 @@ t.test('of several nym-apis the first that answers is asked', async (t) => {
   t.match((await refusal(none, 'disconnected')).message, /127\.0\.0\.1:9.*; .*elsewhere.*404/)
 })
 
-t.test('a gateway that is missing from the list is waited for', async (t) => {
+t.test('waits for a gateway that is missing from the list', async (t) => {
   const { network, open } = await startNetwork(t, { gateways: 2, ...hasty })
   const identityStore = keptInMemory()
   const preferredGateway = network.gateways[0]?.identity ?? ''
@@ -94,7 +96,7 @@ t.test('a gateway that is missing from the list is waited for', async (t) => {
   await after.hears('back')
 })
 
-t.test('a client that may move leaves a gateway that stays away', async (t) => {
+t.test('a client with mayMove leaves a gateway that stays down', async (t) => {
   const { network, open } = await startNetwork(t, { gateways: 2 })
   const [first, second] = network.gateways
   const preferredGateway = first?.identity ?? ''
@@ -106,7 +108,7 @@ t.test('a client that may move leaves a gateway that stays away', async (t) => {
   await mover.hears('from there')
 })
 
-t.test('a client that may move asks a silent gateway once', async (t) => {
+t.test('a client with mayMove tries a silent gateway only once', async (t) => {
   const { network, open } = await startNetwork(t, { gateways: 2 })
   const identityStore = keptInMemory()
   const preferredGateway = network.gateways[0]?.identity ?? ''
@@ -119,7 +121,7 @@ t.test('a client that may move asks a silent gateway once', async (t) => {
   t.equal(mute.connections, 1)
 })
 
-t.test('questions and answers go on while the mixes change their keys', async (t) => {
+t.test('requests and responses continue while the mixes rotate their keys', async (t) => {
   const { open } = await startNetwork(t, { epochSeconds: 4, rotationEpochs: 2 })
   const answerer = await open()
   answerer.inbox.answerWith(({ bytes, senderTag }) => {
@@ -127,7 +129,7 @@ t.test('questions and answers go on while the mixes change their keys', async (t
   })
   const asker = await open()
   const ends = new Set<number | undefined>()
-  // Three rotations, so that also keys of before the last one are gone.
+  // Wait for three rotations, so that the keys from before the last rotation have expired too.
   for (let question = 0; ends.size < 4; question++) {
     const bytes = utf8(`question ${question}`)
     const isAnswered = () => asker.inbox.frames.some((frame) => sameBytes(frame.bytes, bytes))
@@ -141,7 +143,7 @@ t.test('questions and answers go on while the mixes change their keys', async (t
   t.notOk(ends.has(undefined), 'it knows how long reply blocks live')
 })
 
-t.test('wss is used where a gateway has it, and alone where nothing else will do', async (t) => {
+t.test('uses wss where a gateway offers it, and never falls back to ws with forceTls', async (t) => {
   const tls = { certificate, key: certificateKey, hostname: 'localhost' }
   const { network, open } = await startNetwork(t, { tls })
   await (await open()).hears('without, since nobody here trusts the certificate')

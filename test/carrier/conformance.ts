@@ -10,25 +10,28 @@ import {
 import { beginningBytes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 
-/** One demand on every carrier. Throws what is wrong; needs no test runner, so it runs in a page too. */
+/**
+ * A requirement that every transport must meet. `run` throws on a violation. It needs no test runner, so it also runs
+ * in a page.
+ */
 export interface ConformanceCase<Subject> {
   readonly name: string
   run(subject: Subject): Promise<void>
 }
 
-/** An implementation as asker, and an echo peer (echo-peer.ts) on the same network. */
+/** A transport under test in the client role, with an echo peer (echo-peer.ts) on the same network. */
 export interface AskerSubject {
   open(events: CarrierEvents): Promise<Asker>
   readonly peerAddress: string
   readonly messageBytesMax: number
 }
 
-/** An implementation as answerer; `openAsker` opens any carrier on the same network. */
+/** A transport under test in the server role. `openAsker` opens any client transport on the same network. */
 export interface AnswererSubject {
   open(events: CarrierEvents): Promise<Answerer>
   openAsker(events: CarrierEvents): Promise<Asker>
   readonly messageBytesMax: number
-  /** Opens one identity, again and again; absent where the carrier has none of its own. */
+  /** Opens a transport with the same stored identity on every call. Absent if the transport stores no identity. */
   readonly openKept?: (events: CarrierEvents) => Promise<Answerer>
 }
 
@@ -45,7 +48,7 @@ const wrongAddresses = [
   absentAddress.replace('C', '0'),
   ` ${absentAddress}`,
 ]
-/** Empty, one byte, every byte value, one packet, several packets, many packets. */
+/** Message sizes in bytes: empty, one byte, every byte value, one packet, several packets, many packets. */
 const sizes = [0, 1, 256, 1_400, 5_000, 64 * 1024]
 
 export const askerCases: readonly ConformanceCase<AskerSubject>[] = [
@@ -271,7 +274,7 @@ export const answererCases: readonly ConformanceCase<AnswererSubject>[] = [
   },
 ]
 
-/** Sends and waits for the echo; returns the fingerprint of the tag that the peer saw. */
+/** Sends a message and waits for its echo. Returns the fingerprint of the sender tag that the peer saw. */
 async function exchange(
   asker: Asker,
   inbox: Inbox,
@@ -326,7 +329,7 @@ async function withAnswerer(
   }
 }
 
-/** The call must fail with this code, and its error must say something. */
+/** Asserts that the call fails with the given code and a descriptive message, and returns the error. */
 export async function refusal(call: Promise<unknown>, code: CarrierErrorCode): Promise<Error> {
   const outcome = await call.then(
     () => undefined,

@@ -6,7 +6,7 @@ import { Inbox, utf8 } from './inbox.js'
 
 const connected: { readonly state: CarrierState } = { state: 'connected' }
 
-t.test('frames wait for the release, in order, and then pass at once', async (t) => {
+t.test('early frames are buffered in order until the release, and later ones pass directly', async (t) => {
   const inbox = new Inbox()
   const early = holdEarlyFrames(inbox)
   for (const text of ['a', 'b']) early.events.onFrame({ bytes: utf8(text) })
@@ -21,7 +21,7 @@ t.test('frames wait for the release, in order, and then pass at once', async (t)
   )
 })
 
-t.test('no more are held than the bounds allow; the newest are lost', async (t) => {
+t.test('the buffer is bounded, and drops the newest frames when it is full', async (t) => {
   const many = new Inbox()
   const byCount = holdEarlyFrames(many)
   for (let i = 0; i < earlyFramesMax + 10; i++) byCount.events.onFrame({ bytes: utf8(`${i}`) })

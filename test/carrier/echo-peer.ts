@@ -1,13 +1,13 @@
 import type { Answerer, Frame } from '../../client/mixnet/carrier.js'
 
-/** Of what is larger than this only the beginning comes back. */
+/** The largest message that is echoed in full. For a larger one, only the beginning is echoed. */
 const echoBytesMax = 64 * 1024
 export const beginningBytes = 32
 
 /**
- * The other side of the conformance suite's asker part, so that it runs in a page as well: it answers
- * by SURB with the same bytes and, in front of them, the tag's fingerprint. What comes without a tag is
- * told to the address that the message names.
+ * Creates the frame handler of the peer for the client cases of the conformance suite, which lets those cases run in a
+ * page too. The peer replies by reply block with the fingerprint of the sender tag, followed by the bytes it received.
+ * For a message without a sender tag, it sends a notice to the address that the message contains.
  */
 export function answerEchoes(peer: () => Answerer): (frame: Frame) => void {
   const tags: string[] = []

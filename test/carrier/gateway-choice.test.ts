@@ -1,4 +1,4 @@
-/** Which gateway a client takes while nym-api lists some, and not others. */
+/** Tests which gateway a client chooses, depending on the gateways that nym-api lists. */
 import t from 'tap'
 import { awaitGateway, type GatewayWish } from '../../client/mixnet/gateway-choice.js'
 import { watchOutage } from '../../client/mixnet/gateway-outage.js'
@@ -13,13 +13,13 @@ function directoryOf({ apiUrl }: NymApi): NetworkDirectory {
   return new NetworkDirectory({ apiUrls: [apiUrl], fetch })
 }
 
-/** By a client that begins. */
+/** Returns the gateway that a newly started client chooses. */
 async function choice(api: NymApi, wish: Partial<GatewayWish>, attempt = 0): Promise<string> {
   const wished = { tls: false, ...wish }
   return (await awaitGateway(directoryOf(api), wished, attempt, nobody)).identity
 }
 
-/** What a client says that waits. */
+/** Returns the reason that a client reports while it waits for a gateway. */
 async function waitsFor(api: NymApi, wish: GatewayWish): Promise<string> {
   const ending = new AbortController()
   const reason = await new Promise<string>((resolve) => {
@@ -29,7 +29,7 @@ async function waitsFor(api: NymApi, wish: GatewayWish): Promise<string> {
   return reason
 }
 
-t.test('a further client takes another gateway when the first one fails', async (t) => {
+t.test('an additional client chooses another gateway when the suggested one fails', async (t) => {
   const api = await startNymApi(t, ['near', 'far'])
   t.equal(await choice(api, { suggested: 'near' }), 'near')
   t.equal(await choice(api, { suggested: 'near', tried: ['near'] }, 1), 'far', 'it refused')
@@ -37,7 +37,7 @@ t.test('a further client takes another gateway when the first one fails', async 
   t.equal(await choice(api, { suggested: 'near' }), 'far', 'it is not in the list')
 })
 
-t.test('whoever needs wss leaves a gateway that no longer offers it', async (t) => {
+t.test('a client that needs wss leaves a gateway that no longer offers it', async (t) => {
   const api = await startNymApi(t, ['old', 'new', 'plain'])
   api.withTls = ['old', 'new']
   const wish = { registered: 'old', mayMove: true, tls: true }
@@ -51,7 +51,7 @@ t.test('whoever needs wss leaves a gateway that no longer offers it', async (t) 
   t.match(await waitsFor(api, wish), /does not offer wss at the moment/)
 })
 
-t.test('a gateway that somebody has chosen is taken, or nothing', async (t) => {
+t.test('an explicitly preferred gateway is used, or else the choice fails', async (t) => {
   const api = await startNymApi(t, ['one', 'two'])
   t.equal(await choice(api, { preferred: 'two', mayMove: true }), 'two')
   await t.rejects(choice(api, { preferred: 'three', mayMove: true }), /no gateway three in this/)
@@ -64,7 +64,7 @@ t.test('a gateway that somebody has chosen is taken, or nothing', async (t) => {
   t.match(await waitsFor(api, { preferred: 'two', tls: false }), /lists no gateway/)
 })
 
-t.test('a connection of a page on https never goes without wss', async (t) => {
+t.test('a page served over https never connects without wss', async (t) => {
   const api = await startNymApi(t, ['one'])
   api.withTls = ['one']
   const directory = directoryOf(api)
@@ -79,7 +79,7 @@ t.test('a connection of a page on https never goes without wss', async (t) => {
   t.strictSame(urls(false), Array(3).fill('ws://127.0.0.1:9/'))
 })
 
-t.test('nym-api is asked for what is true now', async (t) => {
+t.test('a refresh gets the current list from nym-api, bypassing caches', async (t) => {
   const api = await startNymApi(t, ['one', 'two'])
   const directory = directoryOf(api)
   await directory.refresh()
@@ -94,7 +94,7 @@ t.test('nym-api is asked for what is true now', async (t) => {
   t.ok(directory.isListed('one'), 'an empty list says nothing')
 })
 
-t.test('a gateway is given up only while the rest of the network is there', async (t) => {
+t.test('a gateway is abandoned only while the rest of the network is reachable', async (t) => {
   let isNetworkThere = false
   let looks = 0
   let overs = 0

@@ -11,22 +11,24 @@ import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork, type TestNetwork } from './test-network.js'
 
 /**
- * An asker at one gateway, an answerer at another, and questions that go on until stopped. A connection that dies
- * takes with it what the gateway had written to it, so a question is asked again until its answer is there.
+ * A client at one gateway that sends requests to a server at another until it is stopped. A connection that drops loses
+ * the data that the gateway had written to it, so each request is repeated until its response arrives.
  */
 interface Conversation {
   readonly asker: Answerer
   readonly askerInbox: Inbox
   readonly answerer: Answerer
   readonly answererInbox: Inbox
-  /** Asks steadily until `stop`; resolves with the number of questions that were accepted. */
+  /**
+   * Sends requests continuously until `stop`, which resolves with the number of requests that the transport accepted.
+   */
   askSteadily(): { stop(): Promise<number> }
-  /** Every question arrived, and the answer to every one. */
+  /** Resolves when every request and every response has arrived. */
   complete(questions: number): Promise<void>
   close(): Promise<void>
 }
 
-/** Generous: it decides only how long a carrier that loses everything takes to be called broken. */
+/** A generous limit: it only determines how long a test takes to fail if the transport loses everything. */
 const roundsMax = 20
 const repeatMs = 3_000
 
@@ -104,7 +106,7 @@ async function restartGateway(network: TestNetwork, index: number, downMs: numbe
   await network.startGateway(index)
 }
 
-t.test('six drops at either gateway under traffic lose nothing', async (t) => {
+t.test('six dropped connections at either gateway lose no message under traffic', async (t) => {
   const network = await startTestNetwork({ gateways: 2 })
   const conversation = await converse(network)
   const asking = conversation.askSteadily()
@@ -127,7 +129,7 @@ t.test('six drops at either gateway under traffic lose nothing', async (t) => {
   await network.close()
 })
 
-t.test('a gateway down for three seconds under traffic loses nothing', async (t) => {
+t.test('a gateway outage of three seconds loses no message under traffic', async (t) => {
   const network = await startTestNetwork({ gateways: 2 })
   const conversation = await converse(network)
   for (const index of [0, 1]) {
@@ -145,7 +147,7 @@ t.test('a gateway down for three seconds under traffic loses nothing', async (t)
   await network.close()
 })
 
-t.test('out of reach for longer than the bound, sends fail loudly; later ones go', async (t) => {
+t.test('sends fail with an error after waitMsMax offline, and later sends succeed', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const inbox = new Inbox()
   const carrier = await opener(network)(inbox, { waitMsMax: 400 })
@@ -166,7 +168,7 @@ t.test('out of reach for longer than the bound, sends fail loudly; later ones go
   await network.close()
 })
 
-t.test('closing while the gateway is away ends, and rejects what waits', async () => {
+t.test('closing while the gateway is down completes, and rejects waiting sends', async () => {
   const network = await startTestNetwork({ gateways: 1 })
   const inbox = new Inbox()
   const carrier = await opener(network)(inbox)
@@ -178,7 +180,7 @@ t.test('closing while the gateway is away ends, and rejects what waits', async (
   await network.close()
 })
 
-t.test('a worker that dies or traps is replaced: same address, nothing thrown here', async (t) => {
+t.test('a worker that dies or traps is replaced, with the same address and no exception', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const workers: Worker[] = []
   const onWorker = (worker: Worker) => workers.push(worker)
@@ -188,7 +190,7 @@ t.test('a worker that dies or traps is replaced: same address, nothing thrown he
   const { address } = carrier
   const deaths = [
     (worker: Worker) => void worker.terminate(),
-    // T2: a tag that is no text makes the WASM instance trap.
+    // A sender tag that is not a string makes the WASM instance trap.
     (worker: Worker) =>
       worker.postMessage({
         kind: 'job',
@@ -217,7 +219,7 @@ t.test('a worker that dies or traps is replaced: same address, nothing thrown he
 })
 
 t.test(
-  'closing while a new client starts, or once it is ready, ends with its threads',
+  'closing while a replacement client starts, or just when it is ready, ends its threads',
   async (t) => {
     const network = await startTestNetwork({ gateways: 1 })
     for (const moment of ['created', 'ready'] as const) {
@@ -230,7 +232,7 @@ t.test(
           if (workers.length === 1) return
           process.off('worker', onWorker)
           if (moment === 'created') resolve(carrier.close())
-          // Heard by us before the carrier hears it.
+          // Prepended, so that the test sees the message before the transport does.
           else worker.prependListener('message', () => resolve(carrier.close()))
         }
       })
@@ -249,7 +251,7 @@ t.test(
   },
 )
 
-t.test('replies that waited when the client broke are refused, not swallowed', async () => {
+t.test('replies that were waiting when the client crashed are rejected, not silently dropped', async () => {
   const network = await startTestNetwork({ gateways: 1 })
   const open = opener(network)
   const workers: Worker[] = []
@@ -274,7 +276,7 @@ t.test('replies that waited when the client broke are refused, not swallowed', a
   await network.close()
 })
 
-t.test('a client that breaks again and again ends in the state failed', async (t) => {
+t.test('a client that keeps crashing ends in the state failed', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const inbox = new Inbox()
   const bystander = await opener(network)(inbox)

@@ -7,7 +7,10 @@ import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork, type TestNetwork } from './test-network.js'
 
-/** After authentication most of these end the client's listener, were they passed on. */
+/**
+ * Invalid text frames. After authentication, most of them would end the SDK client's listener if they were forwarded to
+ * it.
+ */
 const wrongTexts = [
   '{"type":"error","message":"no"}',
   'garbage',
@@ -24,7 +27,7 @@ const wrongTexts = [
   '{"type":"typedError","error":{"nonsense":1}}',
 ]
 
-/** Stands between a client and its gateway and can say things in the gateway's name. */
+/** Starts a proxy between a client and its gateway that can inject frames as if the gateway had sent them. */
 async function standBetween(network: TestNetwork) {
   const gateway = network.gateways[0]?.url ?? ''
   const links = new Set<WebSocket>()
@@ -81,7 +84,7 @@ async function standBetween(network: TestNetwork) {
   }
 }
 
-t.test('nothing that a gateway says makes the carrier deaf', async (t) => {
+t.test('no frame from a gateway stops the transport from receiving', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const between = await standBetween(network)
   const inbox = new Inbox()
@@ -109,7 +112,7 @@ t.test('nothing that a gateway says makes the carrier deaf', async (t) => {
     await hears(`after a push of ${push.length} wrong bytes`)
   }
 
-  await t.test('a gateway that refuses us for a while is tried again', async () => {
+  await t.test('retries a gateway that refuses connections for a while', async () => {
     const told = inbox.states.length
     between.refuse(true)
     between.drop()

@@ -37,7 +37,7 @@ const content: DatabaseContent = {
   ],
 }
 
-t.test('an identity is encoded without loss; what is none is refused', async (t) => {
+t.test('an identity survives encoding and decoding, and invalid data is rejected', async (t) => {
   const identity = encodeIdentity(content)
   t.strictSame(decodeIdentity(identity), content)
   for (const length of [0, 1, 50, identity.length - 1]) {
@@ -51,7 +51,7 @@ t.test('an identity is encoded without loss; what is none is refused', async (t)
   })
 })
 
-t.test('a file keeps it: private, replaced as a whole, refused when corrupt', async (t) => {
+t.test('the identity file is private, replaced atomically, and rejected if corrupt', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'identity-'))
   const path = join(folder, 'node', 'identity')
   const store = fileIdentityStore(path)
@@ -86,7 +86,7 @@ t.test('a file keeps it: private, replaced as a whole, refused when corrupt', as
   await rm(folder, { recursive: true })
 })
 
-t.test('the file does not mind whose identity it is', async (t) => {
+t.test('the file store also keeps the identity of the in-memory transport', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'identity-'))
   const store = fileIdentityStore(join(folder, 'identity'))
   const network = createMemoryNetwork()
@@ -98,7 +98,7 @@ t.test('the file does not mind whose identity it is', async (t) => {
   await rm(folder, { recursive: true })
 })
 
-t.test('a corrupt identity stops the carrier and stays as it is', async (t) => {
+t.test('a corrupt identity stops the transport, and its file is left unchanged', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'identity-'))
   const path = join(folder, 'identity')
   await writeFile(path, 'rookery mixnet identity 1\nbut not really\n')
@@ -112,7 +112,7 @@ t.test('a corrupt identity stops the carrier and stays as it is', async (t) => {
   await rm(folder, { recursive: true })
 })
 
-t.test('an identity waits for its gateway, and is kept when that does not come', async (t) => {
+t.test('an identity waits for its gateway, and is kept if the gateway never appears', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'identity-'))
   const identityStore = fileIdentityStore(join(folder, 'identity'))
   const connectTimeoutMs = 3_600_000
@@ -153,7 +153,7 @@ t.test('an identity waits for its gateway, and is kept when that does not come',
   await rm(folder, { recursive: true })
 })
 
-t.test('an identity that cannot be saved stops the carrier', async (t) => {
+t.test('an identity that cannot be saved stops the transport', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const inbox = new Inbox()
   const full = {

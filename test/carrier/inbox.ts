@@ -1,9 +1,9 @@
 import type { CarrierEvents, CarrierState, Frame } from '../../client/mixnet/carrier.js'
 
-/** Generous, because it only decides how long a broken carrier takes to be called broken. */
+/** A generous timeout: it only determines how long a test takes to fail if the transport is broken. */
 const patienceMs = 45_000
 
-/** Collects what a carrier tells, and lets a test wait for it. */
+/** Collects the events of a transport, and lets a test wait for them. */
 export class Inbox implements CarrierEvents {
   readonly frames: Frame[] = []
   readonly states: CarrierState[] = []
@@ -25,14 +25,14 @@ export class Inbox implements CarrierEvents {
     this.#tell()
   }
 
-  /** A state that only got another reason is the same state. */
+  /** Records a state change. A state that is reported again with another reason is not recorded twice. */
   onState(state: CarrierState, reason?: string): void {
     if (reason !== undefined) this.reasons.push(reason)
     if (state !== (this.states.at(-1) ?? 'connecting')) this.states.push(state)
     this.#tell()
   }
 
-  /** The first frame that fits, past or coming. */
+  /** Resolves with the first matching frame, whether it has already arrived or arrives later. */
   frame(fits: (frame: Frame) => boolean, what: string): Promise<Frame> {
     return this.#until(() => this.frames.find(fits), what)
   }
@@ -44,7 +44,7 @@ export class Inbox implements CarrierEvents {
     )
   }
 
-  /** Resolves when it was told why it has to wait, in such words. */
+  /** Resolves when the transport has reported a reason for waiting that matches the pattern. */
   reason(pattern: RegExp): Promise<string> {
     return this.#until(() => this.reasons.find((reason) => pattern.test(reason)), `${pattern}`)
   }

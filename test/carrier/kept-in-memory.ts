@@ -5,7 +5,7 @@ export interface KeptInMemory extends IdentityStore {
   saves: number
 }
 
-/** An identity store for tests that need no file. */
+/** Creates an in-memory identity store, for tests that need no file. */
 export function keptInMemory(content?: Uint8Array): KeptInMemory {
   return {
     content,

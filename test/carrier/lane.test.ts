@@ -1,4 +1,4 @@
-/** A lane with a stand-in for the SDK's client, and the clock that the client gets. */
+/** Tests a lane with a fake SDK client, and the pausable clock that the SDK client runs on. */
 import { mock } from 'node:test'
 import t, { type Test } from 'tap'
 import { Lane } from '../../client/mixnet/stream/lane.js'
@@ -61,7 +61,7 @@ t.test('a message is accepted when its last packet has left', async (t) => {
   t.strictSame(seen.done, [1, 2, 3], 'also one that the client drops')
 })
 
-t.test('a message behind a long one can be withdrawn', async (t) => {
+t.test('a message queued behind a long one can be withdrawn', async (t) => {
   mockTime(t)
   const { lane, seen, submit, write, leave } = openLane()
   await submit(1, 33)
@@ -75,7 +75,7 @@ t.test('a message behind a long one can be withdrawn', async (t) => {
 })
 
 t.test(
-  'messages that the client has dropped without a pace do not block a paced lane',
+  'messages that the client dropped while unpaced do not block the lane once it is paced',
   async (t) => {
     const pass = mockTime(t)
     let isPaced = false
@@ -89,7 +89,7 @@ t.test(
   },
 )
 
-t.test("a client's timers do not count the time of a pause", async (t) => {
+t.test("a client's timers do not advance while its clock is paused", async (t) => {
   const pass = mockTime(t)
   const clock = new PausableClock()
   const fired: string[] = []

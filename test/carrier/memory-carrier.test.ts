@@ -8,7 +8,7 @@ import { answerEchoes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { keptInMemory } from './kept-in-memory.js'
 
-t.test('conformance, as asker', async (t) => {
+t.test('passes the conformance suite as a client', async (t) => {
   const network = createMemoryNetwork()
   const peer: Answerer = await network.open(new Inbox(answerEchoes(() => peer)))
   for (const { name, run } of askerCases) {
@@ -23,7 +23,7 @@ t.test('conformance, as asker', async (t) => {
   await peer.close()
 })
 
-t.test('conformance, as answerer', async (t) => {
+t.test('passes the conformance suite as a server', async (t) => {
   const network = createMemoryNetwork()
   const store = keptInMemory()
   for (const { name, run } of answererCases) {
@@ -38,7 +38,7 @@ t.test('conformance, as answerer', async (t) => {
   }
 })
 
-t.test('mischief is seeded: lost, repeated and reordered alike in two runs', async (t) => {
+t.test('the same seed gives the same losses, duplicates and reordering', async (t) => {
   const run = async () => {
     const network = createMemoryNetwork({ seed: 7, loss: 0.2, duplication: 0.2, reordering: 0.3 })
     const inbox = new Inbox()
@@ -64,7 +64,7 @@ t.test('mischief is seeded: lost, repeated and reordered alike in two runs', asy
   )
 })
 
-t.test('an interrupted network: sends wait, then fail loudly, or go when it is back', async (t) => {
+t.test('while the network is interrupted, sends wait, and then fail or leave once it is restored', async (t) => {
   const network = createMemoryNetwork({ waitMsMax: 40 })
   const inbox = new Inbox()
   const receiver = await network.open(inbox)
@@ -82,7 +82,7 @@ t.test('an interrupted network: sends wait, then fail loudly, or go when it is b
   await Promise.all([sender.close(), receiver.close()])
 })
 
-t.test('without replenishing, a reply waits for SURBs', async (t) => {
+t.test('without replenishment, a reply waits for reply blocks', async (t) => {
   const network = createMemoryNetwork({ replenishSurbs: false })
   const inbox = new Inbox()
   const answerer = await network.open(inbox)
@@ -100,7 +100,7 @@ t.test('without replenishing, a reply waits for SURBs', async (t) => {
   await Promise.all([asker.close(), answerer.close()])
 })
 
-t.test('SURBs of an asker that restarted are of no use', async (t) => {
+t.test('the reply blocks of a client that has restarted are unusable', async (t) => {
   const network = createMemoryNetwork()
   const inbox = new Inbox()
   const answerer = await network.open(inbox)
@@ -119,7 +119,7 @@ t.test('SURBs of an asker that restarted are of no use', async (t) => {
   await Promise.all([after.close(), answerer.close()])
 })
 
-t.test('a renewed client keeps its address, and knows no sender of before', async (t) => {
+t.test('a renewed client keeps its address, and forgets earlier sender tags', async (t) => {
   const network = createMemoryNetwork()
   const inbox = new Inbox()
   const answerer = await network.open(inbox)
@@ -136,7 +136,7 @@ t.test('a renewed client keeps its address, and knows no sender of before', asyn
   await Promise.all([asker.close(), answerer.close()])
 })
 
-t.test('a bounded rate: sends wait their turn, in order', async (t) => {
+t.test('with a rate limit, sends wait and leave in order', async (t) => {
   const network = createMemoryNetwork()
   const inbox = new Inbox()
   const receiver = await network.open(inbox)

@@ -1,11 +1,11 @@
-/** A gateway that takes connections and says nothing, in the place of one that was well. */
+/** A server that replaces a working gateway, accepts connections and never responds. */
 import { createServer, type Socket } from 'node:net'
 import type { Localnet } from '../../tools/localnet/index.js'
 
 export interface MuteGateway {
-  /** How many came. */
+  /** The number of connections accepted so far. */
   readonly connections: number
-  /** The one of before is back. */
+  /** Stops this server and restarts the original gateway. */
   end(): Promise<void>
 }
 

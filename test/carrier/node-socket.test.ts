@@ -7,7 +7,7 @@ import { until } from '../support/until.js'
 
 const heartbeatMs = 200
 
-/** A server that answers pings as long as `answering` says. */
+/** Starts a server that answers pings for as long as `answering` returns true. */
 async function startServer(t: Test, answering: (pings: number) => boolean) {
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1', autoPong: false })
   t.teardown(() => {
@@ -31,14 +31,14 @@ async function startServer(t: Test, answering: (pings: number) => boolean) {
   return { seen, url: `ws://127.0.0.1:${(server.address() as AddressInfo).port}` }
 }
 
-/** As after a login. */
+/** Opens a socket with its heartbeat running, as it is after a login. */
 function watched(url: string, everyMs: number) {
   const socket = openNodeSocket(url, everyMs)
   socket.watch?.()
   return socket
 }
 
-t.test('an idle socket stays open for as long as its gateway answers', async (t) => {
+t.test('an idle socket stays open for as long as its gateway answers pings', async (t) => {
   const { seen, url } = await startServer(t, () => true)
   const socket = watched(url, heartbeatMs)
   await until(() => seen.pings >= 4)
@@ -47,14 +47,14 @@ t.test('an idle socket stays open for as long as its gateway answers', async (t)
   await until(() => seen.closed === 1)
 })
 
-t.test('a gateway that stops answering is cut off', async (t) => {
+t.test('disconnects from a gateway that stops answering pings', async (t) => {
   const { seen, url } = await startServer(t, (pings) => pings <= 2)
   watched(url, heartbeatMs)
   await until(() => seen.closed === 1)
   t.ok(seen.pings >= 3, 'asked before it was given up')
 })
 
-t.test('a gateway that never answers pings is left alone', async (t) => {
+t.test('stays connected to a gateway that has never answered a ping', async (t) => {
   const { seen, url } = await startServer(t, () => false)
   const socket = watched(url, heartbeatMs)
   await until(() => seen.pings >= 5)
@@ -63,13 +63,13 @@ t.test('a gateway that never answers pings is left alone', async (t) => {
   await until(() => seen.closed === 1)
 })
 
-t.test('a gateway is not asked before the login, and then at once', async (t) => {
+t.test('sends no ping before the login, and one immediately after it', async (t) => {
   const { seen, url } = await startServer(t, () => true)
   const socket = openNodeSocket(url, 600_000)
   await new Promise<void>((resolve) => {
     socket.onopen = () => resolve()
   })
-  // A ping of before would arrive before this.
+  // Any earlier ping would reach the server before this frame.
   socket.send('the login')
   await until(() => seen.texts === 1)
   t.equal(seen.pings, 0)

@@ -1,16 +1,16 @@
-/** A nym-api whose list of gateways a test changes. Nobody is at the addresses that it names. */
+/** A fake nym-api whose list of gateways a test can change. Nothing listens at the addresses that it lists. */
 import { createServer, type IncomingHttpHeaders } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Test } from 'tap'
 
 export interface NymApi {
   readonly apiUrl: string
-  /** Keys of the gateways; those in `withTls` offer wss. */
+  /** The identity keys of the listed gateways. Those that are also in `withTls` offer wss. */
   gateways: readonly string[]
   withTls: readonly string[]
-  /** Whether it takes questions and answers none. */
+  /** Whether the server accepts requests without ever responding. */
   isSilent: boolean
-  /** Of the last question. */
+  /** The headers of the last request. */
   asked: IncomingHttpHeaders
 }
 

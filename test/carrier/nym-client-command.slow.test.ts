@@ -41,7 +41,7 @@ function run(...options: string[]) {
   }
 }
 
-t.test('the command serves until it is told to stop, and keeps its address', async (t) => {
+t.test('the command serves until it gets a signal, and keeps its address across restarts', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const data = await mkdtemp(join(tmpdir(), 'nym-client-'))
   const addresses: string[] = []
@@ -65,7 +65,7 @@ t.test('the command serves until it is told to stop, and keeps its address', asy
   await network.close()
 })
 
-t.test('a taken port is a precise error', async (t) => {
+t.test('a port that is in use gives a precise error', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const first = run('--api', network.apiUrl, '--port', '0')
   const url = await first.until(/listening on (\S+)\n/)
@@ -78,7 +78,7 @@ t.test('a taken port is a precise error', async (t) => {
   await network.close()
 })
 
-t.test('a wrong port is told in a sentence', async (t) => {
+t.test('an invalid port gives a one-line error', async (t) => {
   for (const port of ['70000', '-1', 'x']) {
     const { child, output } = run('--port', port)
     const [code] = await once(child, 'exit')

@@ -55,7 +55,7 @@ t.test('binary responses have the layout of websocket-requests', async (t) => {
   t.equal(hex(lane), '03000000000000002a0000000000000001')
 })
 
-t.test('what is encoded decodes to the same', async (t) => {
+t.test('frames survive encoding and decoding', async (t) => {
   const requests: NymClientRequest[] = [
     { kind: 'send', recipient, message },
     { kind: 'send', recipient, message: new Uint8Array(), connectionId: 2n ** 64n - 1n },
@@ -76,7 +76,7 @@ t.test('what is encoded decodes to the same', async (t) => {
   for (const response of responses) t.strictSame(decodeResponse(encodeResponse(response)), response)
 })
 
-t.test('damaged frames are refused with the native codes', async (t) => {
+t.test('damaged frames are rejected with the error codes of the native nym-client', async (t) => {
   const send = encodeRequest({ kind: 'send', recipient, message })
   const cases: [what: string, frame: Uint8Array, code: number][] = [
     ['nothing', new Uint8Array(), 1],
@@ -98,7 +98,7 @@ t.test('damaged frames are refused with the native codes', async (t) => {
   t.throws(() => decodeResponse(Uint8Array.of(0, 9, ...new Uint8Array(8))), { code: 131 })
 })
 
-t.test('the recorded text frames of nymCHAT are read and written alike', async (t) => {
+t.test('the recorded text frames of nymCHAT are parsed and reproduced', async (t) => {
   const { frames } = loadVectors('nymchat-transcript') as { frames: TranscriptFrame[] }
   let read = 0
   let written = 0
@@ -126,7 +126,7 @@ t.test('the recorded text frames of nymCHAT are read and written alike', async (
   t.ok(read >= 19 && written >= 35, `${read} read, ${written} written`)
 })
 
-t.test('text that is no request is refused precisely', async (t) => {
+t.test('text that is not a valid request is rejected with a precise error', async (t) => {
   const cases: [text: string, fault: RegExp][] = [
     ['', /JSON/],
     ['{', /JSON/],

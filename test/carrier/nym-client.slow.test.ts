@@ -40,7 +40,7 @@ function openWasm(network: TestNetwork, events: CarrierEvents): Promise<Answerer
   )
 }
 
-/** A carrier with a nym-client of its own, which ends with it. */
+/** Opens a transport with its own nym-client, which is closed together with it. */
 async function openWithClient(
   network: TestNetwork,
   events: CarrierEvents,
@@ -62,7 +62,7 @@ async function openWithClient(
   }
 }
 
-/** What nymCHAT's programs are to the nym-client: text frames over a plain websocket. */
+/** Connects to the nym-client as nymCHAT's programs do, with text frames over a plain websocket. */
 async function speakText(url: string) {
   const websocket = new WebSocket(url)
   const frames: Record<string, unknown>[] = []
@@ -93,26 +93,26 @@ async function speakText(url: string) {
   }
 }
 
-t.test('conformance of the nym-client carrier, on the drop-in', async (t) => {
+t.test('the nym-client transport passes the conformance suite on the drop-in nym-client', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const open = (events: CarrierEvents) => openWithClient(network, events)
   const peer: Answerer = await openWasm(network, new Inbox(answerEchoes(() => peer)))
   const peerAddress = peer.address
   for (const { name, run } of askerCases) {
-    await t.test(`as asker: ${name}`, () => run({ open, peerAddress, messageBytesMax }))
+    await t.test(`as a client: ${name}`, () => run({ open, peerAddress, messageBytesMax }))
   }
   const dataDirectory = await mkdtemp(join(tmpdir(), 'nym-client-'))
   const openKept = (events: CarrierEvents) => openWithClient(network, events, { dataDirectory })
   const openAsker = (events: CarrierEvents) => openWasm(network, events)
   for (const { name, run } of answererCases) {
-    await t.test(`as answerer: ${name}`, () => run({ open, openAsker, openKept, messageBytesMax }))
+    await t.test(`as a server: ${name}`, () => run({ open, openAsker, openKept, messageBytesMax }))
   }
   await rm(dataDirectory, { recursive: true })
   await peer.close()
   await network.close()
 })
 
-t.test('a conversation in text frames, as nymCHAT has it', async (t) => {
+t.test('carries a conversation in text frames, as nymCHAT uses them', async (t) => {
   const network = await startTestNetwork({ gateways: 2 })
   const [serverClient, aliceClient] = [await startClient(network), await startClient(network)]
   const server = await speakText(serverClient.url)
@@ -158,7 +158,7 @@ t.test('a conversation in text frames, as nymCHAT has it', async (t) => {
   await network.close()
 })
 
-t.test('wrong frames are answered by error and harm nobody', async (t) => {
+t.test('invalid frames get an error response and do no harm', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const client = await startClient(network)
   const application = await speakText(client.url)
@@ -204,7 +204,7 @@ t.test('wrong frames are answered by error and harm nobody', async (t) => {
   await network.close()
 })
 
-t.test('one application at a time; the carrier comes back when there is room', async (t) => {
+t.test('serves one application at a time, and the transport reconnects once the nym-client is free', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const dataDirectory = await mkdtemp(join(tmpdir(), 'nym-client-'))
   const client = await startClient(network, { dataDirectory })
@@ -233,13 +233,13 @@ t.test('one application at a time; the carrier comes back when there is room', a
   await network.close()
 })
 
-t.test('a nym-client that falls silent is left, and asked again', async (t) => {
+t.test('reconnects to a nym-client that stops responding', async (t) => {
   const address =
     'CytBseW6yFXUMzz4SGAKdNLGR7q3sJLLYxyBGvutNEQV.4QXYyEVc5fUDjmmi8PrHN9tdUFV4PCvSJE1278cHyvoe@4sBbL1ngf1vtNqykydQKTFh26sQCw888GpUqvPvyNB4f'
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1' })
   await once(server, 'listening')
   const port = (server.address() as AddressInfo).port
-  // The first connection answers the greeting and no more, the second nothing at all.
+  // The first connection answers only the greeting, and the second answers nothing.
   const answersOf = [1, 0]
   let connections = 0
   const sent: string[] = []

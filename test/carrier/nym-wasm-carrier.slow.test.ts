@@ -10,10 +10,10 @@ import { Inbox } from './inbox.js'
 import { keptInMemory } from './kept-in-memory.js'
 import { startTestNetwork } from './test-network.js'
 
-/** Above Nym's packet sizes by far, and quick to carry. */
+/** A message size limit that is far above Nym's packet sizes, but still quick to transmit. */
 const messageBytesMax = 128 * 1024
 
-t.test('conformance of the Nym WASM carrier', async (t) => {
+t.test('the Nym WASM transport passes the conformance suite', async (t) => {
   const network = await startTestNetwork({ gateways: 2 })
   const open = (events: CarrierEvents, more: Partial<NymWasmCarrierOptions> = {}) =>
     openNymWasmCarrier(
@@ -28,13 +28,13 @@ t.test('conformance of the Nym WASM carrier', async (t) => {
     )
   const peer: Answerer = await open(new Inbox(answerEchoes(() => peer)))
 
-  await t.test('as asker', async (t) => {
+  await t.test('as a client', async (t) => {
     for (const { name, run } of askerCases) {
       const peerAddress = peer.address
       await t.test(name, () => run({ open, peerAddress, messageBytesMax }))
     }
   })
-  await t.test('as answerer', async (t) => {
+  await t.test('as a server', async (t) => {
     const identityStore = keptInMemory()
     for (const { name, run } of answererCases) {
       const openKept = (events: CarrierEvents) => open(events, { identityStore })

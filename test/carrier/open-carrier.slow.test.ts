@@ -15,7 +15,7 @@ import { startTestNetwork } from './test-network.js'
 
 const gateway = '4sBbL1ngf1vtNqykydQKTFh26sQCw888GpUqvPvyNB4f'
 
-t.test('configurations that can work are accepted', async (t) => {
+t.test('accepts valid configurations', async (t) => {
   const good: CarrierConfiguration[] = [
     { kind: 'nym' },
     { kind: 'nym', coverTraffic: false, preferredGateway: 'best' },
@@ -30,7 +30,7 @@ t.test('configurations that can work are accepted', async (t) => {
   }
 })
 
-t.test('others are refused, and the error names the way out', async (t) => {
+t.test('rejects invalid configurations, with an error that explains the fix', async (t) => {
   const bad: [configuration: unknown, message: RegExp][] = [
     [undefined, /is an object/],
     [{}, /kind must be nym, local or nym-client, not undefined/],
@@ -56,7 +56,7 @@ t.test('others are refused, and the error names the way out', async (t) => {
   t.throws(() => checkCarrierConfiguration({ kind: 'x' }), CarrierError)
 })
 
-t.test('local and nym-client open and talk with each other', async (t) => {
+t.test('transports of the kinds local and nym-client exchange messages', async (t) => {
   const network = await startTestNetwork({ gateways: 2 })
   const client = await startNymClientWebsocket({ apiUrl: network.apiUrl, port: 0 })
   const inbox = new Inbox()
@@ -73,7 +73,7 @@ t.test('local and nym-client open and talk with each other', async (t) => {
   await network.close()
 })
 
-t.test('default traffic of the public network: cover packets, delays, and messages', async (t) => {
+t.test('the defaults for the public network deliver messages, with cover traffic and delays', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
   const inbox = new Inbox()
   const carrier = await openCarrier({ kind: 'nym', apiUrl: network.apiUrl }, inbox)
@@ -81,7 +81,7 @@ t.test('default traffic of the public network: cover packets, delays, and messag
   const before = received()
   await carrier.send(carrier.address, utf8('among cover packets'), 0)
   await inbox.frame(({ bytes }) => sameBytes(bytes, utf8('among cover packets')), 'the message')
-  // One message and its ack are seen eight times; cover packets go on, so waiting is enough.
+  // One message and its ack are counted eight times. Cover traffic never stops, so waiting is enough.
   await t.resolves(
     until(() => received() - before > 16),
     'more packets than one message and its ack take',
@@ -90,7 +90,7 @@ t.test('default traffic of the public network: cover packets, delays, and messag
   await network.close()
 })
 
-t.test('nobody there: opening fails with the reason once its time is up', async (t) => {
+t.test('if nothing responds, opening fails with the reason after the timeout', async (t) => {
   const events = new Inbox()
   const nowhere = {
     kind: 'local',
@@ -103,7 +103,7 @@ t.test('nobody there: opening fails with the reason once its time is up', async 
 })
 
 t.test(
-  'a gateway that the network does not have, and TLS that it lacks, are said so',
+  'reports an unknown gateway, and a network without TLS',
   async (t) => {
     const network = await startTestNetwork({ gateways: 1 })
     const { apiUrl } = network
@@ -133,7 +133,7 @@ t.test('opening waits for a gateway that comes up later', async (t) => {
   await network.close()
 })
 
-t.test('an opening that nobody wants any more ends at once', async (t) => {
+t.test('an aborted opening ends immediately', async (t) => {
   const nowhere: CarrierConfiguration[] = [
     { kind: 'local', apiUrl: 'http://127.0.0.1:9/api', connectTimeoutMs: 3_600_000 },
     { kind: 'nym-client', url: 'ws://127.0.0.1:9', connectTimeoutMs: 3_600_000 },

@@ -18,7 +18,7 @@ function outbox(more: Partial<typeof options> = {}) {
   return { box, handed, submit, names: () => handed.map(({ name }) => name).join('') }
 }
 
-t.test('hands over in order, a window at a time', async (t) => {
+t.test('dispatches jobs in order, one window at a time', async (t) => {
   const { box, handed, submit, names } = outbox()
   box.openGate()
   const all = ['a', 'b', 'c', 'd'].map((name) => submit(name))
@@ -32,7 +32,7 @@ t.test('hands over in order, a window at a time', async (t) => {
   t.equal(names(), 'abcd')
 })
 
-t.test('while the gate is shut jobs wait, each within its bound', async (t) => {
+t.test('while the gate is shut, each job waits until its own timeout', async (t) => {
   const { box, submit, names } = outbox()
   const first = refusal(submit('a'), 'disconnected')
   await first
@@ -47,7 +47,7 @@ t.test('while the gate is shut jobs wait, each within its bound', async (t) => {
   await fourth
 })
 
-t.test('what the other side had not accepted goes again, within the attempts', async (t) => {
+t.test('jobs that were not accepted are dispatched again, up to the attempt limit', async (t) => {
   const { box, submit, names } = outbox()
   box.openGate()
   const broken = ['a', 'b'].map((name) => refusal(submit(name), 'failed'))
@@ -63,7 +63,7 @@ t.test('what the other side had not accepted goes again, within the attempts', a
   await fine
 })
 
-t.test('too much is refused at once, and room comes back', async (t) => {
+t.test('a full queue rejects jobs immediately, and accepts them again once it drains', async (t) => {
   const { box, submit } = outbox({ waitMsMax: 60_000 })
   const large = submit('x', queueBytesMax)
   await refusal(submit('y'), 'overloaded')
@@ -78,7 +78,7 @@ t.test('too much is refused at once, and room comes back', async (t) => {
   await refusal(submit('late'), 'closed')
 })
 
-t.test('a refusal reaches its own caller only; unknown ids are passed over', async () => {
+t.test('a refusal rejects only its own job, and unknown ids are ignored', async () => {
   const { box, submit } = outbox()
   box.openGate()
   const [bad, good] = [refusal(submit('bad'), 'closed'), submit('good')]
@@ -89,7 +89,7 @@ t.test('a refusal reaches its own caller only; unknown ids are passed over', asy
   await Promise.all([bad, good])
 })
 
-t.test('what waits can be refused by kind; what was handed over stays', async (t) => {
+t.test('waiting jobs can be rejected selectively, and dispatched jobs are unaffected', async (t) => {
   const { box, submit, names } = outbox()
   box.openGate()
   const [first, second] = [submit('a'), submit('b')]

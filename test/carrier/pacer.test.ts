@@ -1,4 +1,4 @@
-/** The pacer on a simulated clock: its rates, its bursts, and what real packets change. */
+/** Tests the pacer on a simulated clock: its rates, its bursts, and the effect of real packets. */
 import t from 'tap'
 import { Pacer, replyDummies, supplyDummies } from '../../client/mixnet/stream/pacer.js'
 import {
@@ -32,7 +32,7 @@ function start(mode: TrafficMode) {
       }
     },
   })
-  /** Returns the packets that have left since the last call. */
+  /** Advances the clock, and returns the packets that have left since the last call. */
   const pass = (ms: number) => {
     const endMs = nowMs + ms
     while (timer !== undefined && timer.atMs <= endMs) {
@@ -61,7 +61,7 @@ const isNear = (found: number, expected: number) =>
 const realOf = (left: readonly { queue: number }[]) =>
   left.map(({ queue }) => queue).filter((queue) => queue >= 0)
 
-/** Returns 30 minutes in which the user is active, and does something every ten seconds. */
+/** Returns the packets of 30 minutes in which the user is active, and `act` runs every ten seconds. */
 function inUse(act: (enqueue: (lane: number, count: number) => void) => void) {
   const { pacer, pass, enqueue } = start('balanced')
   return Array.from({ length: 180 }).flatMap(() => {
@@ -71,7 +71,7 @@ function inUse(act: (enqueue: (lane: number, count: number) => void) => void) {
   })
 }
 
-t.test('each mode has its rate', async (t) => {
+t.test('each traffic mode sends at its own rate', async (t) => {
   t.ok(isNear(inUse(() => undefined).length, 30 * 240), 'balanced, in use')
   const { pacer, pass, first } = start('balanced')
   t.ok(isNear(first.length, 110), 'a connection begins with a burst')
@@ -121,7 +121,7 @@ t.test('lanes take turns, and a dropped lane sends nothing more', async (t) => {
   t.strictSame(realOf(pass(10_000)), [1, 2, 1, 1, 1])
 })
 
-t.test('packets wait while the link is down, and leave at once without a pace', async (t) => {
+t.test('packets wait while the link is down, and leave immediately when pacing is off', async (t) => {
   const { pacer, pass, enqueue } = start('balanced')
   pacer.setOpen(false)
   enqueue(1, 2)

@@ -1,4 +1,7 @@
-/** Answers by reply blocks, with Nym's SDK at both ends and a node's settings, while chosen packets are lost. */
+/**
+ * Tests responses sent by reply block while selected packets are lost, with Nym's SDK at both ends and a node's
+ * settings.
+ */
 import { randomBytes } from 'node:crypto'
 import t, { type Test } from 'tap'
 import { systemClock } from '../../client/core/ports.js'
@@ -22,7 +25,7 @@ import { Inbox } from './inbox.js'
 const [nodeGateway, askerGateway] = [0, 1]
 const piece = new Uint8Array(randomBytes(sealedPieceBytes))
 const piecePackets = 16
-/** No request is repeated in this time. */
+/** A timeout so long that no request is retransmitted during a test. */
 const neverMs = 600_000
 
 const takePiece = (number: number): RequestBody => ({
@@ -32,7 +35,10 @@ const takePiece = (number: number): RequestBody => ({
   bytesMax: sealedPieceBytes,
 })
 
-/** Starts a mixnet, and a node's carrier that answers a request for a piece with one, and any other with one packet. */
+/**
+ * Starts a mixnet and a node's transport, which answers a chunk request with a chunk and any other request with one
+ * packet.
+ */
 async function startAnswerer(t: Test, ackPatienceMs: number) {
   const net = await startLocalnet({ mixesPerLayer: 1 })
   t.teardown(() => net.close())
@@ -63,7 +69,7 @@ async function startAnswerer(t: Test, ackPatienceMs: number) {
   }
 }
 
-t.test('two pieces at once survive three lost packets without a repeat', async (t) => {
+t.test('two concurrent chunk requests survive three lost packets without a retransmission', async (t) => {
   const { net, address, openAsker, lost } = await startAnswerer(t, 5_000)
   const { signal } = new AbortController()
   const exchange = await Exchange.open(
@@ -83,7 +89,8 @@ t.test('two pieces at once survive three lost packets without a repeat', async (
   net.faults.loseDeliveries(askerGateway, [piecePackets - 1])
   const first = ask(0)
   await until(() => lost() === 1)
-  // If the second request brought no blocks of its own, the node's request for more would be one of these two packets.
+  // If the second request carried no reply blocks of its own, the node's request for more would be one of these two
+  // packets.
   net.faults.loseDeliveries(askerGateway, [0, 1])
   const answers = await Promise.all([first, ask(1)])
   const pieces = answers.map(
@@ -94,13 +101,14 @@ t.test('two pieces at once survive three lost packets without a repeat', async (
 })
 
 t.test(
-  'the repeated request of a released client frees an answer that has no blocks left',
+  "a released client's retransmission unblocks a response that has run out of reply blocks",
   async (t) => {
     const { net, address, openAsker, lost } = await startAnswerer(t, neverMs)
     const inbox = new Inbox()
     const asker = await openAsker(inbox)
     const request = encodeRequest({ id: new Uint8Array(16), body: takePiece(0) })
-    // Such a client sends one block for the second of two pieces. The node uses it to ask for more, and that is lost.
+    // A released client sends one reply block for the second of two chunks. The node uses it to request more, and that
+    // request is lost.
     net.faults.loseDeliveries(askerGateway, [0])
     await asker.send(address, request, 1)
     await until(() => lost() === 1)
@@ -109,7 +117,7 @@ t.test(
   },
 )
 
-t.test('a short request with two blocks causes no request for more', async (t) => {
+t.test('a short request with two reply blocks triggers no request for more', async (t) => {
   const { address, openAsker, arrivedAtNode } = await startAnswerer(t, neverMs)
   const inbox = new Inbox()
   const asker = await openAsker(inbox)

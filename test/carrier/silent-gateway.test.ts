@@ -1,4 +1,4 @@
-/** The client's websocket and a gateway that takes connections and says nothing, by a clock that only moves when told. */
+/** Tests the client's websocket against a gateway that accepts connections and never responds, on a mocked clock. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -9,10 +9,16 @@ import { type WebSocket, WebSocketServer } from 'ws'
 import { GatewayWebSocket } from '../../client/mixnet/gateway-websocket.js'
 import { openNodeSocket } from '../../client/mixnet/node-socket.js'
 
-/** `mute`: the connection is never taken; `deaf`: it is, and then nothing is read, not even its end. */
+/**
+ * How the gateway treats a connection. `mute` never completes the upgrade. `deaf` completes it and then reads nothing,
+ * not even the close.
+ */
 type Mood = 'well' | 'mute' | 'deaf'
 
-/** A gateway whose connections each meet the next mood; the last one stays. */
+/**
+ * Starts a gateway that treats each connection according to the next entry of `moods`. The last entry applies to all
+ * further connections.
+ */
 async function startGateway(t: Test, moods: readonly Mood[]) {
   const server = createServer()
   const websockets = new WebSocketServer({ noServer: true })
@@ -40,7 +46,7 @@ async function startGateway(t: Test, moods: readonly Mood[]) {
   return { seen, url, cutOff: () => current?.terminate() }
 }
 
-/** What comes over real sockets takes real time, of which the mocked clock knows nothing. */
+/** Waits for a condition in real time, because socket I/O does not follow the mocked clock. */
 async function until(holds: () => boolean, what: string): Promise<void> {
   const endMs = performance.now() + 20_000
   while (!holds()) {
@@ -49,7 +55,7 @@ async function until(holds: () => boolean, what: string): Promise<void> {
   }
 }
 
-t.test('a gateway that does not answer is tried again after 10 s', async (t) => {
+t.test('a gateway that does not respond is retried after 10 s', async (t) => {
   const { seen, url, cutOff } = await startGateway(t, ['well', 'mute', 'deaf', 'well'])
   mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'], now: 1_795_228_800_000 })
   t.teardown(() => mock.timers.reset())
@@ -85,7 +91,7 @@ t.test('a gateway that does not answer is tried again after 10 s', async (t) => 
   await until(() => seen.connections === 2, 'a connection that is never taken')
   mock.timers.tick(9_000)
   t.equal(seen.connections, 2, 'the gateway is given its time')
-  // What is left of the 10 s, and the pause before the next connection.
+  // Advance by the rest of the 10 s, and by the pause before the next connection.
   mock.timers.tick(1_000)
   mock.timers.tick(1_000)
   await until(() => seen.logins === 2, 'a login that is not answered')

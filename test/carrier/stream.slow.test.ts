@@ -1,4 +1,7 @@
-/** The paced stream with the real SDK, as a gateway and a receiver see it. It relies on internals of the SDK, which these tests pin. */
+/**
+ * Tests the paced stream with the real SDK, as a gateway and a receiver see it. The stream relies on internals of the
+ * SDK, which these tests pin.
+ */
 import { setTimeout as pause } from 'node:timers/promises'
 import { base58 } from '@scure/base'
 import t, { type Test } from 'tap'
@@ -14,7 +17,9 @@ import { refusal } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 
-/** Opens a carrier with the public defaults, and a peer that answers with the number of the sender's tag and an echo. */
+/**
+ * Opens a transport with the public defaults, and a peer that replies with the number of the sender tag and an echo.
+ */
 async function start(t: Test) {
   const { network, open } = await startNetwork(t)
   const { carrier: peer } = await open({}, new Inbox(answerEchoes(() => peer)))
@@ -36,7 +41,7 @@ async function start(t: Test) {
     const inbox = new Inbox()
     return { inbox, carrier: await openSeparateCarrier(configuration)(inbox, carrier.address) }
   }
-  /** Returns the number of the tag that the peer has seen. */
+  /** Sends a request, and returns the number of the sender tag that the peer saw. */
   const ask = async (asker: { carrier: Asker; inbox: Inbox }, text: string) => {
     await asker.carrier.send(peer.address, utf8(text), 3)
     return (await asker.inbox.frame(({ bytes }) => sameBytes(bytes.subarray(1), utf8(text)), text))
@@ -49,7 +54,7 @@ async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await pause(50)
 }
 
-t.test('lanes share one connection and one stream, and have tags of their own', async (t) => {
+t.test('lanes share one connection and one stream, and each has its own sender tag', async (t) => {
   const { peer, control, main, seen, openLane, ask } = await start(t)
   const logins = seen('login').length
   const lanes = await Promise.all([openLane(), openLane(), openLane()])
@@ -90,7 +95,7 @@ t.test('lanes share one connection and one stream, and have tags of their own', 
     await pause(1_000)
     t.equal(seen('sent').length - before, 1)
   })
-  await t.test('lanes end with the carrier, which has counted its bytes', async (t) => {
+  await t.test('lanes close with the transport, which has counted the bytes sent and received', async (t) => {
     await main.carrier.close()
     await refusal(lanes[1].carrier.send(peer.address, utf8('late'), 1), 'closed')
     const sentBytes = seen('sent').reduce((sum, { form }) => sum + Number(form), 0)
@@ -99,7 +104,7 @@ t.test('lanes share one connection and one stream, and have tags of their own', 
   })
 })
 
-t.test('a long message passes, and one that waits behind it can be withdrawn', async (t) => {
+t.test('a long message is delivered, and one queued behind it can be withdrawn', async (t) => {
   const { peer, openLane, ask } = await start(t)
   const lane = await openLane()
   const withdrawal = new AbortController()
@@ -119,7 +124,7 @@ t.test('a long message passes, and one that waits behind it can be withdrawn', a
 })
 
 t.test(
-  'lanes and dummies go on when the gateway has forgotten us, and after a new thread',
+  'lanes and dummies continue after the gateway forgets the client, and after a worker restart',
   async (t) => {
     const { network, main, seen, openLane, ask } = await start(t)
     const earlier = await openLane()
@@ -136,7 +141,7 @@ t.test(
   },
 )
 
-t.test('a receiver gets reply blocks only up to the credit', async (t) => {
+t.test('a receiver gets reply blocks only up to its credit', async (t) => {
   const { open } = await startNetwork(t)
   const receiver = await open()
   const user = await open({ mayMove: true })
@@ -152,7 +157,7 @@ t.test('a receiver gets reply blocks only up to the credit', async (t) => {
   t.ok(user.inbox.frames.length <= 2, `${user.inbox.frames.length} of 6 replies have come`)
 })
 
-t.test('a send that waits for a slot fails when the gateway stays away', async (t) => {
+t.test('a send that waits for a slot fails if the gateway stays down', async (t) => {
   const { network, open } = await startNetwork(t)
   const { carrier } = await open({ trafficMode: 'balanced', waitMsMax: 300 })
   const refused = refusal(carrier.send(carrier.address, new Uint8Array(500_000), 0), 'disconnected')

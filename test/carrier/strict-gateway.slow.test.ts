@@ -1,4 +1,7 @@
-/** The carrier with gateways that do what real ones do: each part names something that happens on the Nym network. */
+/**
+ * Tests the transport against gateways that behave like real ones. Each test covers something that happens on the Nym
+ * network.
+ */
 import t from 'tap'
 import type { IdentityStore } from '../../client/mixnet/carrier.js'
 import { matches } from '../support/matches.js'
@@ -7,14 +10,14 @@ import { refusal } from './conformance.js'
 import { utf8 } from './inbox.js'
 import { keptInMemory } from './kept-in-memory.js'
 
-t.test('a gateway lets the carrier in, and messages come back', async (t) => {
+t.test('the transport logs in at a gateway, and receives its own messages', async (t) => {
   const { open } = await startNetwork(t)
   const { hears, inbox } = await open()
   await hears('hello')
   t.strictSame(inbox.states, ['connected'])
 })
 
-t.test('bandwidth that ends at midnight is claimed again', async (t) => {
+t.test('bandwidth that expires at midnight is claimed again', async (t) => {
   const { network, open } = await startNetwork(t)
   const { hears, inbox } = await open()
   for (const night of ['first', 'second']) {
@@ -25,7 +28,7 @@ t.test('bandwidth that ends at midnight is claimed again', async (t) => {
   t.strictSame(inbox.states, ['connected'])
 })
 
-t.test('bandwidth that ended while the connection was down is claimed, too', async (t) => {
+t.test('bandwidth that expired while the connection was down is claimed again', async (t) => {
   const { network, open } = await startNetwork(t)
   const { hears } = await open()
   await network.stopGateway(0)
@@ -34,7 +37,7 @@ t.test('bandwidth that ended while the connection was down is claimed, too', asy
   await hears('on the new connection')
 })
 
-t.test('a gateway that takes paid credentials only says so', async (t) => {
+t.test('reports a gateway that accepts only paid credentials', async (t) => {
   const { network, open } = await startNetwork(t, { gateways: 2 })
   const [charging, free] = network.gateways
   network.faults.charge(0, true)
@@ -42,7 +45,7 @@ t.test('a gateway that takes paid credentials only says so', async (t) => {
   const error = await refusal(open({ preferredGateway, connectTimeoutMs: 10_000 }), 'disconnected')
   t.match(error.message, /takes paid credentials only: choose another/)
 
-  await t.test('one that begins to charge is left by whoever may move', async (t) => {
+  await t.test('a client with mayMove leaves a gateway that starts to charge', async (t) => {
     network.faults.charge(0, false)
     const identityStore = keptInMemory()
     const options = { preferredGateway, identityStore, mayMove: true }
@@ -59,7 +62,7 @@ t.test('a gateway that takes paid credentials only says so', async (t) => {
   })
 })
 
-t.test('a gateway that lost its clients gets them again, under the same address', async (t) => {
+t.test('registers again, with the same address, at a gateway that has lost its clients', async (t) => {
   const { network, open } = await startNetwork(t)
   const identityStore = keptInMemory()
   const { carrier, inbox, hears } = await open({ identityStore })
@@ -72,7 +75,7 @@ t.test('a gateway that lost its clients gets them again, under the same address'
   t.equal(identityStore.saves, 2, 'what it shares with the gateway is new')
   await carrier.close()
 
-  await t.test('also those that were away', async (t) => {
+  await t.test('a client that was offline at the time also registers again', async (t) => {
     await network.faults.forgetClients(0)
     const { carrier, hears } = await open({ identityStore })
     t.equal(carrier.address, address)
@@ -80,7 +83,7 @@ t.test('a gateway that lost its clients gets them again, under the same address'
   })
 })
 
-t.test('a refusal is told with its reason, for as long as it lasts', async (t) => {
+t.test("reports the reason for a gateway's refusal for as long as it lasts", async (t) => {
   const { network, open } = await startNetwork(t)
   const { hears, inbox, carrier } = await open({ waitMsMax: 1_000 })
   await network.stopGateway(0)
@@ -98,7 +101,7 @@ t.test('a refusal is told with its reason, for as long as it lasts', async (t) =
   t.strictSame(inbox.states, ['connected', 'reconnecting', 'connected'])
 })
 
-t.test('of two carriers with one identity the first stays', async (t) => {
+t.test('when two transports use one identity, the first stays connected', async (t) => {
   const { open } = await startNetwork(t)
   const identityStore: IdentityStore = keptInMemory()
   const first = await open({ identityStore })
@@ -110,7 +113,7 @@ t.test('of two carriers with one identity the first stays', async (t) => {
   await (await open({ identityStore })).hears('now the second')
 })
 
-t.test('a gateway that moved is found', async (t) => {
+t.test('finds a gateway that has moved to another address', async (t) => {
   const { network, open } = await startNetwork(t)
   const identityStore = keptInMemory()
   const before = await open({ identityStore })

@@ -1,6 +1,6 @@
 import { type Localnet, type LocalnetOptions, startLocalnet } from '../../tools/localnet/index.js'
 
-/** A local mixnet for one test: no mix delay, nothing on disk. */
+/** Starts a local mixnet for one test, without mix delays and without files on disk. */
 export function startTestNetwork(options: LocalnetOptions = {}): Promise<Localnet> {
   return startLocalnet(options)
 }

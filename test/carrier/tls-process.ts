@@ -1,4 +1,7 @@
-/** A process that trusts the certificate of a test network, which only its environment can tell it. */
+/**
+ * A child process that trusts the certificate of a test network. That trust can only be set through the environment of
+ * a new process.
+ */
 import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
 import { Inbox, utf8 } from './inbox.js'
 

@@ -1,4 +1,4 @@
-/** What a run of chaos would find: names and texts that are lost, changed or there twice. */
+/** Tests the ledger of the chaos tool, which detects names and messages that are lost, changed or duplicated. */
 import t from 'tap'
 import { type Decided, Ledger } from '../../tools/chaos/ledger.js'
 import { matches } from '../support/matches.js'
@@ -7,7 +7,7 @@ const zoe: Decided = { name: 'zoe', sequence: 0, id: 'aa' }
 const retired: Decided = { name: 'zoe', sequence: 1, id: 'bb' }
 const hello = { from: 'ann', to: 'bob', text: 'hello' }
 
-t.test('everything that is there passes', (t) => {
+t.test('reports nothing if all names and messages are present', (t) => {
   const ledger = new Ledger()
   for (const one of [zoe, retired, zoe]) ledger.noteDecided(one)
   ledger.noteSaid(hello)
@@ -22,7 +22,7 @@ t.test('everything that is there passes', (t) => {
   t.end()
 })
 
-t.test('each loss is told', (t) => {
+t.test('reports each kind of loss', (t) => {
   const table: readonly [string, (ledger: Ledger) => void, readonly Decided[], RegExp][] = [
     ['a name', () => {}, [], /^node-1 has lost a name: zoe, change 0\.$/],
     ['another owner', () => {}, [{ ...zoe, id: 'cc' }], /has lost a name/],

@@ -1,4 +1,7 @@
-/** One after the other, and nobody is waited for in vain: who is asked when, and whose answer comes when. */
+/**
+ * Tests how `askInTurn` queries nodes one after another without waiting too long for a slow one: when each is asked,
+ * and when its answer is yielded.
+ */
 import t from 'tap'
 import { askInTurn } from '../../client/core/requests/ask-in-turn.js'
 import { virtualClock } from '../messaging/conversations/virtual-clock.js'
@@ -7,12 +10,12 @@ const doubtMs = 4_000
 
 interface Case {
   readonly what: string
-  /** After how long each answers; a negative one fails after so long. */
+  /** The delay after which each node answers. A negative value means that the node fails after that delay. */
   readonly answersMs: readonly number[]
   readonly width?: number
-  /** When each was asked. */
+  /** The time at which each node was asked. */
   readonly askedMs: readonly number[]
-  /** Who was given out, in order, and when. */
+  /** The nodes whose results were yielded, in order and with their times. */
   readonly given: readonly (readonly [index: number, atMs: number])[]
 }
 
@@ -97,7 +100,7 @@ for (const { what, answersMs, width, askedMs, given } of cases) {
   })
 }
 
-t.test('nobody to ask, and nobody who wants more', async (t) => {
+t.test('handles an empty list, and a consumer that stops early', async (t) => {
   const clock = virtualClock()
   const parts = { clock, doubtMs: () => doubtMs, ask: async (one: number) => one * 2 }
   for await (const _ of askInTurn([], parts)) t.fail('nobody was asked')

@@ -1,4 +1,6 @@
-/** Requests over a network that loses, repeats and reorders, and nodes that come and go. */
+/**
+ * Tests requests over a network that loses, duplicates and reorders messages, with nodes that go offline and return.
+ */
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { contextOf } from '../../client/core/connect.js'
@@ -13,7 +15,7 @@ import { matches } from '../support/matches.js'
 import { claim, hasty, rig } from './rig.js'
 import { filled } from './small-federation.js'
 
-t.test('a request is repeated under one id and with the same bytes', async (t) => {
+t.test('a request is retransmitted with the same id and the same bytes', async (t) => {
   const { node, federation, connect, events } = await rig(t)
   node.names.set('alice', federation.certify(claim(federation, 'alice')))
   const client = await connect()
@@ -34,7 +36,7 @@ t.test('a request is repeated under one id and with the same bytes', async (t) =
   )
 })
 
-t.test('other requests have other ids', async (t) => {
+t.test('different requests have different ids', async (t) => {
   const { node, connect } = await rig(t)
   const client = await connect()
   await client.lookup('alice')
@@ -46,7 +48,7 @@ t.test('other requests have other ids', async (t) => {
   )
 })
 
-t.test('late, repeated, foreign and broken frames change nothing', async (t) => {
+t.test('late, duplicate, foreign and malformed frames are ignored', async (t) => {
   const { node, network, connect } = await rig(t)
   const client = await connect()
   const stranger = await network.open({ onFrame: () => {} })
@@ -70,7 +72,7 @@ t.test('late, repeated, foreign and broken frames change nothing', async (t) => 
   matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
-t.test('a silent node is given up for the next one, which then comes first', async (t) => {
+t.test('fails over from a silent node to the next one, which is then asked first', async (t) => {
   const made = await rig(t, { twist: () => undefined })
   const second = await made.another({})
   const addresses = [made.node.address, second.address]
@@ -90,16 +92,16 @@ t.test('a silent node is given up for the next one, which then comes first', asy
   )
 })
 
-t.test('where all nodes are slow, each gets longer in the next round', async (t) => {
+t.test('if all nodes are slow, each gets more time in the next round', async (t) => {
   const made = await rig(t, { hearsFrom: 6 })
   const second = await made.another({ hearsFrom: 6 })
   const addresses = [made.node.address, second.address]
-  // Within a share of the first round a request is sent three times.
+  // In the first round, a request is sent three times within the time allowed for one node.
   const client = await made.connect({ addresses, nodeShareMs: 150 })
   matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
-t.test('a network that has become slower keeps no node out', async (t) => {
+t.test('a node is not excluded for good when the network becomes slower', async (t) => {
   let delayMs = 0
   const startTurn = (deliver: () => void) => void setTimeout(deliver, delayMs)
   const { connect } = await rig(t, { network: { startTurn } })
@@ -107,7 +109,7 @@ t.test('a network that has become slower keeps no node out', async (t) => {
   const { federation } = contextOf(client)
   const [member] = federation.newest.members
   if (member === undefined) throw new Error('There is no member.')
-  // Each way.
+  // The delay applies in each direction.
   delayMs = 2 * federation.silenceMs
   const ask = () =>
     federation.withMember(member, deadlineIn(systemClock, 60_000), ({ address }, deadline) =>
@@ -117,7 +119,7 @@ t.test('a network that has become slower keeps no node out', async (t) => {
   const answered = async (): Promise<number> => {
     for (let attempt = 1; attempt < 50; attempt++) {
       if (await ask().catch(() => undefined)) return attempt
-      // Somebody comes back later. What was answered too late has come meanwhile.
+      // The user tries again later. By then the late responses have arrived.
       await pause(2 * delayMs)
     }
     throw new Error('It is never heard again.')
@@ -125,7 +127,7 @@ t.test('a network that has become slower keeps no node out', async (t) => {
   t.ok((await answered()) > 0)
 })
 
-t.test('a liar is given up for good, and told of', async (t) => {
+t.test('a lying node is reported and never asked again', async (t) => {
   const made = await rig(t, {
     federation: { members: 4 },
     twist: (truth, { body }) => {
@@ -151,18 +153,18 @@ t.test('a liar is given up for good, and told of', async (t) => {
   t.equal(made.node.heard.length, heard)
 })
 
-t.test('an address that is none is skipped', async (t) => {
+t.test('an invalid address is skipped', async (t) => {
   const made = await rig(t)
   const client = await made.connect({ addresses: ['nowhere', made.node.address] })
   matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
-t.test('nobody answers: a time-out, in time', async (t) => {
+t.test('times out promptly if no node answers', async (t) => {
   const made = await rig(t, { twist: () => undefined })
   await t.rejects(made.connect({ timeoutMs: 120 }), { code: 'timeout' })
 })
 
-t.test('the mixnet is out of reach', async (t) => {
+t.test('fails with unreachable while the mixnet is down', async (t) => {
   const made = await rig(t, { network: { waitMsMax: 20 } })
   const client = await made.connect()
   made.network.interrupt()
@@ -171,7 +173,7 @@ t.test('the mixnet is out of reach', async (t) => {
   matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
-t.test('closing ends what is under way', async (t) => {
+t.test('closing the client rejects requests in flight', async (t) => {
   let isSilent = false
   const made = await rig(t, { twist: (truth) => (isSilent ? undefined : truth) })
   const client = await made.connect()
@@ -182,7 +184,7 @@ t.test('closing ends what is under way', async (t) => {
   await client.close()
 })
 
-t.test('an abort ends a call and no other', async (t) => {
+t.test('aborting a call ends only that call', async (t) => {
   let isSilent = false
   const made = await rig(t, { twist: (truth) => (isSilent ? undefined : truth) })
   const client = await made.connect()
@@ -195,7 +197,7 @@ t.test('an abort ends a call and no other', async (t) => {
   matches(t, await client.lookup('bob'), { status: 'absent' })
 })
 
-t.test('a refusal that a repeat can mend is repeated under another id', async (t) => {
+t.test('after a retryable refusal, the request is repeated with a new id', async (t) => {
   let busy = 1
   const made = await rig(t, {
     twist: (truth) => {
@@ -210,7 +212,7 @@ t.test('a refusal that a repeat can mend is repeated under another id', async (t
 })
 
 t.test(
-  'a refusal that lasts beyond the time-out is told at once, by the next node if it can',
+  'a refusal that outlasts the timeout goes to the next node, or else is reported immediately',
   async (t) => {
     const made = await rig(t, {
       twist: (truth) => {
@@ -236,7 +238,7 @@ t.test(
   },
 )
 
-t.test('manifests come in pages, and are remembered', async (t) => {
+t.test('manifests are fetched in pages and stored', async (t) => {
   const made = await rig(t, { federation: { members: 4, epochs: 4 }, manifestsPerHello: 1 })
   const client = await made.connect()
   t.equal(client.manifests.length, 4)
@@ -246,7 +248,7 @@ t.test('manifests come in pages, and are remembered', async (t) => {
   matches(t, hellos().slice(4), [{ body: { kind: 'hello', knownEpoch: 3 } }])
 })
 
-t.test('an unknown epoch is fetched, then the answer is verified again', async (t) => {
+t.test('the manifest of an unknown epoch is fetched, and the response is verified again', async (t) => {
   const options = { epochs: 1 }
   const made = await rig(t, { federation: { members: 4, epochs: 2 }, epochs: () => options.epochs })
   const client = await made.connect()
@@ -262,7 +264,7 @@ t.test('an unknown epoch is fetched, then the answer is verified again', async (
   matches(t, await newcomer.lookup('bob'), { status: 'absent', absence: { epoch: 1 } })
 })
 
-t.test('what is remembered must fit the invite', async (t) => {
+t.test('stored data must match the invite', async (t) => {
   const made = await rig(t)
   await made.connect()
   const invite = { federationId: filled(1), addresses: [made.node.address] }
@@ -270,7 +272,7 @@ t.test('what is remembered must fit the invite', async (t) => {
   await t.rejects(made.connect({ invite: 'rookery:12@here' }), { code: 'invalid-input' })
 })
 
-t.test('nodes: what holds is listed and asked when others are gone', async (t) => {
+t.test('nodes: valid presences are listed, and used when other nodes are down', async (t) => {
   const made = await rig(t, {
     federation: { members: 4 },
     twist: (truth) => {
@@ -300,7 +302,7 @@ t.test('nodes: what holds is listed and asked when others are gone', async (t) =
   matches(t, await later.lookup('alice'), { status: 'absent', node: second.address })
 })
 
-t.test('nodes: page by page, and a list without an end is a lie', async (t) => {
+t.test('nodes: the list is fetched in pages, and an endless list counts as misbehaviour', async (t) => {
   let isEndless = false
   const made = await rig(t, {
     federation: { members: 3 },
@@ -327,7 +329,7 @@ t.test('nodes: page by page, and a list without an end is a lie', async (t) => {
   await t.rejects((await made.connect({ nodeShareMs: 150 })).nodes(), { code: 'misbehaviour' })
 })
 
-t.test('a clock that is far off is told of, and the node’s time is signed', async (t) => {
+t.test('a large clock skew is reported, and registrations are signed with the node’s time', async (t) => {
   const nodeMs = 1_700_000_000_000
   const made = await rig(t, { nowMs: () => nodeMs })
   const clock = { ...systemClock, nowMs: () => nodeMs + 7_200_000 }
@@ -339,7 +341,7 @@ t.test('a clock that is far off is told of, and the node’s time is signed', as
   t.ok(Math.abs(contextOf(client).federation.timeMs - nodeMs) < 60_000, 'texts are dated by it')
 })
 
-t.test('a node whose time is more than a day away: nothing is signed for it', async (t) => {
+t.test('nothing is signed with the time of a node that is more than a day off', async (t) => {
   const nodeMs = 1_700_000_000_000
   const clock = { ...systemClock, nowMs: () => nodeMs - 172_800_000 }
   const made = await rig(t, { federation: { members: 4 }, nowMs: () => nodeMs })
@@ -359,7 +361,7 @@ t.test('a node whose time is more than a day away: nothing is signed for it', as
   t.ok(Math.abs(certificate.registration.issuedAtMs - clock.nowMs()) < 60_000)
 })
 
-t.test('mirrors that one node makes up push no member out of memory', async (t) => {
+t.test('mirrors invented by one node do not evict members from the store', async (t) => {
   const nowMs = Date.now()
   const mirror = (content: { readonly i: number; readonly issuedAtMs: number }) => {
     const signer = ed25519Signer(Uint8Array.of(...filled(9, 31), content.i))
@@ -379,7 +381,7 @@ t.test('mirrors that one node makes up push no member out of memory', async (t) 
     },
   })
   const second = await made.another({ member: 1 })
-  // Long enough for a busy machine to verify them all.
+  // Long enough for a busy machine to verify all presences.
   const client = await made.connect({ nodeShareMs: 4_000 })
   t.equal((await client.nodes()).length, 92)
   await client.nodes()

@@ -1,4 +1,4 @@
-/** Backups: what comes back, what does not, and what happens to one that was changed. */
+/** Tests backups: what is restored, what is not, and how a modified backup is rejected. */
 import { chmodSync, createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -33,7 +33,7 @@ async function all<Value>(values: AsyncIterable<Value>): Promise<Value[]> {
   return found
 }
 
-/** As it is on disk. */
+/** Returns the encrypted backup as it is written to disk. */
 async function fileOf(parts: AsyncIterable<BackupPart>): Promise<Buffer> {
   return Buffer.concat(await all(sealBackup(encodeBackup(parts), 'battery', scryptCost)))
 }
@@ -46,7 +46,7 @@ async function partsOf(
   return decodeBackup(backup.format, await backup.open(passphrase), 'it')
 }
 
-/** Everything in it, as lines of JSON. */
+/** Returns the content of a backup of this data directory, as lines of JSON. */
 async function linesOf(home: Home): Promise<string[]> {
   const bytes = Buffer.concat(await all(encodeBackup(backupOf(home, 1))))
   return bytes.toString().trimEnd().split('\n')
@@ -58,7 +58,7 @@ async function livedIn(t: { teardown(run: () => void): void }, folder: string) {
 }
 
 t.test(
-  'there and back: keys, pins, history; a new device; nothing of groups’ secrets',
+  'restores keys, pins and history on a new device, but no group secrets',
   async (t) => {
     const folder = t.testdir({ a: {}, b: {} })
     for (const one of ['a', 'b']) chmodSync(join(folder, one), 0o700)
@@ -128,7 +128,7 @@ t.test(
   },
 )
 
-t.test('names at nymCHAT servers: keys, contacts, texts', async (t) => {
+t.test('restores nymCHAT accounts with their keys, contacts and messages', async (t) => {
   const folder = t.testdir({ a: {}, b: {} })
   for (const one of ['a', 'b']) chmodSync(join(folder, one), 0o700)
   const { lived } = await livedIn(t, join(folder, 'a'))
@@ -168,7 +168,7 @@ t.test('names at nymCHAT servers: keys, contacts, texts', async (t) => {
   ])
 })
 
-t.test('a long history is written and read as it goes', async (t) => {
+t.test('a long history is streamed when it is written and read', async (t) => {
   const folder = t.testdir({ a: {}, b: {} })
   for (const one of ['a', 'b']) chmodSync(join(folder, one), 0o700)
   const { lived, device } = await livedIn(t, join(folder, 'a'))
@@ -212,7 +212,7 @@ t.test('a long history is written and read as it goes', async (t) => {
   t.ok((givenBefore[300] ?? 0) < pieces.length - 2, 'the first are here before the last are read')
 })
 
-t.test('whatever is changed: refused, and said why', async (t) => {
+t.test('any modification is rejected with a reason', async (t) => {
   const pieceBytes = 1_048_576 + 28
   const content = filled(5, 2 * 1_048_576 + 10)
   const file = Buffer.concat(await all(sealBackup(each([content]), 'battery', scryptCost)))
@@ -234,7 +234,7 @@ t.test('whatever is changed: refused, and said why', async (t) => {
     message: /made with a newer version of Rookery/,
   })
   await t.rejects(changed(17, 31), { code: 'backup', message: /header is not valid/ })
-  // 256 MiB are twice the usual; half a GiB is too much.
+  // A scrypt cost of 256 MiB is twice the default and is allowed. Half a GiB is too much.
   await t.rejects(changed(17, 19), { code: 'backup', message: /header is not valid/ })
   await t.rejects(changed(19, 255), { code: 'passphrase' })
   await t.rejects(changed(18, 0), { code: 'backup', message: /header is not valid/ })
@@ -270,7 +270,7 @@ t.test('whatever is changed: refused, and said why', async (t) => {
   }
 })
 
-t.test('a content that is none: the part that is wrong is named', async (t) => {
+t.test('invalid content is rejected, and the error names the invalid part', async (t) => {
   const folder = t.testdir()
   chmodSync(folder, 0o700)
   const lines = await linesOf((await livedIn(t, folder)).lived)
@@ -305,7 +305,7 @@ t.test('a content that is none: the part that is wrong is named', async (t) => {
   for (const [outcome, message] of cases) await t.rejects(outcome, { code: 'backup', message })
 })
 
-t.test('a backup of an earlier version is read as before', async (t) => {
+t.test('a backup from an older version is still readable', async (t) => {
   const folder = t.testdir()
   chmodSync(folder, 0o700)
   const restored = home(t, folder)
@@ -320,7 +320,7 @@ t.test('a backup of an earlier version is read as before', async (t) => {
 })
 
 t.test(
-  'keys and certificates that do not hold are refused before anything is made of them',
+  'invalid keys and certificates are rejected before they are used',
   async (t) => {
     const folder = t.testdir({ a: {}, b: {}, c: {} })
     for (const one of ['a', 'b', 'c']) chmodSync(join(folder, one), 0o700)
@@ -344,7 +344,7 @@ t.test(
 )
 
 t.test(
-  'a home that was its name’s device by the owner key is another device once restored',
+  'a data directory that used the owner key as its device key is restored as a new device',
   async (t) => {
     const folder = t.testdir({ a: {}, b: {} })
     for (const one of ['a', 'b']) chmodSync(join(folder, one), 0o700)
@@ -358,7 +358,7 @@ t.test(
     const [made] = (await restore(restored, backupOf(lived, 1))).devices
     t.strictSame(made?.former, [owner.publicKey])
     const device = made?.publicKey ?? new Uint8Array()
-    // Both would take letters out of one mailbox, and each lose those that the other has taken.
+    // Otherwise both would fetch from one mailbox, and each would miss the envelopes that the other had fetched.
     t.equal(await deviceOf(restored, 'alice', undefined, {}), undefined)
     const devices = [owner.publicKey, device]
     const update = { action: 'update', sequence: 1, previous: first.id, devices } as const

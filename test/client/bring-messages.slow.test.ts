@@ -1,10 +1,13 @@
-/** Old messages for a new device, on the command line: the in-memory mixnet, a real node, a home for each device. */
+/**
+ * Tests history transfer to a new device on the command line, with the in-memory mixnet, a real node and a data
+ * directory for each device.
+ */
 import t from 'tap'
 import { matches } from '../support/matches.js'
 import { homesInMemory } from './homes-in-memory.js'
 import { registered, textsOf } from './homes-on-network.js'
 
-t.test('devices bring, on both devices', async (t) => {
+t.test('`devices bring` transfers the history when it is run on both devices', async (t) => {
   const homes = await homesInMemory(t)
   const [alice, bob] = [await registered(t, homes, 'alice'), await registered(t, homes, 'bob')]
   matches(t, await alice('send', 'bob', 'said before'), { exitCode: 0 })

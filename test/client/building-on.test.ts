@@ -1,4 +1,7 @@
-/** What is built on a client: its context, what is pushed to it, and frames that are none of the protocol's. */
+/**
+ * Tests what higher layers use of a client: its context, the messages that nodes push to it, and frames outside the
+ * protocol.
+ */
 import t from 'tap'
 import { type Client, contextOf } from '../../client/core/connect.js'
 import { forgetfulKeys } from '../../client/core/store-in-memory.js'
@@ -10,14 +13,14 @@ import { filled } from './small-federation.js'
 
 const turn = () => new Promise((resolve) => setTimeout(resolve, 1))
 
-t.test('a client has a context, and nothing else does', async (t) => {
+t.test('only a real client has a context', async (t) => {
   const { connect } = await rig(t)
   const client = await connect()
   t.equal(contextOf(client).address, client.address)
   t.throws(() => contextOf({ ...client } as Client), TypeError)
 })
 
-t.test('what is pushed reaches who listens for its kind, until it stops', async (t) => {
+t.test('pushed messages reach the listeners for their kind until they unsubscribe', async (t) => {
   const { connect, node, events } = await rig(t)
   const context = contextOf(await connect())
   const heard: number[] = []
@@ -35,7 +38,7 @@ t.test('what is pushed reaches who listens for its kind, until it stops', async 
   t.strictSame(heard, [3, 60, 61])
 })
 
-t.test('frames of another kind go from client to client', async (t) => {
+t.test('frames outside the protocol pass from client to client', async (t) => {
   const { connect } = await rig(t)
   const [one, other] = [contextOf(await connect()), contextOf(await connect())]
   const heard: Uint8Array[] = []
@@ -58,7 +61,7 @@ t.test('frames of another kind go from client to client', async (t) => {
   t.equal(heard.length, 2)
 })
 
-t.test('closing tells whoever only waits', async (t) => {
+t.test('closing the client aborts its closed signal', async (t) => {
   const { connect } = await rig(t)
   const client = await connect()
   const { closed, sendForeign, address } = contextOf(client)
@@ -68,7 +71,7 @@ t.test('closing tells whoever only waits', async (t) => {
   await t.rejects(sendForeign(address, Uint8Array.of(3)), { code: 'closed' })
 })
 
-t.test('forgetful keys open what is sealed for them', async (t) => {
+t.test('in-memory keys decrypt data that was encrypted to them', async (t) => {
   const keys = forgetfulKeys()
   const { publicKey } = await keys.create({ purpose: 'device', name: 'alice' })
   await opens(t, publicKey, await keys.opener(publicKey))

@@ -1,4 +1,4 @@
-/** What commands ask of a home, with one that is open already. */
+/** Builds the calls that commands make on a data directory, from a `Rookery` that is already open. */
 
 import { createFeedback } from '../../client/cli/feedback.js'
 import { callsHere, type HomeCalls } from '../../client/cli/home-calls.js'
@@ -7,7 +7,7 @@ import type { Home } from '../../client/store/home.js'
 
 export const silentTalk = createFeedback({ stream: { write: () => undefined }, verbose: false })
 
-/** @param rookery with as much as is asked for */
+/** @param rookery A `Rookery` with only the members that the test uses. */
 export function callsOf(
   rookery: Partial<Rookery>,
   signal = new AbortController().signal,

@@ -1,4 +1,4 @@
-/** A challenge that was requested early is used once, and only while nodes accept it. */
+/** A prefetched challenge is used once, and only while nodes accept it. */
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import { systemClock } from '../../client/core/ports.js'

@@ -1,15 +1,15 @@
-/** One message is chosen by keys, and commands are about that one. */
+/** Tests selecting a message with the keyboard, and the commands that act on the selection. */
 import t from 'tap'
 import { containing, matches } from '../support/matches.js'
 import { draw, drawn, said } from './drawn-chat.js'
 
 const [altUp, altDown, ctrlUp, esc] = ['\u001b[1;3A', '\u001b[1;3B', '\u001b[1;5A', '\u001b']
-/** Esc alone is told when nothing has followed it. */
+/** Waits for the effect of a lone Esc, which is reported only after no further byte has followed it. */
 const escaped = async (isDone: () => boolean) => {
   while (!isDone()) await new Promise((resolve) => setTimeout(resolve, 50))
 }
 
-t.test('the chosen one is marked, stays in sight, and says what can be done with it', async (t) => {
+t.test('the selected message is marked, stays visible, and shows its actions', async (t) => {
   const items = Array.from({ length: 30 }, (_, i) =>
     said(i, `message ${i}`, { actions: i === 29 ? '/edit' : '/react 👍' }),
   )
@@ -35,7 +35,7 @@ t.test('the chosen one is marked, stays in sight, and says what can be done with
   t.equal(about()?.chosen, undefined)
 })
 
-t.test('a text is changed in the editor, or left as it was', async (t) => {
+t.test('a message can be edited in the editor, or left unchanged', async (t) => {
   const { rows, type, answer, about, submitted, ended } = draw(t, { items: [said(0, 'helo')] })
   const edit = async () => {
     answer(async () => ({ edit: '0', text: 'helo' }))
@@ -62,7 +62,7 @@ t.test('a text is changed in the editor, or left as it was', async (t) => {
   t.strictSame(ended, [''], 'what is said already is no draft')
 })
 
-t.test('a message that disappears while it is edited leaves the editor', async (t) => {
+t.test('a message that disappears while it is edited is removed from the editor', async (t) => {
   const mine = said(0, 'secret', { isOwn: true })
   const { frame, type, answer, show } = draw(t, { items: [mine] })
   answer(async () => ({ edit: mine.key, text: mine.text }))
@@ -74,7 +74,7 @@ t.test('a message that disappears while it is edited leaves the editor', async (
   t.match(frame(), /The message you were editing is gone/)
 })
 
-t.test('a picture has the terminal to itself until a key is pressed', async (t) => {
+t.test('a picture fills the terminal until a key is pressed', async (t) => {
   let goBack = () => {}
   const shown: Uint8Array[] = []
   const { rows, type, answer, show, submitted } = draw(

@@ -1,10 +1,10 @@
-/** The screen of the chat: what is drawn, and what each key does, by bytes as a terminal sends them. */
+/** Tests the chat screen: what it renders, and what each key does. Keys are sent as the bytes that a terminal sends. */
 import t from 'tap'
 import type { ChatItem } from '../../client/tui/terminal/view.js'
 import { widthOf } from '../../client/tui/terminal/width.js'
 import { draw, drawn, said } from './drawn-chat.js'
 
-t.test('who it is with, what was said with its state, and what is typed', async (t) => {
+t.test('shows the title, the messages with their states, and the input', async (t) => {
   const { rows, type, submitted } = draw(t, {
     items: [
       said(0, 'hello'),
@@ -26,7 +26,7 @@ t.test('who it is with, what was said with its state, and what is typed', async 
   t.match(rows().at(-1), /Write here/)
 })
 
-t.test('typing goes on while messages arrive', async (t) => {
+t.test('typing continues while messages arrive', async (t) => {
   const { rows, type, show, submitted } = draw(t)
   await type('I am wri')
   for (let i = 0; i < 20; i++) await show({ items: [said(i, `message ${i}`)] })
@@ -39,7 +39,7 @@ t.test('typing goes on while messages arrive', async (t) => {
 })
 
 t.test(
-  'what is pasted is not sent, whatever line ends it has; Ctrl-J and Alt-Enter break lines',
+  'pasted text is not sent, whatever its line endings, and Ctrl-J and Alt-Enter break lines',
   async (t) => {
     const { rows, type, submitted } = draw(t)
     await type('\u001b[200~one\rtwo\r\nthree\u001b[201~')
@@ -55,7 +55,7 @@ t.test(
   },
 )
 
-t.test('a paste whose bytes come in pieces is one', async (t) => {
+t.test('a paste that arrives byte by byte is treated as one paste', async (t) => {
   const { type, submitted } = draw(t)
   for (const byte of '\u001b[200~a\rb\u001b[201~') await type(byte)
   t.strictSame(submitted, [])
@@ -63,7 +63,7 @@ t.test('a paste whose bytes come in pieces is one', async (t) => {
   t.strictSame(submitted, ['a\nb'])
 })
 
-t.test('editing: by characters that a reader sees, words and lines', async (t) => {
+t.test('editing works by grapheme, by word and by line', async (t) => {
   const { type, submitted } = draw(t)
   const family = '👩‍👩‍👧'
   await type(`a${family}é`)
@@ -76,7 +76,7 @@ t.test('editing: by characters that a reader sees, words and lines', async (t) =
   t.strictSame(submitted, ['ab', `-x${family}=y`, 'zero one four!', 'Keep this.', 'back'])
 })
 
-t.test('wide characters and emoji take the columns that they have', async (t) => {
+t.test('wide characters and emoji occupy the right number of columns', async (t) => {
   const { rows, type } = draw(t, {
     items: [said(0, '漢字'.repeat(20)), said(1, '👍'.repeat(30)), said(2, 'e\u0301'.repeat(50))],
   })
@@ -87,7 +87,7 @@ t.test('wide characters and emoji take the columns that they have', async (t) =>
   t.strictSame(rows().slice(-3).map(widthOf), [40, 40, 5 + 1])
 })
 
-t.test('the text of others moves no cursor, and forges no line', async (t) => {
+t.test('text from other users cannot move the cursor or forge a line', async (t) => {
   const evil = 'ok\u001b[2J\u001b]0;title\u0007\r\u009b1A\u202egood\u2028x\u2066y'
   const { frame, rows } = draw(t, {
     title: `bob\u001b[31m\nforged`,
@@ -100,7 +100,7 @@ t.test('the text of others moves no cursor, and forges no line', async (t) => {
 })
 
 t.test(
-  'scrolling: what is read stays, what is below is counted, what was before is asked for',
+  'scrolling keeps its position, counts the messages below, and loads older ones',
   async (t) => {
     const items = Array.from({ length: 30 }, (_, i) => said(i, `message ${i}`))
     const { rows, type, show, olderAsked } = draw(t, { items, hasOlder: true })
@@ -120,14 +120,14 @@ t.test(
     await type('\u001b[6~')
     await type('\u001b[A')
     await type('\u001b')
-    // Esc alone is told when nothing has followed it.
+    // A lone Esc is reported only after no further byte has followed it.
     while (!/newer/.test(rows().at(-3) ?? ''))
       await new Promise((resolve) => setTimeout(resolve, 50))
     t.match(rows().at(-2), /^─+$/)
   },
 )
 
-t.test('resizing: smaller, wider, and too small for anything', async (t) => {
+t.test('adapts to a terminal that becomes smaller, wider, or too small for any content', async (t) => {
   const { rows, type, resize } = draw(t, {
     items: [said(0, 'some words that do not fit into a narrow terminal')],
   })
@@ -148,7 +148,7 @@ t.test('resizing: smaller, wider, and too small for anything', async (t) => {
   t.match(rows().at(-1), /and this is being typed/)
 })
 
-t.test('what could not be sent is in the editor again, before what was typed since', async (t) => {
+t.test('a message that could not be sent returns to the editor, before text typed since', async (t) => {
   const { rows, type, answer, submitted } = draw(t)
   let fail = (_: Error) => {}
   answer(
@@ -167,7 +167,7 @@ t.test('what could not be sent is in the editor again, before what was typed sin
   t.strictSame(submitted, ['first', 'first\nsecond'])
 })
 
-t.test('what was sent quickly goes in its order, and comes back in it', async (t) => {
+t.test('quickly submitted messages are sent in order, and return to the editor in order', async (t) => {
   const { type, answer, submitted, ended } = draw(t)
   const fails: ((error: Error) => void)[] = []
   answer(() => new Promise((_, reject) => fails.push(reject)))
@@ -188,7 +188,7 @@ t.test('what was sent quickly goes in its order, and comes back in it', async (t
   t.strictSame(hurried.ended, ['never saved'], 'whoever insists does not wait')
 })
 
-t.test('the end: Ctrl-C, /quit and an abort give back what is typed; a bug is told', async (t) => {
+t.test('Ctrl-C, /quit and an abort return the unsent input, and a bug is reported', async (t) => {
   const left = draw(t)
   await left.type('unfinished\u0003')
   t.strictSame(left.ended, ['unfinished'])
@@ -212,7 +212,7 @@ t.test('the end: Ctrl-C, /quit and an abort give back what is typed; a bug is to
   t.strictSame(bugs, ['hello', bug])
 })
 
-t.test('a long text shows the rows around the cursor', async (t) => {
+t.test('long input shows the rows around the cursor', async (t) => {
   const { rows, type } = draw(t)
   await type(
     `\u001b[200~${Array.from({ length: 30 }, (_, i) => `line ${i}`).join('\r')}\u001b[201~`,
@@ -224,7 +224,7 @@ t.test('a long text shows the rows around the cursor', async (t) => {
   t.notMatch(rows().join('\n'), /line 29/)
 })
 
-/** Counts how often texts are laid out: each time, they are read. */
+/** Counts how often messages are laid out, by counting the reads of their `text`. */
 function counted(items: readonly ChatItem[]) {
   let reads = 0
   const watched = items.map((item) => {
@@ -244,7 +244,7 @@ function counted(items: readonly ChatItem[]) {
   return { items: watched, since }
 }
 
-t.test('only texts that come into sight are laid out, however many there are', async (t) => {
+t.test('only visible messages are laid out, however many there are', async (t) => {
   const long = 'a long text of many words, 漢字 and 👩‍👩‍👧 '.repeat(400)
   for (const count of [20, 2_000]) {
     const { items, since } = counted(Array.from({ length: count }, (_, i) => said(i, long)))
@@ -267,7 +267,7 @@ t.test('only texts that come into sight are laid out, however many there are', a
   t.match(rows().at(-2), /── 9 more below/)
 })
 
-t.test('tabs and indentation stay; lines break where Khmer words end', async (t) => {
+t.test('tabs and indentation are kept, and lines break at Khmer word boundaries', async (t) => {
   const { rows, type, submitted } = draw(t, {
     items: [
       said(0, 'if (a) {\n\treturn\n\t\tb\n}\n\n  two', { sender: 'b' }),

@@ -1,4 +1,7 @@
-/** The chat on an emulated terminal, whatever width that gives to characters: rows stay where they are. */
+/**
+ * Tests on an emulated terminal that the rows of the chat stay in place, whatever widths the terminal gives to
+ * characters.
+ */
 import { PassThrough, Writable } from 'node:stream'
 import xterm from '@xterm/headless'
 import t from 'tap'
@@ -6,7 +9,7 @@ import { openChat } from '../../client/tui/terminal/open-chat.js'
 import { manyColours } from '../../client/tui/terminal/painter.js'
 import type { ChatItem, ChatPort } from '../../client/tui/terminal/view.js'
 
-/** Of one character, by its code point. */
+/** Returns the width of a character in columns, given its code point. */
 type Widths = (codePoint: number) => 0 | 1 | 2
 
 const isMark = (text: string) => /[\p{Mn}\p{Me}\p{Cf}\p{Default_Ignorable_Code_Point}]/u.test(text)
@@ -26,7 +29,10 @@ const terminals: Readonly<Record<string, Widths>> = {
   'whatever is not ASCII is wide': widthsOf(2, 2),
 }
 
-/** A provider as xterm.js wants it: bits 1 and 2 are the width, bit 0 says that it joins what is before. */
+/**
+ * Creates a Unicode provider for xterm.js. Bits 1 and 2 hold the width, and bit 0 means that the character joins the
+ * preceding one.
+ */
 function provider(version: string, wcwidth: Widths) {
   const widthIn = (properties: number) => (properties >> 1) & 3
   return {
@@ -113,7 +119,7 @@ async function openOn(wcwidth: Widths, colourDepth: number, items: readonly Chat
   return { terminal, input, rows, ended, settled, written: () => written, reports: () => reports }
 }
 
-t.test('keys are reported as activity once a second, also if the report fails', async (t) => {
+t.test('key presses are reported as activity once a second, even if the report fails', async (t) => {
   let nowMs = 0
   t.capture(performance, 'now', () => nowMs)
   const { input, ended, settled, reports } = await openOn(() => 1, 1, [])
@@ -127,7 +133,7 @@ t.test('keys are reported as activity once a second, also if the report fails', 
   t.equal(reports(), 2)
 })
 
-t.test('each row stays in its place, and the cursor where one types', async (t) => {
+t.test('each row stays in place, and the cursor stays in the input', async (t) => {
   const items = symbolsInLines.map((text, i) => said(i, text))
   for (const [what, widths] of Object.entries(terminals)) {
     await t.test(what, async (t) => {
@@ -168,7 +174,7 @@ t.test(
 )
 
 t.test(
-  'colours: none where there are none, and such that can be read on black and on white',
+  'colours are omitted if unsupported, and are otherwise readable on black and on white',
   async (t) => {
     const esc = String.fromCharCode(27)
     for (const [depth, expected] of [
@@ -196,7 +202,7 @@ t.test(
   },
 )
 
-/** WCAG 2, relative luminance: of a colour among the 256 of xterm. */
+/** Returns the relative luminance (WCAG 2) of one of xterm's 256 colours. */
 function lightOf(index: number): number {
   const step = (value: number) => (value === 0 ? 0 : 55 + 40 * value)
   const cube = index - 16

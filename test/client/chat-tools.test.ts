@@ -1,4 +1,7 @@
-/** What people do in `rookery chat` beside writing, between two of them: files, reactions, edits, deletions, and what goes for a whole chat. */
+/**
+ * Tests the commands of `rookery chat` between two users: files, reactions, edits, deletions, and commands for a whole
+ * conversation.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -11,13 +14,13 @@ import { until } from '../support/until.js'
 import { callsOf } from './calls-of.js'
 import { placeForPeople } from './two-people.js'
 
-/** A pixel. */
+/** A picture of one pixel. */
 const png = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
   'base64',
 )
 
-/** Resolves when the chat shows what is meant. */
+/** Resolves with the first item in the chat that matches, once there is one. */
 function shows({ port }: ConversationView, isMeant: (item: ChatItem) => boolean) {
   return new Promise<ChatItem>((resolve) => {
     const look = () => {
@@ -56,7 +59,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
   await bens.submit('hi')
   await shows(annsChat, ({ text }) => text === 'hi')
 
-  await t.test('a file by its path, as a terminal writes it where one is dropped', async (t) => {
+  await t.test('/file takes a path as a terminal writes it for a dropped file', async (t) => {
     await t.rejects(anns.submit('/file'), { message: /Missing file/ })
     await t.rejects(anns.submit('/file none.txt'), { message: /none\.txt cannot be read/ })
     await t.rejects(anns.submit('/file ben'), { message: /is a folder/ })
@@ -77,7 +80,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
     await t.rejects(bens.submit('/save gone.txt'), { code: 'unknown-name' })
   })
 
-  await t.test('a reaction to the newest text, or the chosen one', async (t) => {
+  await t.test('/react applies to the newest message, or to the selected one', async (t) => {
     await t.rejects(anns.submit('/react'), { message: /Missing emoji/ })
     await t.rejects(anns.submit('/react nice'), { code: 'invalid-input' })
     await anns.submit('/react +1')
@@ -89,7 +92,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
     t.equal((await shows(bensChat, ({ text }) => text === 'hello')).state, undefined)
   })
 
-  await t.test('other words, in the editor or at once', async (t) => {
+  await t.test('/edit changes a message in the editor, or directly', async (t) => {
     const hello = await shows(annsChat, ({ text }) => text === 'hello')
     const wish = await anns.submit('/edit', { chosen: hello.key })
     t.strictSame(wish, { edit: hello.key, text: 'hello' })
@@ -103,7 +106,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
     matches(t, anns.view().items.at(-1), { kind: 'notice', text: 'Earlier versions:\n1. hi' })
   })
 
-  await t.test('a text goes for everybody once it is marked', async (t) => {
+  await t.test('/delete deletes a message for all members once it is selected', async (t) => {
     await anns.submit('never mind')
     await shows(bensChat, ({ text }) => text === 'never mind')
     const wish = await anns.submit('/delete')
@@ -116,7 +119,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
     }
   })
 
-  await t.test('a deleted message takes its picture and its earlier versions along', async (t) => {
+  await t.test('deleting a message also removes its picture and its earlier versions', async (t) => {
     await anns.submit('/file my\\ tea.png first secret')
     const { key } = await shows(annsChat, ({ text }) => text.endsWith('first secret'))
     await anns.submit('second secret', { edited: key })
@@ -132,14 +135,14 @@ t.test('files, reactions, edits and deletions', async (t) => {
     t.equal(gone.aborted, true)
   })
 
-  await t.test('a display name stands beside the registered one', async (t) => {
+  await t.test('a display name is shown beside the registered name', async (t) => {
     await ben.profiles.set({ displayName: 'Benedikt' })
     await bens.submit('call me so')
     while (anns.view().title === 'ben') await pause(10)
     t.equal(anns.view().title, 'ben (Benedikt)')
   })
 
-  await t.test('somebody asks to join a group, and is let in from its chat', async (t) => {
+  await t.test("a join request is accepted from the group's chat", async (t) => {
     const { key } = await ann.groups.create('Walks', ['ben'])
     const link = (await ann.groups.changeLink(key, { entry: 'by-hand' })) ?? ''
     const groupChat = await chat(ann, key, folder)
@@ -182,7 +185,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
     t.equal((await shows(ofMember, ({ text }) => text === 'rules')).actions, '/react 👍  /delete')
   })
 
-  await t.test('a secret vote is shown, and voted in', async (t) => {
+  await t.test('/vote shows a secret vote and casts a ballot', async (t) => {
     const last = () => bens.view().items.findLast(({ kind }) => kind === 'notice')?.text
     await t.rejects(bens.submit('/vote'), { message: /no secret vote/ })
     const { link } = await ann.polls.create('Tea or coffee?', ['Tea', 'Coffee'], { ageDays: 0 })
@@ -195,7 +198,7 @@ t.test('files, reactions, edits and deletions', async (t) => {
     t.match(last(), /^Your vote for 'Coffee' will be sent/)
   })
 
-  await t.test('block, archive and delete', async (t) => {
+  await t.test('blocks, archives and deletes a conversation', async (t) => {
     const withBen = async () => (await ann.conversations()).find(({ key }) => key === '@ben')
     await anns.submit('/block')
     await t.rejects(anns.submit('hello'), { message: /You have blocked 'ben'/ })

@@ -1,4 +1,4 @@
-/** The command line end to end: a local mixnet, a real node, two homes. */
+/** Tests the command line end to end, with a local mixnet, a real node and two data directories. */
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -14,7 +14,7 @@ import { startLocalFederation } from './local-federation.js'
 import { rookery, start } from './rookery.js'
 import { rookeryHere } from './rookery-here.js'
 
-t.test('from an invite to a name’s end', async (t) => {
+t.test('the life of a name, from the invite to its retirement', async (t) => {
   const folder = t.testdir()
   const passphraseFile = join(folder, 'passphrase')
   writeFileSync(passphraseFile, 'correct horse battery staple\n', { mode: 0o600 })
@@ -28,7 +28,7 @@ t.test('from an invite to a name’s end', async (t) => {
         ROOKERY_PASSPHRASE_FILE: passphraseFile,
       })
   const [alice, bob] = [of('alice'), of('bob')]
-  // `init` creates the home of bob, with the default cost of scrypt.
+  // `init` creates bob's data directory, with the default scrypt cost.
   await createCheapHome(join(folder, 'alice'), 'correct horse battery staple')
 
   const init = ['init', '--invite', node.invite, '--mixnet', 'local', '--mixnet-api', apiUrl]
@@ -149,7 +149,7 @@ async function draftIn(folder: string, name: string) {
   }
 }
 
-/** Runs the manual's example of `connect` as it stands there. */
+/** Runs the manual's example of `connect` as it is printed there. */
 async function runExample(folder: string, invite: string, apiUrl: string) {
   const example = exampleOf('docs/library.md', 'await connect(')
   const compiled = new URL('../../', import.meta.url).href

@@ -1,4 +1,4 @@
-/** The command line without a network: help, bad input, exit codes, what is printed where. */
+/** Tests the command line without a network: help, bad input, exit codes, and which stream gets which output. */
 import { once } from 'node:events'
 import { chmodSync, existsSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
@@ -37,7 +37,7 @@ t.test('help and version go to stdout', async (t) => {
 })
 
 t.test(
-  'bad input: exit code 2, a sentence on stderr, nothing on stdout, nothing changed',
+  'bad input gives exit code 2 and an error on stderr, prints no stdout and changes nothing',
   async (t) => {
     const home = join(t.testdir(), 'home')
     const local = ['--mixnet', 'local', '--mixnet-api', 'http://127.0.0.1:9/api']
@@ -89,7 +89,7 @@ t.test(
   },
 )
 
-t.test('--json: one object on stdout, whatever happens', async (t) => {
+t.test('--json always prints exactly one object on stdout', async (t) => {
   const home = join(t.testdir(), 'home')
   const ended = await rookery(['lookup', 'alice', '--json'], { ROOKERY_HOME: home })
   t.equal(ended.exitCode, 2)
@@ -97,7 +97,7 @@ t.test('--json: one object on stdout, whatever happens', async (t) => {
   t.equal(ended.stdout.trim().split('\n').length, 1)
 })
 
-t.test('whoami: of an empty home, by flag and by environment', async (t) => {
+t.test('whoami shows an empty data directory, given by option or by environment variable', async (t) => {
   const home = madeHome(join(t.testdir(), 'home'))
   const told = await rookery(['whoami', '--home', home])
   t.equal(told.exitCode, 0)
@@ -108,13 +108,13 @@ t.test('whoami: of an empty home, by flag and by environment', async (t) => {
   matches(t, passedOn, { exitCode: 0, stdout: `${invite}\n`, stderr: '' })
 })
 
-t.test('an option that is given twice: the last one counts', async (t) => {
+t.test('if an option is given twice, the last value applies', async (t) => {
   const home = madeHome(join(t.testdir(), 'home'))
   const ended = await rookeryHere(['whoami', '--home', '/nonexistent', '--home', home, '--json'])
   matches(t, ended.json(), { ok: true, home })
 })
 
-t.test('a home that is used elsewhere, open to others, or damaged: exit code 1', async (t) => {
+t.test('a data directory that is in use, readable by others or damaged gives exit code 1', async (t) => {
   const folder = madeHome(join(t.testdir(), 'home'))
   const home = openHome({ folder, create: false, passphrase: async () => '' })
   const locked = await rookeryHere(['whoami', '--home', folder, '--timeout', '0.1'])
@@ -129,7 +129,7 @@ t.test('a home that is used elsewhere, open to others, or damaged: exit code 1',
   matches(t, damaged.json(), { error: { code: 'damaged' } })
 })
 
-t.test('passphrases: from a file only, when nobody is at a terminal', async (t) => {
+t.test('without a terminal, passphrases are read only from a file', async (t) => {
   const folder = t.testdir({ empty: '\n', good: 'correct horse\n', other: 'wrong horse' })
   const home = madeHome(join(folder, 'home'))
   const register = (...more: string[]) => rookery(['register', 'alice', '--home', home, ...more])
@@ -142,7 +142,7 @@ t.test('passphrases: from a file only, when nobody is at a terminal', async (t) 
     exitCode: 2,
     stderr: /is empty/,
   })
-  // The right one gets as far as the mixnet, which is not there.
+  // With the right passphrase, the command gets as far as the mixnet, which is unreachable.
   const good = join(folder, 'good')
   chmodSync(good, 0o644)
   const unreachable = await register('--passphrase-file', good, '--timeout', '1.0005')
@@ -156,7 +156,7 @@ t.test('passphrases: from a file only, when nobody is at a terminal', async (t) 
 })
 
 t.test(
-  'a name is given up at a terminal when it is typed again',
+  'at a terminal, retire asks the user to type the name again',
   { skip: noTerminal },
   async (t) => {
     const folder = t.testdir({ passphrase: 'correct horse\n' })
@@ -165,7 +165,7 @@ t.test(
     const env = { ROOKERY_PASSPHRASE_FILE: join(folder, 'passphrase'), ROOKERY_TIMEOUT: '1' }
     const retire = ['retire', '@Zoe', '--home', home]
     const answered = (type: string) => inTerminal(retire, env, [{ when: 'type the name: ', type }])
-    // What goes on gets as far as the mixnet, which is not there.
+    // A confirmed command gets as far as the mixnet, which is unreachable.
     const cannotConnect = { exitCode: 5, shown: /(cannot|could not) be reached/ }
     matches(t, await answered('bob\r'), {
       exitCode: 2,
@@ -180,8 +180,8 @@ t.test(
   },
 )
 
-t.test('Ctrl-C ends it, cleanly and soon', async (t) => {
-  // A nym-api that takes the connection and never answers.
+t.test('Ctrl-C ends a command cleanly and promptly', async (t) => {
+  // A nym-api that accepts the connection and never responds.
   const server = createServer()
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
@@ -198,7 +198,7 @@ t.test('Ctrl-C ends it, cleanly and soon', async (t) => {
   t.equal((await rookery(['whoami', '--home', home])).exitCode, 0, 'the lock is free')
 })
 
-t.test('whoever waits is told what for', async (t) => {
+t.test('a waiting command reports what it is waiting for', async (t) => {
   const server = createServer()
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')

@@ -1,4 +1,4 @@
-/** What time it is, by clocks that differ, are set, or stand still while the computer sleeps. */
+/** Tests the estimate of the current time when clocks differ, are changed, or stand still while the computer sleeps. */
 import t from 'tap'
 import {
   type ClockSeen,
@@ -11,10 +11,10 @@ const second = 1_000
 const day = 86_400 * second
 const startMs = 1_000 * day
 
-/** A node that was met at the start, whose clock was ahead of ours by so much. */
+/** Returns a sample taken at the start from a node whose clock was `offsetMs` ahead of the local one. */
 const met = (offsetMs: number): ClockSeen => ({ aheadMs: -offsetMs, atMs: 0, wallAtMs: startMs })
 
-t.test('the time of the nodes, where this computer’s is another', (t) => {
+t.test('uses the time of the nodes if the local clock differs from it', (t) => {
   const cases: [what: string, offsets: number[], aheadMs: number][] = [
     ['nobody was met', [], 0],
     ['all agree', [0, 0, 0], 0],
@@ -32,7 +32,7 @@ t.test('the time of the nodes, where this computer’s is another', (t) => {
   t.end()
 })
 
-t.test('what has happened to the clock since a node was met', (t) => {
+t.test('accounts for changes of the local clock since a node was sampled', (t) => {
   const hour = 3_600 * second
   const cases: [what: string, offsetMs: number, setByMs: number, aheadMs: number][] = [
     ['it was set right', 20_000 * day, 20_000 * day, 0],
@@ -48,7 +48,7 @@ t.test('what has happened to the clock since a node was met', (t) => {
   t.end()
 })
 
-t.test('the earliest time that it can be, until a node is met again', (t) => {
+t.test('estimates the earliest possible time until a node is sampled again', (t) => {
   const cases: [what: string, offsetMs: number, setByMs: number, aheadMs: number][] = [
     ['nothing has happened', 0, 0, 0],
     ['it was put ahead, or the computer slept', 0, 60 * day, -60 * day],
@@ -66,7 +66,7 @@ t.test('the earliest time that it can be, until a node is met again', (t) => {
   t.end()
 })
 
-t.test('one node that is met again shows that the clock was set, and others stay silent', (t) => {
+t.test('one new sample shows that the local clock was changed, even if other nodes are silent', (t) => {
   const local = { wallMs: startMs, elapsedMs: 0 }
   const seen = new ClocksSeen({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
   for (const node of ['a', 'b', 'c']) seen.note(node, 0)
@@ -80,7 +80,7 @@ t.test('one node that is met again shows that the clock was set, and others stay
   t.end()
 })
 
-t.test('a computer that sleeps every night knows the time by the node that it met last', (t) => {
+t.test('a computer that sleeps every night takes the time from the node it sampled last', (t) => {
   const night = 8 * 3_600 * second
   const local = { wallMs: startMs, elapsedMs: 0 }
   const seen = new ClocksSeen({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
@@ -95,7 +95,7 @@ t.test('a computer that sleeps every night knows the time by the node that it me
   t.end()
 })
 
-t.test('a node is asked for its time again once a wrong clock was put right', (t) => {
+t.test('a new sample is needed after a wrong clock has been corrected', (t) => {
   const cases: [what: string, aheadMs: number, jumpMs: number, isDoubtful: boolean][] = [
     ['nothing has happened', 0, 0, false],
     ['it slept for a night', 0, 10 * 3_600 * second, false],

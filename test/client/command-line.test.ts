@@ -1,4 +1,6 @@
-/** What the three programs understand alike: help, slips, completion, and commands to copy. */
+/**
+ * Tests what the three programs share: help, suggestions for typos, shell completion, and commands printed for copying.
+ */
 import { execFile } from 'node:child_process'
 import { chmodSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,7 +15,7 @@ import { program, rookery } from './rookery.js'
 
 const run = promisify(execFile)
 
-t.test('questions', (t) => {
+t.test('the words help and version are rewritten to --help and --version', (t) => {
   const asked = (typed: string) => withQuestions(typed.split(' ')).join(' ')
   t.equal(asked('help'), '--help')
   t.equal(asked('help group create'), 'group create --help')
@@ -22,7 +24,7 @@ t.test('questions', (t) => {
   t.end()
 })
 
-t.test('the nearest word is meant, if it is near', (t) => {
+t.test('suggests the nearest word for a typo, if it is close enough', (t) => {
   const commands = [
     'init',
     'register',
@@ -55,7 +57,7 @@ t.test('the nearest word is meant, if it is near', (t) => {
   t.end()
 })
 
-t.test('what yargs says, with what was meant', (t) => {
+t.test('errors from yargs get a suggestion for the typo', (t) => {
   const help = `rookery <command>
 
 Commands:
@@ -87,7 +89,7 @@ Options:
   t.end()
 })
 
-t.test('a proposed command works as printed, for the home that was given', (t) => {
+t.test('a suggested command works as printed, with the --home that was given', (t) => {
   const folder = "/tmp/Ann's home"
   const home = `--home '/tmp/Ann'\\''s home'`
   const table: readonly (readonly [sentence: string, printed: string])[] = [
@@ -114,7 +116,7 @@ t.test('a proposed command works as printed, for the home that was given', (t) =
   t.end()
 })
 
-t.test('a shell completes commands and options by Tab', async (t) => {
+t.test('a shell completes commands and options on Tab', async (t) => {
   const folder = t.testdir({ rookery: `#!/bin/sh\nexec '${process.execPath}' '${program}' "$@"\n` })
   chmodSync(join(folder, 'rookery'), 0o755)
   const { stdout: script } = await rookery(['completion', 'bash'])

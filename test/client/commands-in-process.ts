@@ -1,4 +1,4 @@
-/** `rookery` in this process, in a home of its own, at a mixnet in memory. */
+/** Runs `rookery` commands in this process, with their own data directory and the in-memory mixnet. */
 import { join } from 'node:path'
 import type { ExitCode } from '../../client/cli/exit-codes.js'
 import type { ProgramOptions } from '../../client/cli/program.js'
@@ -16,21 +16,24 @@ export interface Done {
   readonly exitCode: ExitCode
   readonly stdout: string
   readonly stderr: string
-  /** What nodes were asked meanwhile. */
+  /** The requests that were sent to nodes while the command ran. */
   readonly asked: readonly RequestBody[]
 }
 
 export interface Commands {
   run(...words: readonly string[]): Promise<Done>
-  /** The same, with a text on stdin. */
+  /** Runs a command with the given text on stdin. */
   pipe(stdin: string, ...words: readonly string[]): Promise<Done>
-  /** Runs one that stays. @returns how to stop it, once it is online */
+  /**
+   * Starts a long-running command.
+   * @returns A function that stops the command, as soon as the command is online.
+   */
   stay(...words: readonly string[]): Promise<() => Promise<Done>>
-  /** From now on what this home asks is lost where this says so. */
+  /** Drops all further requests from this data directory for which `isLost` returns true. */
   losing(isLost: (body: RequestBody) => boolean): void
 }
 
-/** @param name of the home's owner, who has not claimed it yet */
+/** @param name The user of the data directory. The name is not registered yet. */
 export function commandsOf(
   t: { teardown(run: () => unknown): void },
   place: Place,

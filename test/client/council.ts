@@ -1,4 +1,4 @@
-/** A client and several hand-made members that know of each other; the invite names the first only. */
+/** A client and several fake member nodes that know each other. The invite names only the first. */
 import type { Client } from '../../client/core/connect.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
@@ -7,22 +7,22 @@ import { claim, type Rig, rig } from './rig.js'
 import type { SmallFederationOptions } from './small-federation.js'
 
 export interface Council extends Rig {
-  /** By the index of their keys. */
+  /** The nodes, ordered by the index of their keys. */
   readonly nodes: readonly HandMadeNode[]
-  /** What each says instead of the truth; may be changed at any time. */
+  /** For each node, a function that rewrites its honest responses. The map may be changed at any time. */
   readonly twists: Map<number, Twist>
-  /** How many manifests each knows; all of them when absent. */
+  /** The number of manifests that each node knows. A node without an entry knows all of them. */
   readonly epochs: Map<number, number>
-  /** Who has not settled. */
+  /** The nodes that have not settled in their newest epoch. */
   readonly unsettled: Set<number>
-  /** Of these members alone, or of all. */
+  /** Stores a certificate at the given members, or at all members if none is given. */
   hold(certificate: Certificate, ...members: readonly number[]): void
   at(node: number): HandMadeNode
-  /** A client with this council's patience: silence costs little. */
+  /** Connects a client with short timeouts, so that a silent node costs little time. */
   enter(options?: Parameters<Rig['connect']>[0]): Promise<Client>
 }
 
-/** Long enough for a busy machine, short enough to be waited for. */
+/** The time allowed for one node: long enough for a busy machine, and short enough for a test to wait for. */
 const nodeShareMs = 2_500
 
 export async function council(
@@ -79,7 +79,7 @@ const notReady: ResponseBody = {
   retryAfterMs: 0,
 }
 
-/** Registrations of one name: a claim, and updates that follow each other. */
+/** Returns a chain of certificates for one name: a claim, followed by successive updates. */
 export function history(
   federation: Rig['federation'],
   name: string,

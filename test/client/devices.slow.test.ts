@@ -1,4 +1,6 @@
-/** Devices and backups end to end: the in-memory mixnet, a real node, a home for each device. */
+/**
+ * Tests devices and backups end to end, with the in-memory mixnet, a real node and a data directory for each device.
+ */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -16,7 +18,7 @@ t.test('devices and backups', async (t) => {
   t.equal((await alice('send', 'bob', 'hello there 42')).exitCode, 0)
   t.strictSame(textsOf(await bob('inbox', '--json')), ['hello there 42'])
 
-  await t.test('a second device: asked for, added, and in what is said from then on', async (t) => {
+  await t.test('a second device is requested and added, and receives the messages sent afterwards', async (t) => {
     const alicePhone = await homes.join('alice-phone')
     const asked = await alicePhone('devices', 'request', 'alice', '--json')
     const { code } = asked.json() as { code: string }
@@ -40,7 +42,7 @@ t.test('devices and backups', async (t) => {
       stdout: /already added/,
     })
     matches(t, await alicePhone('login'), { exitCode: 0 })
-    // The desk has the owner key and is in the conversation: it lets the phone in.
+    // The first device has the owner key and is in the conversation, so it adds the phone.
     for (
       let tries = 0;
       (await alicePhone('inbox', '--all', '--json')).stdout.includes('"conversations":[]');
@@ -64,7 +66,7 @@ t.test('devices and backups', async (t) => {
     matches(t, await alicePhone('login'), { exitCode: 4 })
   })
 
-  await t.test('a backup is a new device, with what was said', async (t) => {
+  await t.test('a restored backup is a new device with the message history', async (t) => {
     const file = join(folder, 'bob.backup')
     matches(t, await bob('export', file, '--json'), { exitCode: 0 })
     t.notOk(readFileSync(file).includes('alice'))

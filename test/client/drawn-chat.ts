@@ -1,4 +1,4 @@
-/** A chat's screen without a terminal: what is drawn, and keys as a terminal sends them. */
+/** Renders the chat screen without a terminal, and feeds it keys as a terminal sends them. */
 import { PassThrough } from 'node:stream'
 import { readKeyboard } from '../../client/tui/terminal/keyboard.js'
 import type { Row } from '../../client/tui/terminal/painter.js'
@@ -30,11 +30,11 @@ interface Drawn {
   readonly ended: string[]
   readonly olderAsked: () => number
   answer(how: () => Promise<Wish>): void
-  /** What the last submission was about. */
+  /** Returns the selected or edited message that the last submission referred to. */
   readonly about: () => About | undefined
 }
 
-/** Lets the screen draw what the last event changed. */
+/** Waits until the screen has rendered the changes from the last event. */
 export const drawn = () => new Promise<void>((resolve) => setImmediate(() => setImmediate(resolve)))
 
 export function draw(

@@ -1,4 +1,4 @@
-/** A deleted row leaves nothing in a home's database or its journal. */
+/** A deleted row leaves no trace in the database of a data directory, or in its journal. */
 import { randomBytes } from 'node:crypto'
 import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +11,10 @@ import { until } from '../support/until.js'
 
 const name = 'rookery.db'
 
-/** Stores a row that spans several pages. @returns samples from all over its content */
+/**
+ * Stores a row that spans several pages.
+ * @returns Samples from all parts of its content.
+ */
 function insertRow(database: HomeDatabase): Buffer[] {
   const sealed = randomBytes(15_000)
   database.prepare("INSERT INTO message_rows VALUES (x'01', x'02', NULL, NULL, ?)").run(sealed)
@@ -35,7 +38,7 @@ function openAsReleased(path: string): HomeDatabase {
   return database
 }
 
-t.test('a deleted row is in no file while the home is still open', (t) => {
+t.test('a deleted row is in no file, even while the database is still open', (t) => {
   const folder = t.testdir()
   const database = openDatabase(join(folder, name))
   const samples = insertRow(database)

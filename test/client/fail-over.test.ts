@@ -1,4 +1,7 @@
-/** Owners among several nodes: some lag, some are gone, members are replaced, and nothing is signed twice. */
+/**
+ * Tests name changes across several nodes, when some lag or are down and members are replaced. No change may be signed
+ * twice.
+ */
 import t from 'tap'
 import type { Memory } from '../../client/core/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -24,7 +27,7 @@ const idsOf = (all: readonly Registration[]) => new Set(all.map(({ id }) => byte
 const silentAbout = (kind: string) => (truth: ResponseBody) =>
   truth.kind === kind ? undefined : truth
 
-/** Resolves when the members that the client remembers are this many. */
+/** Resolves when the client has stored at least `count` nodes. */
 async function haveMet(
   place: { memory: { loadNodes(): Promise<readonly object[]> } },
   count: number,
@@ -34,7 +37,7 @@ async function haveMet(
   }
 }
 
-t.test('all members are met after connecting, and asked in the next run', async (t) => {
+t.test('all members are discovered after connecting, and used in the next run', async (t) => {
   const place = await council(t)
   const client = await place.enter()
   await haveMet(place, 4)
@@ -50,7 +53,7 @@ t.test('all members are met after connecting, and asked in the next run', async 
 })
 
 t.test(
-  'who was silent is asked after the others, in the next run too, until it answers',
+  'a node that was silent is asked last, also in the next run, until it answers',
   async (t) => {
     const place = await council(t)
     let silences: Readonly<Record<string, number>> = {}
@@ -81,7 +84,7 @@ t.test(
   },
 )
 
-t.test('an invite with several addresses, the first of which is dead', async (t) => {
+t.test('connects with an invite whose first address is dead', async (t) => {
   const place = await council(t)
   const addresses = [place.at(3).address, place.at(1).address]
   await place.at(3).close()
@@ -90,7 +93,7 @@ t.test('an invite with several addresses, the first of which is dead', async (t)
   matches(t, await client.lookup('alice'), { status: 'absent', node: place.at(1).address })
 })
 
-t.test('the answer to a registration is lost, and another node knows its outcome', async (t) => {
+t.test('if the response to a registration is lost, another node supplies the outcome', async (t) => {
   const place = await council(t)
   const client = await place.enter()
   await haveMet(place, 4)
@@ -105,7 +108,7 @@ t.test('the answer to a registration is lost, and another node knows its outcome
   t.equal(await place.memory.loadDraft('alice'), undefined)
 })
 
-t.test('pending at a node that is cut off: another one decides the same bytes', async (t) => {
+t.test('a registration that is pending at an isolated node is decided, unchanged, at another', async (t) => {
   const place = await council(t)
   const client = await place.enter()
   await haveMet(place, 4)
@@ -124,7 +127,7 @@ t.test('pending at a node that is cut off: another one decides the same bytes', 
   t.ok(registrationsHeard(place.nodes.slice(1)).length > 0)
 })
 
-t.test('a decision that one node pushes ends the wait at another', async (t) => {
+t.test('a decision pushed by one node ends the wait at another', async (t) => {
   const place = await council(t)
   const client = await place.enter({ nodeShareMs: 400 })
   await haveMet(place, 4)
@@ -150,7 +153,7 @@ t.test('a decision that one node pushes ends the wait at another', async (t) => 
   t.equal(idsOf(registrationsHeard(place.nodes)).size, 1)
 })
 
-t.test('a name that is being decided for somebody else is waited for', async (t) => {
+t.test('waits for a name that is being decided for another user', async (t) => {
   const place = await council(t, { members: 1 })
   const certificate = place.federation.certify(claim(place.federation, 'alice'))
   const client = await place.enter()
@@ -166,7 +169,7 @@ t.test('a name that is being decided for somebody else is waited for', async (t)
   t.equal(registrationsHeard(place.nodes).length, 0, 'and no rival is signed')
 })
 
-t.test('a rotation that was signed twice, and decided in its first signing', async (t) => {
+t.test('handles a rotation that was signed twice and decided in its first version', async (t) => {
   let stale = 0
   const place = await council(t, { members: 1, epochs: 3 })
   place.epochs.set(0, 1)
@@ -176,7 +179,7 @@ t.test('a rotation that was signed twice, and decided in its first signing', asy
     if (body.kind !== 'register' || body.registration.action !== 'rotate') return truth
     stale += 1
     if (stale === 1) {
-      // Decided by others meanwhile, in an epoch that this node has just left.
+      // The other members have decided it meanwhile, in an epoch that this node has just left.
       place.epochs.set(0, 3)
       const sentence = 'The registration names epoch 0: sign again.'
       return { kind: 'refusal', code: 'old-epoch', sentence, retry: false, retryAfterMs: 0 }
@@ -194,14 +197,14 @@ t.test('a rotation that was signed twice, and decided in its first signing', asy
   t.equal(stale, 2)
 })
 
-t.test('a node that lags is noticed, and another one asked', async (t) => {
+t.test('detects a node that lags, and asks another', async (t) => {
   const place = await council(t)
   const client = await place.enter()
   await haveMet(place, 4)
   const { certificate } = await client.register('alice')
   place.hold(certificate)
   const rotated = await client.rotate('alice')
-  // The node that was asked is gone; the next one has not heard of the rotation, the others have.
+  // The node that was asked is down. The next one does not know of the rotation, but the others do.
   place.hold(rotated.certificate, 2, 3)
   await place.at(0).close()
   matches(t, await client.lookup('alice'), { status: 'held', holder: { sequence: 1 } })
@@ -210,7 +213,7 @@ t.test('a node that lags is noticed, and another one asked', async (t) => {
   t.ok(place.events.some((one) => one.kind === 'next-node' && one.reason.code === 'outdated'))
 })
 
-t.test('members are replaced, one epoch after the other', async (t) => {
+t.test('follows the replacement of members over several epochs', async (t) => {
   const seats = [
     [0, 1, 2, 3],
     [0, 1, 2, 4],
@@ -225,7 +228,7 @@ t.test('members are replaced, one epoch after the other', async (t) => {
   const [first] = history(place.federation, 'bob', 1)
   if (first === undefined) throw new RangeError('no history')
   place.hold(certificate)
-  // An answer from the newest epoch shows the client that there is one.
+  // A response from the newest epoch shows the client that this epoch exists.
   matches(t, await client.lookup('carol'), { status: 'absent', absence: { epoch: 2 } })
   await haveMet(place, 7)
   for (const gone of [0, 1, 2, 3]) await place.at(gone).close()
@@ -238,7 +241,7 @@ t.test('members are replaced, one epoch after the other', async (t) => {
   })
 })
 
-t.test('an invite to a mirror leads to members before anything is asked', async (t) => {
+t.test('with an invite to a mirror, members are discovered before the first request', async (t) => {
   const place = await council(t, { members: 4, seats: [[0, 1, 2]] })
   const client = await place.enter({ addresses: [place.at(3).address] })
   matches(t, await client.lookup('alice'), { status: 'absent' })
@@ -246,7 +249,7 @@ t.test('an invite to a mirror leads to members before anything is asked', async 
   t.notOk(place.events.some(({ kind }) => kind === 'misbehaviour'))
 })
 
-t.test('a node that has no address yet is not kept in mind', async (t) => {
+t.test('a node that has no address yet is not stored', async (t) => {
   const place = await council(t, { members: 2 })
   place.twists.set(0, (truth) => {
     if (truth.kind !== 'presence') return truth
@@ -261,7 +264,7 @@ t.test('a node that has no address yet is not kept in mind', async (t) => {
   t.equal((await place.memory.loadNodes()).length, 2)
 })
 
-t.test('silent about everything but Hello: the next one is asked', async (t) => {
+t.test('fails over from a node that answers only Hello', async (t) => {
   const place = await council(t)
   const client = await place.enter({ nodeShareMs: 400 })
   await haveMet(place, 4)
@@ -269,7 +272,7 @@ t.test('silent about everything but Hello: the next one is asked', async (t) => 
   matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
-t.test('a mirror leaves it to members to say that nobody holds a name', async (t) => {
+t.test('a mirror leaves it to members to confirm that a name is unregistered', async (t) => {
   const place = await council(t)
   const client = await place.enter()
   await haveMet(place, 4)
@@ -293,7 +296,7 @@ t.test('a mirror leaves it to members to say that nobody holds a name', async (t
   })
 })
 
-t.test('nodes that never stop telling of others have told of some', async (t) => {
+t.test('nodes from an unfinished list of presences are still discovered', async (t) => {
   const place = await council(t, { members: 2 })
   place.twists.set(0, (truth, { body }) => {
     if (truth.kind !== 'presence' || body.kind !== 'presence') return truth
@@ -305,7 +308,7 @@ t.test('nodes that never stop telling of others have told of some', async (t) =>
   matches(t, await client.lookup('alice'), { status: 'absent', node: place.at(1).address })
 })
 
-t.test('mirrors that a liar makes up stand behind who is in the invite', async (t) => {
+t.test('mirrors invented by a lying node rank behind the nodes in the invite', async (t) => {
   const place = await council(t)
   const nodes = Array.from({ length: 60 }, (_, i) => strange(place.federation, i))
   place.twists.set(0, (truth) => {
@@ -321,7 +324,7 @@ t.test('mirrors that a liar makes up stand behind who is in the invite', async (
   t.strictSame(given, [place.at(0).address], 'none of them was asked')
 })
 
-/** Somebody whom nobody has ever heard of. */
+/** Returns the presence of an invented mirror that no other node knows. */
 function strange(federation: Rig['federation'], i: number): Presence {
   const signer = ed25519Signer(Uint8Array.of(...filled(9, 31), i))
   const { bytes: _, signature: __, ...member } = federation.presence(0, `nobody${i}`)

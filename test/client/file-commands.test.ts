@@ -1,4 +1,7 @@
-/** Files by commands: sent, shown, saved, and what cannot be. In the process that has the home open, and through another one. */
+/**
+ * Tests sending, showing and saving files by command, and invalid input, both in the process that has the data
+ * directory open and through another one.
+ */
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,7 +15,7 @@ import { fourMembers } from './four-members.js'
 
 const jsonOf = ({ stdout }: Done) => JSON.parse(stdout)
 
-t.test('files to a name and a group', async (t) => {
+t.test('sends files to a name and to a group', async (t) => {
   const place = await fourMembers(t)
   const [ann, ben] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'ben')]
   matches(t, await ann.run('register', 'ann'), { exitCode: 0 })
@@ -36,7 +39,7 @@ t.test('files to a name and a group', async (t) => {
     t.ok(picture.equals(readFileSync(path)))
   })
 
-  await t.test('a photo does not say where it was taken, unless somebody wants that', async (t) => {
+  await t.test("a photo's location is removed unless the user asks to keep it", async (t) => {
     const photo = readFileSync(repositoryFile('test/fixtures/photos/lake.webp'))
     writeFileSync(at('photo.webp'), photo)
     const got = async (...options: string[]) => {
@@ -53,7 +56,7 @@ t.test('files to a name and a group', async (t) => {
     matches(t, broken, { exitCode: 2, stderr: /cannot remove its location.*--keep-details/ })
   })
 
-  await t.test('a large picture leaves small, unless somebody wants the original', async (t) => {
+  await t.test('a large picture is scaled down unless the user asks for the original', async (t) => {
     const png = new PNG({ width: 2_000, height: 100 })
     png.data = randomBytes(png.data.length)
     const large = PNG.sync.write(png)
@@ -67,7 +70,7 @@ t.test('files to a name and a group', async (t) => {
     matches(t, await sent('--original'), whole)
   })
 
-  await t.test('several at once, and the newest one', async (t) => {
+  await t.test('sends several files at once, and saves the newest', async (t) => {
     const several = ['--file', at('tea.txt'), '--file', at('way.txt')]
     const two = await ann.run('send', 'ben', 'Two of them', ...several, '--json')
     matches(t, jsonOf(two), {
@@ -85,7 +88,7 @@ t.test('files to a name and a group', async (t) => {
     matches(t, await ben.run('inbox', '--json'), { stdout: /"name":"tea.txt"/ })
   })
 
-  await t.test('in a group', async (t) => {
+  await t.test('sends and saves a file in a group', async (t) => {
     matches(t, await ann.run('group', 'create', 'Walks', 'ben'), { exitCode: 0 })
     const sent = await ann.run('send', '--group', 'Walks', '--file', at('way.txt'))
     matches(t, sent, { exitCode: 0 })
@@ -95,7 +98,7 @@ t.test('files to a name and a group', async (t) => {
     t.equal(saved.stdout, `${at('group.txt')}\n`)
   })
 
-  await t.test('nothing is written over, unless somebody says so', async (t) => {
+  await t.test('no file is overwritten without --force', async (t) => {
     const before = readFileSync(at('tea.txt'), 'utf8')
     const onto = ['save', 'ann', 'way.txt', '--to', at('tea.txt')]
     matches(t, await ben.run(...onto), {
@@ -118,7 +121,7 @@ t.test('files to a name and a group', async (t) => {
     t.notOk(readdirSync(folder).some((name) => name.endsWith('.part')))
   })
 
-  await t.test('what is no file to send is refused before anybody is asked', async (t) => {
+  await t.test('a path that cannot be sent is rejected before any request', async (t) => {
     writeFileSync(at('large.bin'), Buffer.alloc(fileSizeMax + 1))
     mkdirSync(at('folder'))
     const refused: [words: string[], stderr: RegExp][] = [
@@ -138,7 +141,7 @@ t.test('files to a name and a group', async (t) => {
     }
   })
 
-  await t.test('names and content of any kind', async (t) => {
+  await t.test('handles unusual file names and content', async (t) => {
     const strange = 'a\u001b[31m\nb\u202egpj.txt'
     writeFileSync(at(strange), '')
     matches(t, await ann.run('send', 'ben', '--file', at(strange)), { exitCode: 0 })
@@ -150,13 +153,13 @@ t.test('files to a name and a group', async (t) => {
   })
 
   for (const stop of stops) matches(t, await stop(), { exitCode: 0 })
-  await t.test('by commands that open the home themselves', async (t) => {
+  await t.test('works when each command opens the data directory itself', async (t) => {
     const sent = await ann.run('send', 'ben', '--file', at('way.txt'))
     matches(t, sent, { exitCode: 0, stdout: 'stored\n' })
   })
 })
 
-t.test('out of reach a file waits, and login sends it', async (t) => {
+t.test('a file waits while nodes are unreachable, and login sends it', async (t) => {
   const place = await fourMembers(t)
   const [ann, ben] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'ben')]
   matches(t, await ann.run('register', 'ann'), { exitCode: 0 })

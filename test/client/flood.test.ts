@@ -1,4 +1,4 @@
-/** Strangers flood a mailbox, and the texts of friends arrive all the same. */
+/** Messages from contacts still arrive while strangers flood a mailbox. */
 import { createHash, randomBytes } from 'node:crypto'
 import t from 'tap'
 import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
@@ -7,7 +7,7 @@ import { Caller, refusal } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
 import { placeForPeople } from './two-people.js'
 
-t.test('a friend gets through while strangers do not', async (t) => {
+t.test("a contact's message arrives while strangers are refused", async (t) => {
   const messagesPerName = 40
   const mailboxes = { ...defaultMailboxSettings, messagesPerName }
   const { node, open } = await placeForPeople(t, { mailboxes })

@@ -1,4 +1,4 @@
-/** Four real members in this process, over mixnet and overlay in memory, and clients of theirs. */
+/** Starts four real member nodes and their clients in this process, on an in-memory mixnet and overlay. */
 import { join } from 'node:path'
 import { type ConnectOptions, connect } from '../../client/core/connect.js'
 import { forgetfulKeys, forgetfulMemory } from '../../client/core/store-in-memory.js'
@@ -14,8 +14,8 @@ import { temporaryFolder } from './local-federation.js'
 import { hasty } from './rig.js'
 
 /**
- * Waits until each node can tell clients where all the others are. A node announces that it serves up to half a second
- * after it has started, and a name that is registered before then gets fewer home nodes.
+ * Waits until each node can give clients the addresses of all the others. A node announces that it serves up to half a
+ * second after it has started, and a name that is registered before then gets fewer home nodes.
  */
 export function untilAllKnowEachOther(nodes: readonly RunningNode[]): Promise<void> {
   const servingPeers = (node: RunningNode) =>
@@ -26,7 +26,7 @@ export function untilAllKnowEachOther(nodes: readonly RunningNode[]): Promise<vo
   )
 }
 
-/** @param clock of the nodes */
+/** @param clock The clock of the nodes. */
 export async function fourMembers(t: { teardown(run: () => unknown): void }, clock = Date.now) {
   const folder = temporaryFolder('rookery-four-')
   t.teardown(folder.remove)

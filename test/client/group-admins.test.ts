@@ -1,4 +1,4 @@
-/** `rookery group admins`, and the other commands in a group with admins. */
+/** Tests `rookery group admins`, and the other commands in a group with admins. */
 import t from 'tap'
 import { matches } from '../support/matches.js'
 import { commandsOf } from './commands-in-process.js'
@@ -36,7 +36,7 @@ t.test('commands show and change roles', async (t) => {
     matches(t, await stop(), { exitCode: 0 })
   })
 
-  await t.test('another member is refused', async (t) => {
+  await t.test('a member who is not an admin is refused', async (t) => {
     matches(t, await ben.run('inbox'), { exitCode: 0 })
     matches(t, await ben.run('group', 'accept', 'Ruled'), { exitCode: 0 })
     matches(t, await ben.run('group', 'show', 'Ruled'), { stdout: /admins +ann\n/ })

@@ -1,6 +1,6 @@
 /**
- * A node made by hand on the in-memory network: it knows the truth of its small federation, and says
- * whatever the test makes of it.
+ * A fake node on the in-memory network. It computes honest responses for its small federation, and the test can rewrite
+ * them.
  */
 
 import type { Answerer, SenderTag } from '../../client/mixnet/carrier.js'
@@ -20,21 +20,21 @@ import type { SmallFederation } from './small-federation.js'
 export interface HandMadeNode {
   readonly address: string
   readonly member: number
-  /** As it stands now. */
+  /** Returns the node's current presence. */
   presence(): Presence
-  /** Newest certificate by name. */
+  /** The newest certificate of each name. */
   readonly names: Map<string, Certificate>
-  /** Every request in order of arrival, repeats included. */
+  /** All requests in order of arrival, including retransmissions. */
   readonly heard: Request[]
-  /** Every request once, in order of first arrival. */
+  /** Returns each request once, in order of first arrival. */
   asked(): Request[]
-  /** The bytes as they came. */
+  /** The raw bytes of the received requests. */
   readonly heardBytes: Uint8Array[]
-  /** Says something unasked to whoever asked last. */
+  /** Pushes a message to the client that sent the last request. */
   push(body: ResponseBody): Promise<void>
-  /** Says something unasked to one of those who have asked. */
+  /** Pushes a message to the client with the given sender tag. */
   pushTo(asker: SenderTag, body: ResponseBody): Promise<void>
-  /** Hears the next requests and says nothing. */
+  /** Records the next `count` requests without responding to them. */
   ignoreNext(count: number): void
   close(): Promise<void>
 }
@@ -43,17 +43,17 @@ export interface HandMadeNodeOptions {
   readonly network: MemoryNetwork
   readonly federation: SmallFederation
   readonly member?: number
-  /** How many manifests it knows and how many it puts into one Hello. */
+  /** Returns the number of manifests that the node knows. `manifestsPerHello` limits how many one Hello carries. */
   readonly epochs?: () => number
   readonly manifestsPerHello?: number
   readonly nowMs?: () => number
-  /** Whom it tells of beside itself. */
+  /** Returns the presences that the node lists besides its own. */
   readonly others?: () => readonly Presence[]
-  /** Whether it says that it has settled in its newest epoch. */
+  /** Returns whether the node reports that it has settled in its newest epoch. */
   readonly settled?: () => boolean
-  /** Turns the truth into what is said; undefined says nothing. */
+  /** Rewrites each honest response. If it returns undefined, the node does not respond. */
   readonly twist?: Twist
-  /** Hears no request before it comes for this time; the first when absent. */
+  /** The node ignores a request until it arrives for the nth time. The default is 1. */
   readonly hearsFrom?: number
 }
 
@@ -165,7 +165,7 @@ export async function openHandMadeNode(options: HandMadeNodeOptions): Promise<Ha
       case 'ping':
         return { kind: 'ping', timeMs, sessionSeconds: 0 }
       default:
-        // It keeps no mailboxes.
+        // This node keeps no mailboxes.
         return { kind: 'refusal', code: 'not-home', sentence: 'No.', retry: false, retryAfterMs: 0 }
     }
   }

@@ -1,4 +1,4 @@
-/** A home that one process keeps open is used by every other command, through that process. */
+/** While one process keeps a data directory open, every other command runs through that process. */
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -8,10 +8,10 @@ import { homesOnNetwork, keepOnline, registered, textsOf } from './homes-on-netw
 import { inTerminal, noTerminal } from './in-terminal.js'
 import { start, unheard, unheardPlaces } from './rookery.js'
 
-/** So long that no socket can be reached by the whole path of the home. */
+/** A name so long that the socket cannot be reached by the full path of the data directory. */
 const longName = `alice-${'x'.repeat(100)}`
 
-t.test('a home that is open', async (t) => {
+t.test('commands use a data directory that another process has open', async (t) => {
   const homes = await homesOnNetwork(t)
   const { folder, env } = homes
   const alice = await homes.join(longName)
@@ -26,7 +26,7 @@ t.test('a home that is open', async (t) => {
     return staying
   }
 
-  await t.test('commands speak as if they had opened it themselves', async (t) => {
+  await t.test('commands behave as if they had opened the data directory themselves', async (t) => {
     const { exitCode, stdout, stderr } = await alice('whoami', '--json')
     const staying = await stay('login', '--stay')
     t.equal(statSync(socket).mode & 0o777, 0o600)
@@ -44,7 +44,7 @@ t.test('a home that is open', async (t) => {
     t.strictSame(textsOf(await bob('inbox', '--json')), [typed.join(' '), 'from a pipe'])
     const delivered = alice('send', 'bob', 'read?', '--wait', 'delivered')
     while (!textsOf(await bob('inbox', '--json')).includes('read?')) {
-      // It is on its way.
+      // The message has not arrived yet.
     }
     matches(t, await delivered, { exitCode: 0, stdout: 'delivered\n' })
 
@@ -68,7 +68,7 @@ t.test('a home that is open', async (t) => {
     t.notOk(existsSync(socket))
   })
 
-  await t.test('what nobody could read is new the next time', async (t) => {
+  await t.test('messages that could not be printed stay unread', async (t) => {
     const serving = start(['serve', '--home', home], env)
     await serving.prints('Ready.')
     matches(t, await bob('send', 'alice', 'unread'), { exitCode: 0 })
@@ -91,7 +91,7 @@ t.test('a home that is open', async (t) => {
   // The next three tests share this process, and the last of them stops it.
   const holder = await stay('login', '--stay', '--json')
 
-  await t.test('groups', async (t) => {
+  await t.test('group commands work', async (t) => {
     const walks = { ok: true, name: 'alice', title: 'Walks', members: ['bob'], standing: 'open' }
     matches(t, (await alice('group', 'create', 'Walks', '@Bob', '--json')).json(), walks)
     matches(t, await alice('group', 'rename', 'walks', 'Tea'), { exitCode: 0, stdout: /Tea/ })
@@ -111,7 +111,7 @@ t.test('a home that is open', async (t) => {
     matches(t, await alice('group', 'leave', 'Tea'), { exitCode: 0, stdout: /you left/ })
   })
 
-  await t.test('a chat, and a passphrase, at the terminal', { skip: noTerminal }, async (t) => {
+  await t.test('the chat and the passphrase prompt work at a terminal', { skip: noTerminal }, async (t) => {
     const chat = await inTerminal(['chat', 'bob', '--home', home], env, [
       { when: 'Write here', type: 'typed here\r' },
       { when: 'typed here  stored', type: '/quit\r' },
@@ -131,7 +131,7 @@ t.test('a home that is open', async (t) => {
     matches(t, interrupted, { exitCode: 0 })
   })
 
-  await t.test('several at once; Ctrl-C ends only the one that gets it', async (t) => {
+  await t.test('commands run concurrently, and Ctrl-C ends only the one that receives it', async (t) => {
     const watching = await stay('inbox', '--watch', '--json')
     const [sent, looked] = await Promise.all([alice('send', 'bob', 'one'), alice('lookup', 'bob')])
     matches(t, [sent, looked], [{ exitCode: 0 }, { exitCode: 0 }])
@@ -145,8 +145,8 @@ t.test('a home that is open', async (t) => {
     matches(t, await alice('group', 'list'), { exitCode: 0, stdout: /you left/ }, 'it was saved')
   })
 
-  await t.test('at a nymCHAT server', async (t) => {
-    // Registering at a nymCHAT server needs the home to itself.
+  await t.test('commands work with a nymCHAT server', async (t) => {
+    // Registering at a nymCHAT server needs exclusive access to the data directory.
     matches(t, await stopBob(), { exitCode: 0 })
     const server = homes.invite.slice(homes.invite.indexOf('@') + 1)
     const there = ['--nymchat', server]
@@ -162,7 +162,7 @@ t.test('a home that is open', async (t) => {
     matches(t, await bob(...there, 'inbox'), { exitCode: 0, stdout: 'alice_there: hello\n' })
   })
 
-  await t.test('the process that has it open ends in the middle of a command', async (t) => {
+  await t.test('a command fails if the process that has the data directory open ends meanwhile', async (t) => {
     const ended = { exitCode: 1, stderr: /process that ran this command has ended/ }
     const stopped = await stay('login', '--stay')
     const first = await stay('inbox', '--watch', '--json')
@@ -183,7 +183,7 @@ t.test('a home that is open', async (t) => {
     matches(t, await next.ended, { exitCode: 0 })
   })
 
-  await t.test('a command waits for another one that is short', async (t) => {
+  await t.test('a command waits for another short command to finish', async (t) => {
     const opened = openHome({ folder: home, create: false, passphrase: async () => '' })
     const waiting = start(['whoami', '--home', home], env)
     await waiting.says('Another command uses this home. Waiting for it to finish.')

@@ -1,4 +1,7 @@
-/** Commands ask their home as programs do: in their own process, or through the one that has it open. */
+/**
+ * Commands call their data directory as other programs do: in their own process, or through the process that has it
+ * open.
+ */
 import t from 'tap'
 import { inviterIn } from '../../client/cli/inviter.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -9,7 +12,7 @@ import { fourMembers } from './four-members.js'
 const isLogin = ({ kind }: { readonly kind: string }) => kind === 'login'
 const isLookup = ({ kind }: { readonly kind: string }) => kind === 'lookup'
 
-t.test('a newcomer hears once who sent her link', async (t) => {
+t.test('a new user is told once who sent the invite link', async (t) => {
   const place = await fourMembers(t)
   const [ann, eve] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'eve')]
   t.notMatch((await ann.run('register', 'ann.b')).stderr, /Say hello/)
@@ -21,7 +24,7 @@ t.test('a newcomer hears once who sent her link', async (t) => {
   t.equal(inviterIn('Ask me about rookery:00@x'), undefined)
 })
 
-t.test('groups and contacts', async (t) => {
+t.test('group and contact commands work locally and through another process', async (t) => {
   const place = await fourMembers(t)
   const ann = commandsOf(t, place, 'ann')
   const ben = commandsOf(t, place, 'ben')
@@ -73,7 +76,7 @@ t.test('groups and contacts', async (t) => {
       matches(t, await run('contacts', 'unblock', 'ben', '--json'), { stdout: /"changed":true/ })
       matches(t, await run('contacts', 'show', 'carol'), { exitCode: 3 })
 
-      // Somebody who has been removed is done when he leaves.
+      // `group leave` succeeds for a member who has already been removed.
       matches(t, await ben.run('inbox'), { exitCode: 0 })
       matches(t, await run('group', 'remove', tea, 'ben'), { exitCode: 0 })
       matches(t, await ben.run('inbox'), { exitCode: 0 })
@@ -88,7 +91,7 @@ t.test('groups and contacts', async (t) => {
   }
 })
 
-t.test('devices', async (t) => {
+t.test('device commands work locally and through another process', async (t) => {
   const place = await fourMembers(t)
   const ann = commandsOf(t, place, 'ann')
   matches(t, await ann.run('register', 'ann'), { exitCode: 0 })
@@ -142,7 +145,7 @@ t.test('devices', async (t) => {
   }
 })
 
-t.test('home nodes, and words for paper', async (t) => {
+t.test('manages home nodes and the recovery phrase', async (t) => {
   const place = await fourMembers(t)
   const ann = commandsOf(t, place, 'ann')
   const { run } = ann
@@ -176,7 +179,7 @@ t.test('home nodes, and words for paper', async (t) => {
       await printWords()
     })
     if (how !== 'alone') {
-      // New homes know the first one only.
+      // New data directories know only the first node.
       const first = bytesToHex(place.at(0).nodeKey)
       const dead = nodesIn(await run('home', '--json')).find((node) => node !== first) ?? ''
       await [0, 1, 2, 3]
@@ -209,7 +212,7 @@ t.test('home nodes, and words for paper', async (t) => {
   matches(t, await run('devices', 'lost'), { exitCode: 4, stderr: /took over the name/ })
 })
 
-t.test('names and nodes', async (t) => {
+t.test('name and node commands work locally and through another process', async (t) => {
   const place = await fourMembers(t)
   const ann = commandsOf(t, place, 'ann')
   const { run } = ann
@@ -247,7 +250,7 @@ t.test('names and nodes', async (t) => {
   }
 })
 
-t.test('what is new, and what was said', async (t) => {
+t.test('shows unread messages and the history', async (t) => {
   const place = await fourMembers(t)
   const ann = commandsOf(t, place, 'ann')
   const ben = commandsOf(t, place, 'ben')
@@ -287,7 +290,7 @@ t.test('what is new, and what was said', async (t) => {
   }
 })
 
-t.test('a text is kept when nobody says in time who holds the name', async (t) => {
+t.test('a message is kept if the lookup of its recipient times out', async (t) => {
   const place = await fourMembers(t)
   const ann = commandsOf(t, place, 'ann')
   const ben = commandsOf(t, place, 'ben')

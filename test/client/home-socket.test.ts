@@ -1,4 +1,4 @@
-/** Sockets for the owner only, also where a dead process has left one, or the path is long. */
+/** Tests sockets that only their owner can use, including stale sockets of dead processes and long paths. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
@@ -12,7 +12,7 @@ import {
   unreachableSocket,
 } from '../../client/rpc/connection/home-socket.js'
 
-t.test('open, connect, close', async (t) => {
+t.test('opens, connects to and closes a socket', async (t) => {
   const folder = join(t.testdir(), 'x'.repeat(120))
   mkdirSync(folder)
   const path = join(folder, 'socket')
@@ -29,17 +29,17 @@ t.test('open, connect, close', async (t) => {
   t.notOk(existsSync(path))
 })
 
-t.test('a path is too long for programs when they cannot connect to it', async (t) => {
+t.test('a path is reported as too long exactly when other programs cannot connect to it', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'rookery-'))
   t.teardown(() => rmSync(folder, { recursive: true }))
   const longest = process.platform === 'linux' ? 107 : 103
-  // Some take one more, without the zero at the end.
+  // Some systems accept one more byte, by omitting the terminating zero.
   for (const length of [longest, longest + 2]) {
     const inside = join(folder, 'x'.repeat(length - folder.length - '//socket'.length))
     mkdirSync(inside)
     const path = join(inside, 'socket')
     const opened = await openSocket(path, (socket) => socket.end())
-    // By the path itself, as programs in any language do.
+    // Connect by the plain path, as a program in any language would.
     const connected = await new Promise((done) => {
       const socket = connect(path, () => done(true))
       socket.on('error', () => done(false)).resume()
@@ -54,7 +54,7 @@ t.test('a path is too long for programs when they cannot connect to it', async (
   await t.rejects(named, { name: 'UsageError', message: /is too long/ })
 })
 
-t.test('what is left of a dead process is replaced; a file is not', async (t) => {
+t.test('the socket of a dead process is replaced, but a regular file is not', async (t) => {
   const folder = t.testdir()
   const path = join(folder, 's')
   const left = `require('net').createServer().listen('s', () => process.kill(process.pid, 'SIGKILL'))`

@@ -1,4 +1,4 @@
-/** Homes of users at one real node on the in-memory mixnet. Commands run in this process. */
+/** Data directories of users at one real node on the in-memory mixnet. Commands run in this process. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
@@ -8,9 +8,9 @@ import { type Homes, passphrase, type Run } from './homes-on-network.js'
 import { rookeryHere } from './rookery-here.js'
 
 export interface MemoryHomes extends Pick<Homes, 'folder' | 'env' | 'of' | 'join'> {
-  /** Runs commands in a home with this text on stdin. */
+  /** Returns a function that runs commands in a data directory with the given text on stdin. */
   piping(home: string, stdin: string): Run
-  /** Runs commands in a home while no mixnet can be reached. */
+  /** Returns a function that runs commands in a data directory while the mixnet is unreachable. */
   offline(home: string): Run
 }
 

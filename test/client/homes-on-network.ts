@@ -1,4 +1,4 @@
-/** Homes of users on a local mixnet with one real node, and the command line run in each. */
+/** Creates data directories of users on a local mixnet with one real node, and runs the command line in them. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createCheapHome } from '../support/cheap-home.js'
@@ -16,16 +16,16 @@ export const passphrase = 'correct horse battery staple'
 export type Run = (...words: string[]) => Promise<Ended>
 
 export interface Homes {
-  /** Where all of them are. */
+  /** The folder that contains all data directories. */
   readonly folder: string
   readonly env: Record<string, string>
-  /** Of the federation. */
+  /** The invite of the federation. */
   readonly invite: string
-  /** Makes a home of it, as words of a command. */
+  /** The arguments of the command that initialises a data directory for this federation. */
   readonly init: readonly string[]
-  /** Runs the command line in a home, which need not be there yet. */
+  /** Returns a function that runs the command line in a data directory, which need not exist yet. */
   of(home: string): Run
-  /** Makes a home of the federation, which is cheap to unlock. */
+  /** Creates a data directory for the federation, with a key derivation that is cheap to run. */
   join(home: string): Promise<Run>
 }
 
@@ -62,7 +62,7 @@ export async function homesOnNetwork(t: Test): Promise<Homes> {
   }
 }
 
-/** Makes a home with a name. */
+/** Creates a data directory and registers a name in it. */
 export async function registered(t: Test, homes: Pick<Homes, 'join'>, name: string): Promise<Run> {
   const run = await homes.join(name)
   t.equal((await run('register', name)).exitCode, 0)
@@ -70,9 +70,9 @@ export async function registered(t: Test, homes: Pick<Homes, 'join'>, name: stri
 }
 
 /**
- * Keeps a home online in this process. Its commands then go through the home's socket, and need no Nym client of their
- * own. Messages stay unread until a command shows them.
- * @returns a function that takes the home offline again
+ * Keeps a data directory online in this process. Its commands then go through its socket, and need no Nym client of
+ * their own. Messages stay unread until a command shows them.
+ * @returns A function that takes the data directory offline again.
  */
 export async function keepOnline(
   t: Test,
@@ -101,7 +101,7 @@ interface Shown {
   }[]
 }
 
-/** What `inbox --json` has shown. */
+/** Returns the message texts in the output of `inbox --json`. */
 export function textsOf(ended: Ended): string[] {
   const { conversations } = ended.json() as Shown
   return conversations.flatMap(({ messages }) => messages.map(({ text }) => text))

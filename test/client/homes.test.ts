@@ -1,4 +1,7 @@
-/** Home nodes of a name, by the commands of two newcomers: where messages wait, and what a dead node changes. */
+/**
+ * Tests the home nodes of a name through the commands of two new users: where messages wait, and what happens if a node
+ * is dead.
+ */
 import { join } from 'node:path'
 import t from 'tap'
 import { own } from '../../client/cli/commands.js'
@@ -32,7 +35,7 @@ interface Ended {
 }
 
 interface Somebody {
-  /** Runs one command, with `--json`, in a home of its own. */
+  /** Runs one command with `--json` in this user's data directory. */
   run(command: (running: Running) => Promise<ExitCode>): Promise<Ended>
 }
 
@@ -126,7 +129,7 @@ function nodesOf({ answer }: Ended): string[] {
   return (answer as { homes: { node: string }[] }).homes.map(({ node }) => node)
 }
 
-t.test('registered is reachable, at three home nodes', async (t) => {
+t.test('a newly registered name is reachable at three home nodes', async (t) => {
   const place = await fourMembers(t)
   const [ann, jon] = [await somebody(t, place, 'ann'), await somebody(t, place, 'jon')]
   for (const [one, name] of [
@@ -143,7 +146,7 @@ t.test('registered is reachable, at three home nodes', async (t) => {
   t.strictSame(textsOf(await ann.run(look)), ['hello ann'])
 })
 
-t.test('home: shown, added, left and moved; nothing is lost on the way', async (t) => {
+t.test('home nodes are shown, added, removed and moved without losing messages', async (t) => {
   const place = await fourMembers(t)
   const [ann, jon] = [await somebody(t, place, 'ann'), await somebody(t, place, 'jon')]
   await ann.run(register('ann'))
@@ -174,7 +177,7 @@ t.test('home: shown, added, left and moved; nothing is lost on the way', async (
     third,
   ])
 
-  // It waits at the first home node, which is left.
+  // This message waits at the first home node, which is removed next.
   matches(t, await ann.run(say('jon', 'before')), { exitCode: 0, answer: { state: 'stored' } })
   const short = `${first.slice(0, 16)}…`
   matches(t, await jon.run((running) => removeHome(running, short, mine)), {
@@ -203,7 +206,7 @@ t.test('home: shown, added, left and moved; nothing is lost on the way', async (
   t.strictSame(textsOf(await jon.run(look)), ['in the end'])
 })
 
-t.test('homeNodes of a program: the same care', async (t) => {
+t.test("the library's homeNodes calls take the same precautions", async (t) => {
   const place = await fourMembers(t)
   const ann = await somebody(t, place, 'ann')
   await ann.run(register('ann'))
@@ -256,7 +259,7 @@ t.test('homeNodes of a program: the same care', async (t) => {
   }
 })
 
-t.test('one home node is dead: all goes on, and it is left when its owner says so', async (t) => {
+t.test('messaging continues with a dead home node, which its owner can remove', async (t) => {
   const place = await fourMembers(t)
   const [ann, jon] = [await somebody(t, place, 'ann'), await somebody(t, place, 'jon')]
   await ann.run(register('ann'))

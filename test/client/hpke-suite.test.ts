@@ -14,7 +14,7 @@ async function derivedBytes(kem: DhkemP256HkdfSha256, secret: Uint8Array): Promi
   return keys.map((key) => new Uint8Array(key))
 }
 
-t.test('with the limits of Firefox', async (t) => {
+t.test('derives the same keys under the limits of Firefox', async (t) => {
   const expected = await Promise.all(
     secrets.map((secret) => derivedBytes(new DhkemP256HkdfSha256(), secret)),
   )

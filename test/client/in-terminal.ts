@@ -1,11 +1,11 @@
-/** Runs `rookery` in a real terminal, by Python's pty, for what needs one. */
+/** Runs `rookery` in a real terminal, through Python's pty module, for tests that need one. */
 import { spawn, spawnSync } from 'node:child_process'
 import { text } from 'node:stream/consumers'
 import { program } from './rookery.js'
 
 export const noTerminal = spawnSync('python3', ['--version']).status === 0 ? false : 'no python3'
 
-/** Types each answer once its text has been shown; ends when the program does. */
+/** A Python script that types each answer once its prompt has been shown, and exits when the program does. */
 const driver = `
 import json, os, pty, sys
 words, steps = json.loads(sys.argv[1]), json.loads(sys.argv[2])
@@ -46,7 +46,7 @@ export async function inTerminal(
     ['-c', driver, JSON.stringify([process.execPath, main, ...words]), JSON.stringify(typed)],
     {
       stdio: ['ignore', 'pipe', 'inherit'],
-      // Colours would stand between the words that a step waits for.
+      // Colour codes would interrupt the text that a step waits for.
       env: { PATH: process.env.PATH, TERM: 'xterm', NO_COLOR: '1', ...env },
     },
   )

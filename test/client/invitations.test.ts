@@ -1,4 +1,4 @@
-/** Newcomers with an invitation, against four real members whose names are by invitation. */
+/** Tests new users with an invitation, against four real members that register names only by invitation. */
 import { setTimeout as pause } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { type Client, connect } from '../../client/core/connect.js'
@@ -46,7 +46,7 @@ async function closedFederation(t: Test) {
 const registered = async (client: Client, name: string) =>
   (await client.register(name)).certificate.registration.name
 
-t.test('one link is enough for a name, and for one name only', async (t) => {
+t.test('an invitation link registers exactly one name', async (t) => {
   const { enter, linkOf } = await closedFederation(t)
   const stranger = await enter(1)
   await t.rejects(stranger.register('eve'), {
@@ -66,7 +66,7 @@ t.test('one link is enough for a name, and for one name only', async (t) => {
   matches(t, await ann.register('ann'), { regained: true }, 'one comes back without')
 })
 
-t.test('whoever loses a race for a name takes another one with the same code', async (t) => {
+t.test('the loser of a race for a name can register another with the same code', async (t) => {
   const { enter, linkOf } = await closedFederation(t)
   const racers = [
     await enter(0, { invite: await linkOf(0) }),
@@ -83,12 +83,12 @@ t.test('whoever loses a race for a name takes another one with the same code', a
   t.equal(await registered(lost, 'starling'), 'starling')
 })
 
-t.test('a code goes on where a home was left, also one from a backup', async (t) => {
+t.test('an interrupted registration resumes with its code, even from a backup', async (t) => {
   const { enter, linkOf } = await closedFederation(t)
   const invite = await linkOf(0)
   const [keys, memory] = [forgetfulKeys(), forgetfulMemory()]
   const first = await enter(0, { invite, keys, memory })
-  // It has shown the code, and ends before its name is decided.
+  // The client presents the code, and closes before its name is decided.
   const { saveInvitation } = memory
   if (saveInvitation === undefined) throw new Error('it keeps invitations')
   memory.saveInvitation = async (kept) => {
@@ -100,7 +100,7 @@ t.test('a code goes on where a home was left, also one from a backup', async (t)
   const draft = await memory.loadDraft('ann')
   t.ok(draft, 'the registration was kept before the code was shown')
 
-  // A backup has keys and drafts, and no invitation: its owner opens the link again.
+  // A backup contains keys and drafts but no invitation, so its owner opens the link again.
   const restored = forgetfulMemory()
   if (draft !== undefined) await restored.saveDraft(draft)
   const later = await enter(0, { invite, keys, memory: restored })
@@ -108,7 +108,7 @@ t.test('a code goes on where a home was left, also one from a backup', async (t)
 })
 
 t.test(
-  'a code at a node that is down stays good, and one of another federation is none',
+  'a code stays valid while its node is down, and one from another federation is invalid',
   async (t) => {
     const { at, enter, codes } = await closedFederation(t)
     const [code = ''] = await codes(3, 1)
@@ -128,7 +128,7 @@ t.test(
   },
 )
 
-t.test('a name of some weeks gives a friend a link', async (t) => {
+t.test('a name that is some weeks old can create an invitation link for a friend', async (t) => {
   const clock = testClock()
   const network = createMemoryNetwork()
   const node = await startTestNode(t, { clock, network })
@@ -160,7 +160,7 @@ t.test('a name of some weeks gives a friend a link', async (t) => {
 })
 
 t.test(
-  'the dashboard counts who has let newcomers in, and names can be opened again',
+  'the dashboard counts who vouched for new users, and registration can be reopened',
   async (t) => {
     const network = createMemoryNetwork()
     const http = { host: '127.0.0.1', port: 0, lookups: false }
@@ -178,7 +178,7 @@ t.test(
     await ask(node, 'propose', { change: 'policy', policy: { names: 'invited' } })
     const [code = ''] = (await ask(node, 'invitations', { make: 1 })).codes as string[]
     await registered(await open(withInvitationCode(node.invite, code)), 'ann')
-    // Answers are kept for a second.
+    // The dashboard caches its responses for a second.
     while (!(await vouched())) await pause(100)
     t.equal(await vouched(), 1)
     await t.rejects((await open(node.invite)).register('bob'), { code: 'not-invited' })

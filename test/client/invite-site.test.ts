@@ -1,4 +1,4 @@
-/** An invite by the name of a web site: which addresses are asked, what is taken from them, and what is not. */
+/** Tests fetching an invite by the name of a web site: which URLs are requested, and which responses are accepted. */
 import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -16,7 +16,10 @@ const address = mixnetAddressOf([filled(1), filled(2), filled(3)])
 const invite = { federationId: filled(4), addresses: [address] }
 const text = formatInvite(invite)
 
-/** A web site of our own. @returns its host and port */
+/**
+ * Starts a local web server.
+ * @returns Its host and port.
+ */
 async function serve(t: { teardown(run: () => void): void }, answer: RequestListener) {
   const server = createServer(answer)
   server.listen(0, '127.0.0.1')
@@ -28,7 +31,7 @@ async function serve(t: { teardown(run: () => void): void }, answer: RequestList
   return `127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-t.test('what is an address, and where its invite lies', async (t) => {
+t.test('recognises site addresses, and derives the URL of their invite', async (t) => {
   const file = `https://community.example${inviteFilePath}`
   const cases: readonly (readonly [said: string, asked: string | undefined])[] = [
     ['community.example', file],
@@ -41,7 +44,7 @@ t.test('what is an address, and where its invite lies', async (t) => {
     ['127.0.0.1:8080', `http://127.0.0.1:8080${inviteFilePath}`],
     ['localhost:8080', `http://localhost:8080${inviteFilePath}`],
     ['[::1]:8080', `http://[::1]:8080${inviteFilePath}`],
-    // These hold an invite: nobody has to be asked.
+    // These already contain an invite, so no site has to be asked.
     [text, undefined],
     [`https://community.example/#${text}`, undefined],
     ['hello', undefined],
@@ -52,7 +55,7 @@ t.test('what is an address, and where its invite lies', async (t) => {
   t.throws(() => inviteAddress('http://community.example'), { message: /not secure.*https/ })
 })
 
-t.test('the file, or a page that has it somewhere', async (t) => {
+t.test('reads the invite from the file, or from a page that contains it', async (t) => {
   const host = await serve(t, ({ url }, response) => {
     if (url === '/moved') response.writeHead(302, { location: inviteFilePath }).end()
     else if (url === '/page') response.end(`<html><a href="${text}">Join</a></html>`)
@@ -70,7 +73,7 @@ function* endless() {
   for (;;) yield 'x'.repeat(65_536)
 }
 
-t.test('what is not taken', async (t) => {
+t.test('rejects bad redirects, and responses without a valid invite', async (t) => {
   const host = await serve(t, ({ url }, response) => {
     const to = (location: string) => response.writeHead(302, { location }).end()
     if (url === '/round') to('/round')
@@ -97,10 +100,10 @@ t.test('what is not taken', async (t) => {
   }
 })
 
-t.test('a safe address leads to no other kind', async (t) => {
+t.test('an https address is not followed to http', async (t) => {
   const asked: string[] = []
   const location = 'http://community.example/'
-  // It asks nobody: a request that goes out all the same is only noted.
+  // This fake fetch makes no network request. It only records the URLs.
   const pretended: typeof fetch = async (url) => {
     asked.push(String(url))
     return new Response(null, { status: 301, headers: { location } })
@@ -111,9 +114,9 @@ t.test('a safe address leads to no other kind', async (t) => {
   t.strictSame(asked, [at.href])
 })
 
-t.test('rookery init: the site is asked, and what it names is shown', async (t) => {
+t.test('rookery init fetches the invite from the site, and shows what it contains', async (t) => {
   const asked: (string | undefined)[] = []
-  // The same server is the site and the network, whose nym-api it does not have.
+  // One server acts as both the site and the network's nym-api, for which it responds with 404.
   const host = await serve(t, ({ url }, response) => {
     asked.push(url)
     if (url === inviteFilePath) response.end(text)

@@ -1,4 +1,4 @@
-/** Everything that a node can say and that is not so, and how each is caught. */
+/** Tests every false statement that a node can make, and how the client detects it. */
 import t from 'tap'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { signPresence } from '../../proto/members/presence.js'
@@ -29,7 +29,7 @@ const bad = (statement: string, message?: RegExp) => ({
   ...(message && { message }),
 })
 
-/** Changes answers of one kind and leaves the others true. */
+/** Rewrites the responses of one kind, and leaves the others honest. */
 function when<Kind extends ResponseBody['kind']>(
   kind: Kind,
   change: (truth: Extract<ResponseBody, { kind: Kind }>, told: Parameters<Lie>[1]) => Said,
@@ -257,7 +257,7 @@ const atLookup: Case[] = [
 const federation = { members: 4, epochs: 2 } as const
 
 for (const { what, lie, error } of atConnect) {
-  t.test(`connect refuses ${what}`, async (t) => {
+  t.test(`connect rejects ${what}`, async (t) => {
     const { connect } = await rig(t, {
       federation,
       twist: (truth, request, node) =>
@@ -268,7 +268,7 @@ for (const { what, lie, error } of atConnect) {
 }
 
 for (const { what, lie, error } of atLookup) {
-  t.test(`lookup refuses ${what}`, async (t) => {
+  t.test(`lookup rejects ${what}`, async (t) => {
     const { connect, memory } = await rig(t, {
       federation,
       twist: (truth, request, node) =>
@@ -289,7 +289,7 @@ function expected({ code, statement, message }: Case['error']) {
   }
 }
 
-t.test('an absence signed by a mirror is none, and no lie', async (t) => {
+t.test('an absence signed by a mirror is not accepted, but is no misbehaviour', async (t) => {
   const mirror = ed25519Signer(filled(78))
   const { publicKey: nodeKey } = mirror
   const made = smallFederation({ members: 4 })
@@ -314,7 +314,7 @@ t.test('an absence signed by a mirror is none, and no lie', async (t) => {
   t.notOk(events.some(({ kind }) => kind === 'misbehaviour'))
 })
 
-t.test('what was verified before is not taken back', async (t) => {
+t.test('a node cannot roll back a certificate that was verified before', async (t) => {
   const { federation, node, connect } = await rig(t)
   const first = federation.certify(claim(federation, 'alice'))
   const update = { sequence: 1, previous: first.registration.id, action: 'update' } as const
@@ -336,7 +336,7 @@ t.test('what was verified before is not taken back', async (t) => {
   matches(t, await client.lookup('alice'), { status: 'held' })
 })
 
-t.test('a chain other than the pinned one is refused', async (t) => {
+t.test('a manifest chain that differs from the pinned one is rejected', async (t) => {
   const pinned = smallFederation({ members: 4, epochs: 2 })
   const forked = smallFederation({ members: 4, epochs: 2, laterPolicy: { quarantineMs: 1 } })
   const { memory, connect } = await rig(t, {
@@ -347,7 +347,7 @@ t.test('a chain other than the pinned one is refused', async (t) => {
   await t.rejects(connect(), expected(bad('manifest', /Manifest 1 is not the one that is pinned/)))
 })
 
-t.test('register believes neither certified nor taken without proof', async (t) => {
+t.test('register accepts neither certified nor taken without proof', async (t) => {
   const cases: {
     say: (f: SmallFederation) => ResponseBody
     error: { code: string; message?: RegExp; details?: object }

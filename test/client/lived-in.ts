@@ -1,4 +1,4 @@
-/** A home in which somebody has lived: a name, a contact, a group and something said. */
+/** Fills a data directory with sample data: a name, a contact, a group and some messages. */
 import { newsRowOf } from '../../client/messaging/conversations/unread-messages.js'
 import type { HistoryRow } from '../../client/messaging/store/message-store.js'
 import type { PortableHome } from '../../client/store/portable-home.js'
@@ -24,7 +24,7 @@ export function text(number: number, more: Partial<HistoryRow> = {}): HistoryRow
   }
 }
 
-/** @param home a new one */
+/** @param home A new, empty data directory. */
 export async function liveIn(home: PortableHome) {
   const owner = await home.keys.create({ name: 'alice', purpose: 'owner' })
   const device = await home.keys.create({ name: 'alice', purpose: 'device' })
@@ -42,7 +42,7 @@ export async function liveIn(home: PortableHome) {
   await home.memory.saveDraft(registration)
   const messages = await home.messages('alice', device.publicKey)
   const history = [
-    // All that a row can have.
+    // A row with every optional field.
     text(1, {
       deliveries: { bob: { state: 'delivered' }, carol: { state: 'held' } },
       reactions: { bob: { emoji: '👍', atMs: 2 } },

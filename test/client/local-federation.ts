@@ -1,4 +1,4 @@
-/** A local mixnet and one real node on it, in this process, for end-to-end tests. */
+/** A local mixnet with one real node, running in this process, for end-to-end tests. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +12,7 @@ import { startLocalnet } from '../../tools/localnet/index.js'
 export interface LocalFederation {
   readonly apiUrl: string
   readonly node: RunningNode
-  /** Releases everything; safe to call when the node is closed already. */
+  /** Releases all resources. It is safe to call if the node is already closed. */
   close(): Promise<void>
 }
 
@@ -48,7 +48,9 @@ export async function startLocalFederation(
   }
 }
 
-/** With a path short enough for the socket of a node in it, which the one of `t.testdir` is not. */
+/**
+ * Creates a temporary folder whose path is short enough to hold a node's socket. The path of `t.testdir` is too long.
+ */
 export function temporaryFolder(prefix: string): { readonly path: string; remove(): void } {
   const path = mkdtempSync(join(tmpdir(), prefix))
   return { path, remove: () => rmSync(path, { recursive: true, force: true }) }

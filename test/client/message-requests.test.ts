@@ -1,4 +1,4 @@
-/** What programs do with messages by `rookery serve`: files, reactions, edits and deletions, and what they are told of them. */
+/** Tests the message methods of `rookery serve` (files, reactions, edits and deletions) and their notifications. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
@@ -13,12 +13,12 @@ import { twoPeople } from './two-people.js'
 
 type Answer = Readonly<Record<string, unknown>>
 
-/** A program that asks this Rookery, and is subscribed to it. */
+/** Connects a JSON-RPC client to this Rookery, and subscribes it to notifications. */
 function programOf(rookery: Rookery) {
   const [there, back] = [new PassThrough(), new PassThrough()]
   const options = { lineBytesMax: 100_000, errorOf: rpcErrorOf }
   const served = openRpc({ input: there, output: back, end: () => back.end() }, options)
-  // None of these requests looks into the home.
+  // None of these requests accesses the data directory.
   answerRequests(served, async () => ({ rookery, home: undefined as never }))
   createSubscriptions(rookery).add(served)
   const program = openRpc({ input: back, output: there, end: () => there.end() }, options)
@@ -49,14 +49,14 @@ function programOf(rookery: Rookery) {
   }
 }
 
-/** @returns its stable code */
+/** Returns the stable error code with which the request fails, or `none`. */
 const failureOf = (asking: Promise<unknown>): Promise<unknown> =>
   asking.then(
     () => 'none',
     (error) => error.data.code,
   )
 
-t.test('a message with a file, and what becomes of it', async (t) => {
+t.test('a message with a file is sent and changed over JSON-RPC, with notifications', async (t) => {
   const [ann, ben] = (await twoPeople(t)).map(programOf)
   if (ann === undefined || ben === undefined) throw new Error('Nobody is there.')
   const path = join(t.testdir(), 'tea.txt')

@@ -1,4 +1,4 @@
-/** The commands of messages without a network: help, bad input, and what works when nobody can be reached. */
+/** Tests the messaging commands without a network: help, bad input, and what works offline. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -29,7 +29,7 @@ interface Made {
   readonly env: Record<string, string>
 }
 
-/** A home with names, in which everything is remembered that registering them leaves. */
+/** Creates a data directory with the given names, and with all the state that registering them would have stored. */
 async function madeHome(folder: string, names: readonly string[]): Promise<Made> {
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   const home = openHome({
@@ -95,7 +95,7 @@ function textOf(sender: string, text: string): HistoryRow {
   }
 }
 
-t.test('help of each', async (t) => {
+t.test('each command has help', async (t) => {
   const cases: [words: string[], stdout: RegExp][] = [
     [[], /rookery send \[words\.\.\][\s\S]*7 saved and sent/],
     [['login'], /--receipt-delay[\s\S]*\[default: 10\][\s\S]*--stay/],
@@ -114,7 +114,7 @@ t.test('help of each', async (t) => {
   }
 })
 
-t.test('bad input: exit code 2 and a sentence', async (t) => {
+t.test('bad input gives exit code 2 and an error message', async (t) => {
   const { folder, env } = await madeHome(join(t.testdir(), 'x'), ['alice', 'bob'])
   const cases: [words: string[], stderr: RegExp][] = [
     [['send'], /Missing recipient\. Use: rookery send NAME TEXT/],
@@ -151,7 +151,7 @@ t.test('bad input: exit code 2 and a sentence', async (t) => {
   }
 })
 
-t.test('out of reach: what is written waits, and what is here can be read', async (t) => {
+t.test('offline, sent messages wait and stored ones can be read', async (t) => {
   const { env } = await madeHome(join(t.testdir(), 'x'), ['alice'])
   const run = (...words: string[]) => rookeryHere(words, env)
   const sent = await run('send', 'bob', 'hello', 'there')
@@ -190,7 +190,7 @@ t.test('out of reach: what is written waits, and what is here can be read', asyn
   matches(t, await run('send', 'alice', 'x'), { exitCode: 2, stderr: /./ })
 })
 
-t.test('conversations are archived and deleted, and their texts disappear', async (t) => {
+t.test('conversations can be archived and deleted, and their messages can disappear', async (t) => {
   const { env } = await madeHome(join(t.testdir(), 'x'), ['alice'])
   const run = (...words: string[]) => offline(['conversations', ...words], env)
   matches(t, await run(), { exitCode: 0, stdout: /No conversations yet/ })
@@ -219,7 +219,7 @@ t.test('conversations are archived and deleted, and their texts disappear', asyn
   matches(t, await run('delete', 'bob'), { exitCode: 3, stderr: /no conversation with 'bob'/ })
 })
 
-t.test('what nobody could read is new the next time', async (t) => {
+t.test('messages that could not be printed stay unread', async (t) => {
   const { folder, env } = await madeHome(join(t.testdir(), 'x'), ['alice'])
   const home = openHome({ folder, create: false, passphrase: async () => 'horse' })
   const [, device] = await home.keys.list()
@@ -246,7 +246,7 @@ t.test('what nobody could read is new the next time', async (t) => {
   matches(t, await offline(['inbox'], env), { stdout: /^No new messages/ })
 })
 
-t.test('a name that looks like a contact is told before the first text', async (t) => {
+t.test("warns before the first message to a name that looks like a contact's", async (t) => {
   const { folder, env } = await madeHome(join(t.testdir(), 'x'), ['alice'])
   const home = openHome({ folder, create: false, passphrase: async () => 'horse' })
   const [owner, device] = await home.keys.list()
@@ -274,7 +274,7 @@ t.test('a name that looks like a contact is told before the first text', async (
   t.notMatch((await offline(['send', 'annabell', 'hello'], env)).stderr, /Warning/)
 })
 
-t.test('a backup of a home, and a home of a backup', async (t) => {
+t.test('exports a data directory to a backup, and imports it again', async (t) => {
   const folder = t.testdir()
   const { env } = await madeHome(join(folder, 'x'), ['alice'])
   const file = join(folder, 'backup')
@@ -312,7 +312,7 @@ t.test('a backup of a home, and a home of a backup', async (t) => {
   t.notOk(existsSync(join(folder, 'z')))
 })
 
-t.test('device codes: of one federation, name and key, without a slip', async (t) => {
+t.test('a device code encodes federation, name and key, and detects typos', async (t) => {
   const code = { federationId: federation.id, name: 'alice', key: filled(3, 33) }
   const text = deviceCode(code)
   t.match(text, /^rookery-device:alice@(03){33}\.[0-9a-f]{8}$/)
@@ -325,7 +325,7 @@ t.test('device codes: of one federation, name and key, without a slip', async (t
   t.throws(() => parseDeviceCode('rookery:x', federation.id), { message: /not a device code/ })
 })
 
-t.test('a device is meant by its number in the list, or by digits of its key', (t) => {
+t.test('a device is resolved by its number in the list, or by digits of its key', (t) => {
   const devices = [filled(0x12, 33), filled(0x34, 33), filled(0x35, 33)]
   const table: readonly (readonly [asked: string, meant: number])[] = [
     ...([
@@ -342,7 +342,7 @@ t.test('a device is meant by its number in the list, or by digits of its key', (
   t.end()
 })
 
-t.test('a group is meant by its title, whatever the letter case, or by its number', (t) => {
+t.test('a group is resolved by its title in any letter case, or by its number', (t) => {
   const group = (key: string, title: string): Conversation => ({
     key: key.repeat(64),
     kind: 'group',

@@ -1,4 +1,6 @@
-/** The commands of messages in real processes, on a local mixnet. messages.slow.test.ts has the other stories. */
+/**
+ * Tests the messaging commands in real processes, on a local mixnet. The other scenarios are in messages.slow.test.ts.
+ */
 import { join } from 'node:path'
 import t from 'tap'
 import { matches } from '../support/matches.js'
@@ -15,7 +17,7 @@ t.test('messages between processes', async (t) => {
   matches(t, await bob('contacts', 'accept', 'alice'), { exitCode: 0 })
   await keepOnline(t, homes, 'alice')
 
-  await t.test('an answer by a clock that is behind stands below the question', async (t) => {
+  await t.test('a reply from a device whose clock is behind is still shown below the question', async (t) => {
     const minutesBehind = 'data:text/javascript,Date.now=(now=>()=>now()-3e5)(Date.now)'
     const late = { ...env, NODE_OPTIONS: `--import=${minutesBehind}` }
     const answering = (...words: string[]) =>
@@ -31,7 +33,7 @@ t.test('messages between processes', async (t) => {
     t.strictSame(textsOf(await bob('inbox', 'alice', '--all', '--json')).slice(-2), both)
   })
 
-  await t.test('online: messages are printed as they come, until Ctrl-C', async (t) => {
+  await t.test('login --stay prints messages as they arrive, until Ctrl-C', async (t) => {
     const staying = start(['login', '--stay', '--json', '--home', join(folder, 'bob')], env)
     await staying.says('Online. Press Ctrl-C to stop.')
     matches(t, await alice('send', 'bob', '--wait', 'delivered', 'now'), {

@@ -1,16 +1,19 @@
-/** The commands of messages and groups: the in-memory mixnet, a real node, and a home for each name. */
+/**
+ * Tests the commands for messages and groups, with the in-memory mixnet, a real node and a data directory for each
+ * name.
+ */
 import t from 'tap'
 import { matches } from '../support/matches.js'
 import { homesInMemory } from './homes-in-memory.js'
 import { registered, textsOf } from './homes-on-network.js'
 
-t.test('texts and groups', async (t) => {
+t.test('messages and groups', async (t) => {
   const homes = await homesInMemory(t)
   const alice = await registered(t, homes, 'alice')
   const bob = await registered(t, homes, 'bob')
   const carol = await registered(t, homes, 'carol')
 
-  await t.test('a text, read once, and its receipt', async (t) => {
+  await t.test('a message is shown once, and its sender gets a receipt', async (t) => {
     matches(t, await alice('send', 'nobody', 'hello'), {
       exitCode: 3,
       stderr: /'nobody' is not registered/,
@@ -48,7 +51,7 @@ t.test('texts and groups', async (t) => {
     t.equal(numbers[0], numbers[1])
   })
 
-  await t.test('out of reach it waits, and the next command sends it', async (t) => {
+  await t.test('a message written offline waits, and the next command sends it', async (t) => {
     const offline = homes.offline('bob')
     const waiting = await offline('send', 'alice', 'later', '--timeout', '1', '--json')
     matches(t, waiting, { exitCode: 7, stderr: /will be sent later/ })
@@ -58,7 +61,7 @@ t.test('texts and groups', async (t) => {
     t.strictSame(textsOf(await alice('inbox', '--json')), ['later'])
   })
 
-  await t.test('a group: made, written in, left', async (t) => {
+  await t.test('creates a group, writes in it and leaves it', async (t) => {
     matches(t, await carol('login'), { exitCode: 0 })
     matches(t, await alice('group', 'create', 'Friends', 'b0b'), {
       exitCode: 3,

@@ -1,4 +1,6 @@
-/** Which mixnet a command uses, by what it is told and what its home was made with. */
+/**
+ * Tests which mixnet a command uses, depending on its options and on the configuration stored in its data directory.
+ */
 import t from 'tap'
 import { type MixnetOptions, mixnetOf } from '../../client/cli/mixnet.js'
 import type { CarrierConfiguration } from '../../client/mixnet/open-carrier.js'

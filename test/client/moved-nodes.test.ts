@@ -1,4 +1,7 @@
-/** Nodes that have gone to another gateway: whoever asks while the old address is served learns the new one. */
+/**
+ * Tests nodes that move to another gateway. A client that connects while the old address is still served learns the new
+ * one.
+ */
 import t from 'tap'
 import type { Memory } from '../../client/core/ports.js'
 import { systemClock } from '../../client/core/ports.js'
@@ -9,7 +12,7 @@ import { type Rig, rig } from './rig.js'
 
 const hourMs = 3_600_000
 
-/** A clock that a test puts forward. */
+/** Creates a clock that a test can advance. */
 function movableClock() {
   let aheadMs = 0
   return {
@@ -22,7 +25,7 @@ function movableClock() {
   }
 }
 
-/** A federation of one, whose node can move; `leave` is what it says at the old address from then on. */
+/** Starts a federation of one node that can move. After `move`, the old address announces the new one. */
 async function movableNode(t: Parameters<typeof rig>[0]) {
   let next: { readonly node: HandMadeNode; readonly sinceMs: number } | undefined
   const made: Rig = await rig(t, {
@@ -68,7 +71,7 @@ t.test('an old invite leads to the new address, in a federation of one', async (
   )
 })
 
-t.test('a client that does not end learns it too, before the old address ends', async (t) => {
+t.test('a long-running client learns the new address before the old one expires', async (t) => {
   const { node, connect, move } = await movableNode(t)
   const clock = movableClock()
   const client = await connect({ clock })
@@ -82,7 +85,7 @@ t.test('a client that does not end learns it too, before the old address ends', 
   matches(t, await client.lookup('alice'), { node: moved.address })
 })
 
-t.test('a node that does not say where it is now is asked at the old address', async (t) => {
+t.test('a node that does not reveal its new address is still used at the old one', async (t) => {
   const { node, connect, federation } = await rig(t, {
     twist(truth) {
       if (truth.kind === 'presence') return undefined
@@ -95,7 +98,7 @@ t.test('a node that does not say where it is now is asked at the old address', a
   matches(t, await client.lookup('alice'), { status: 'absent', node: node.address })
 })
 
-t.test('once a day the others are asked for, so that none is lost who moves', async (t) => {
+t.test('the list of nodes is refreshed once a day, so that no moved node is lost', async (t) => {
   const place = await council(t)
   const clock = movableClock()
   const { memory } = place

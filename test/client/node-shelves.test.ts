@@ -1,4 +1,7 @@
-/** Files between a client and the shelf of a node: who has one, and pieces that go there and come back. */
+/**
+ * Tests files between a client and the blob store of a node: which nodes have one, and uploading and downloading
+ * chunks.
+ */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import { connect, contextOf } from '../../client/core/connect.js'
@@ -27,7 +30,7 @@ const clock = {
 }
 const deadline = deadlineIn(clock, 1_000)
 
-/** Nodes that answer with the newest version that they know and are offered. */
+/** Simulates nodes that answer a Hello with the newest version that they both know and are offered. */
 async function answersOf(versions: Readonly<Record<string, number>>) {
   const asked: RequestBody[] = []
   const memory = forgetfulMemory()
@@ -68,7 +71,7 @@ async function answersOf(versions: Readonly<Record<string, number>>) {
   return { asked, answers: new VerifiedAnswers(parts, learned) }
 }
 
-t.test('a node of an earlier version has no shelf, and both are asked once', async (t) => {
+t.test('an older node has no blob store, and old and new nodes each need one Hello', async (t) => {
   const { asked, answers } = await answersOf({ earlier: 1, present: 2 })
   for (let i = 0; i < 2; i++) {
     t.equal((await answers.introduce('earlier', deadline)).hasShelf, false)
@@ -78,7 +81,7 @@ t.test('a node of an earlier version has no shelf, and both are asked once', asy
   t.equal(asked.length, 2, 'no Hello more than before')
 })
 
-t.test('a file goes to a real node and comes back, though frames get lost', async (t) => {
+t.test('a file is uploaded to a real node and downloaded again, despite lost frames', async (t) => {
   const network = createMemoryNetwork({ loss: 0.1, duplication: 0.1, seed: 3 })
   const node = await startTestNode(t, { network, clock: Date.now })
   const open = async () => {

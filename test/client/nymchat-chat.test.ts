@@ -1,4 +1,7 @@
-/** What the terminal shows of a conversation at a nymCHAT server: a real server and memory, a list for a mixnet. */
+/**
+ * Tests what the terminal shows of a conversation at a nymCHAT server, with a real server and store, and a simple list
+ * in place of the mixnet.
+ */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import t from 'tap'
@@ -82,7 +85,7 @@ async function opened(t: { teardown(run: () => unknown): void; testdir(): string
   return { world, online, calls, hear, problems, alice: account.publicKey }
 }
 
-t.test('both sides, with what became of them; what was read is read', async (t) => {
+t.test('shows the messages of both sides with their states, and marks them as read', async (t) => {
   const { world, online, calls, hear, problems, alice } = await opened(t)
   const bob = new NymchatClient(world, 'bob')
   t.equal(await bob.register(), 'success')
@@ -123,7 +126,7 @@ t.test('both sides, with what became of them; what was read is read', async (t) 
   t.strictSame(problems, [])
 })
 
-t.test('a stranger with a similar name does not get what is for another one', async (t) => {
+t.test('a stranger with a similar name does not get messages meant for another user', async (t) => {
   const { world, online } = await opened(t)
   const stranger = { peer: 'Bob', direction: 'in', text: 'hi', atMs: 1 } as const
   online.memory.add({ ...stranger, isDirect: false, isVerified: true, isShown: true })
@@ -133,7 +136,7 @@ t.test('a stranger with a similar name does not get what is for another one', as
   t.equal(await recipientMeant(online, 'Bob'), 'Bob')
 })
 
-t.test('what the server refuses is said, and stays', async (t) => {
+t.test('a message that the server refuses is reported, and stays in the chat', async (t) => {
   const { calls } = await opened(t)
   const view = await openContactView(calls, 'nobody')
   const { port } = view

@@ -1,4 +1,4 @@
-/** `rookery --nymchat` without a network: help, bad input, and what a home tells by itself. */
+/** Tests `rookery --nymchat` without a network: help, bad input, and what is answered from the data directory alone. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -13,12 +13,12 @@ import { filled } from './small-federation.js'
 const key = (seed: string) => seed.repeat(44).slice(0, 44)
 const server = `${key('2')}.${key('3')}@${key('4')}`
 
-t.test('a name as it is copied keeps its capital letters', (t) => {
+t.test('a pasted name keeps its capital letters', (t) => {
   for (const typed of ['Bob', '@Bob', ' Bob\n', '\u200bBob']) t.equal(nameAtServer(typed), 'Bob')
   t.end()
 })
 
-t.test('help of each', async (t) => {
+t.test('each command has help', async (t) => {
   const cases: [words: string[], stdout: RegExp][] = [
     [[], /register <name>[\s\S]*server[\s\S]*greet <name>[\s\S]*contacts/],
     [['login'], /your name to use[\s\S]*--stay/],
@@ -34,7 +34,7 @@ t.test('help of each', async (t) => {
   }
 })
 
-t.test('what is known is told without asking anybody', async (t) => {
+t.test('stored information is shown without a network request', async (t) => {
   const folder = join(t.testdir(), 'home')
   mkdirSync(folder, { mode: 0o700 })
   const passphrase = join(folder, '..', 'passphrase')

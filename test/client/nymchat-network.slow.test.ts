@@ -1,6 +1,6 @@
 /**
- * `rookery --nymchat` end to end: a local mixnet, a real node as the server, two homes. One of them goes through the
- * websocket of a nym-client.
+ * Tests `rookery --nymchat` end to end, with a local mixnet, a real node as the server, and two data directories. One
+ * of them connects through the websocket of a nym-client.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -80,7 +80,7 @@ t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {
   )
   matches(t, await bob('inbox', '--as', 'bob', '--all'), { stdout: /^alice: hello bob\n$/ })
 
-  // Directly, once it is known where.
+  // Direct messages work once the recipient's address is known.
   matches(t, await alice('send', '--direct', 'bob', 'straight'), {
     exitCode: 1,
     stderr: /no direct address of 'bob'/,
@@ -102,7 +102,7 @@ t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {
   })
   matches(t, await bob('inbox', '--as', 'bob', '--json'), { stdout: /"straight".*"isDirect":true/ })
 
-  // Keys that are not what they were.
+  // A contact's key differs from the stored one.
   const bobKey = await changeKeys(join(folder, 'alice'), node.address)
   matches(t, await alice('lookup', 'bob', '--json'), {
     exitCode: 4,
@@ -120,7 +120,7 @@ t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {
   matches(t, await alice('contacts', 'show', 'bob'), { stdout: /state +known/ })
   matches(t, await alice('contacts', 'accept', 'bob'), { stdout: /already accepted/ })
 
-  // The server's, too: whoever has another one is not heard.
+  // The server's key differs too. A server with a changed key is ignored until the user accepts it.
   await changeServerKey(join(folder, 'alice'), node.address)
   matches(t, await alice('server', 'accept', '--json'), { stdout: /"changed":true/ })
   matches(t, await alice('server', 'accept'), { stdout: /same key as before/ })
@@ -129,7 +129,10 @@ t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {
 
 const passphrase = async () => 'correct horse battery staple'
 
-/** As if it had been met with another key. @returns the one that it was met with, hex */
+/**
+ * Replaces the stored key of bob, as if he had been seen with another key before.
+ * @returns The original key, in hex.
+ */
 async function changeKeys(folder: string, server: string): Promise<string> {
   const home = openHome({ folder, create: false, passphrase })
   const { contacts } = (await home.nymchat(server)).memory('alice')

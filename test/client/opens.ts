@@ -1,4 +1,4 @@
-/** What every opener of a key does, wherever the key is kept. */
+/** Checks that a key's `Opener` decrypts correctly, wherever the key is stored. */
 import { exactBuffer, type Opener } from '../../client/core/hpke.js'
 import { sealingSuite } from '../../client/core/hpke-suite.js'
 import { uncompressedKey } from '../../client/messaging/mls/device-signatures.js'

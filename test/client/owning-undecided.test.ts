@@ -1,4 +1,4 @@
-/** Registrations that are not decided at once, run out of time, or are refused. */
+/** Tests registrations that are not decided immediately, time out, or are refused. */
 import t from 'tap'
 import type { RefusalCode } from '../../proto/errors.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -9,7 +9,7 @@ import { hex, leapingClock, refusal, registrationsHeard } from './registrations.
 import { claim, rig } from './rig.js'
 import { filled } from './small-federation.js'
 
-/** Accepts a registration and decides it when told. */
+/** Makes a node accept a registration as pending, and decide it when the test calls `decide`. */
 function undecided() {
   const waiting: Registration[] = []
   let decide: (() => void) | undefined
@@ -30,7 +30,7 @@ function undecided() {
   return { twist, waiting, decide: () => decide?.() }
 }
 
-t.test('pending, then a pushed certificate', async (t) => {
+t.test('a pending registration completes when its certificate is pushed', async (t) => {
   const slot = undecided()
   const made = await rig(t, { twist: slot.twist })
   const client = await made.connect()
@@ -49,7 +49,7 @@ t.test('pending, then a pushed certificate', async (t) => {
   matches(t, await registered, { changed: true, certificate: { registration: { name: 'alice' } } })
 })
 
-t.test('pending, and the push is lost: asking again tells', async (t) => {
+t.test('if the push is lost, a pending registration completes by polling', async (t) => {
   const slot = undecided()
   const made = await rig(t, { twist: slot.twist })
   const client = await made.connect()
@@ -59,14 +59,14 @@ t.test('pending, and the push is lost: asking again tells', async (t) => {
   matches(t, await registered, { changed: true })
 })
 
-t.test('pending until the time is up; a later run finds it decided', async (t) => {
+t.test('a registration that is still pending at the timeout is completed by a later run', async (t) => {
   const slot = undecided()
   const made = await rig(t, { twist: slot.twist })
   const clock = leapingClock()
   const client = await made.connect({ clock })
   const registered = client.register('alice')
   while (slot.waiting.length === 0) await new Promise((resolve) => setTimeout(resolve, 5))
-  // Past the answer to the registration, which says pending, and into the wait for its decision.
+  // Wait until the client has received the pending response and is waiting for the decision.
   while (!made.events.some((one) => one.kind === 'stage' && one.stage === 'waiting-for-decision')) {
     await new Promise((resolve) => setTimeout(resolve, 5))
   }
@@ -77,7 +77,7 @@ t.test('pending until the time is up; a later run finds it decided', async (t) =
   matches(t, await client.register('alice'), { changed: true })
 })
 
-t.test('an own claim that was decided before counts', async (t) => {
+t.test('an own claim that was decided earlier counts as success', async (t) => {
   const made = await rig(t)
   const owner = await made.keys.create({ purpose: 'owner', name: 'alice' })
   const mine = claim(made.federation, 'alice', { ownerKey: owner.publicKey }, owner)
@@ -96,7 +96,7 @@ t.test('an own claim that was decided before counts', async (t) => {
   matches(t, result, { changed: false, certificate: { registration: { id: mine.id } } })
 })
 
-t.test('too old: signed again under the same key', async (t) => {
+t.test('a registration for an old epoch is signed again with the same key', async (t) => {
   let epochs = 1
   const made = await rig(t, {
     federation: { epochs: 3 },
@@ -117,7 +117,7 @@ t.test('too old: signed again under the same key', async (t) => {
   t.ok(made.events.some(({ kind }) => kind === 'signing-again'))
 })
 
-t.test('issued long ago: signed again under the same key', async (t) => {
+t.test('a stale registration is signed again with the same key', async (t) => {
   const longAgoMs = 1_700_000_000_000
   const made = await rig(t, {
     twist: (truth, { body }) => {
@@ -146,7 +146,7 @@ const finalCodes: readonly RefusalCode[] = [
 ]
 
 for (const code of finalCodes) {
-  t.test(`one node refuses for good (${code}): the next one gets the same bytes`, async (t) => {
+  t.test(`after a permanent refusal (${code}), the next node gets the same bytes`, async (t) => {
     const made = await rig(t, {
       federation: { members: 4 },
       twist: (truth) => (truth.kind === 'register' ? refusal(code) : truth),
@@ -161,7 +161,7 @@ for (const code of finalCodes) {
   })
 }
 
-t.test('refused by all: the draft is kept, and no rival of it is ever signed', async (t) => {
+t.test('if all nodes refuse, the draft is kept and no rival registration is signed', async (t) => {
   let isRefusing = true
   const made = await rig(t, {
     twist: (truth) => {
@@ -180,7 +180,7 @@ t.test('refused by all: the draft is kept, and no rival of it is ever signed', a
   t.equal(new Set(registrationsHeard(made.node).map(hex)).size, 1)
 })
 
-t.test('a challenge that has run out is asked for again', async (t) => {
+t.test('an expired challenge is requested again', async (t) => {
   let refusals = 1
   const made = await rig(t, {
     twist: (truth) => {
@@ -202,7 +202,7 @@ t.test('a challenge that has run out is asked for again', async (t) => {
   t.equal(challenges.length, 2)
 })
 
-t.test('a refusal is told in the node’s words', async (t) => {
+t.test('a refusal is reported with the node’s reason', async (t) => {
   const made = await rig(t, {
     twist: (truth) =>
       truth.kind !== 'register'

@@ -1,4 +1,4 @@
-/** Registrations: signed once, brought to their end, whatever comes between. */
+/** Tests that a registration is signed once and completed, whatever interrupts it. */
 import t from 'tap'
 import { workBits } from '../../proto/names/proof-of-work.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
@@ -8,7 +8,7 @@ import { hex, leapingClock, registrationsHeard } from './registrations.js'
 import { claim, otherOwner, rig } from './rig.js'
 import { filled } from './small-federation.js'
 
-t.test('a claim: normal form, work, challenge, a key of its own', async (t) => {
+t.test('a claim has a normalised name, proof of work, a challenge and its own key', async (t) => {
   const made = await rig(t, { federation: { policy: { admissionBits: 8 } } })
   const client = await made.connect()
   const { certificate, changed } = await client.register('Alice')
@@ -36,7 +36,7 @@ t.test('a claim: normal form, work, challenge, a key of its own', async (t) => {
   t.equal((await made.keys.list()).length, 4, 'names share no key')
 })
 
-t.test('names outside the grammar are refused before anything is signed', async (t) => {
+t.test('invalid names are rejected before anything is signed', async (t) => {
   const made = await rig(t)
   const client = await made.connect()
   for (const name of [
@@ -55,7 +55,7 @@ t.test('names outside the grammar are refused before anything is signed', async 
   t.strictSame(registrationsHeard(made.node), [])
 })
 
-t.test('taken: says by which key, since when', async (t) => {
+t.test('the error for a taken name says which key holds it, and since when', async (t) => {
   const made = await rig(t)
   const registration = claim(made.federation, 'alice', {}, otherOwner)
   made.node.names.set('alice', made.federation.certify(registration))
@@ -74,7 +74,7 @@ t.test('taken: says by which key, since when', async (t) => {
   await t.rejects(client.rotate('nobody'), { code: 'unknown-name' })
 })
 
-t.test('taken in a race: the draft is dropped, and the answer is the same', async (t) => {
+t.test('losing a race for a name drops the draft, and gives the same error', async (t) => {
   const made = await rig(t, {
     twist: (truth) => {
       if (truth.kind !== 'register') return truth
@@ -87,7 +87,7 @@ t.test('taken in a race: the draft is dropped, and the answer is the same', asyn
   t.equal(await made.memory.loadDraft('alice'), undefined)
 })
 
-t.test('a life: claim, update, rotate, retire, claim again', async (t) => {
+t.test('a name can be claimed, updated, rotated, retired and claimed again', async (t) => {
   const made = await rig(t)
   const client = await made.connect()
   const first = await client.register('alice')
@@ -114,7 +114,7 @@ t.test('a life: claim, update, rotate, retire, claim again', async (t) => {
   t.strictSame(again.certificate.registration.ownerKey, rotated.certificate.registration.ownerKey)
 })
 
-t.test('a contact whose key changed is told of', async (t) => {
+t.test("a lookup reports that a contact's key has changed", async (t) => {
   const made = await rig(t)
   const before = claim(made.federation, 'alice')
   made.node.names.set('alice', made.federation.certify(before))
@@ -129,7 +129,7 @@ t.test('a contact whose key changed is told of', async (t) => {
   })
 })
 
-t.test('a change of key is told by whatever call sees it first', async (t) => {
+t.test('a key change is reported by whichever call sees it first', async (t) => {
   const made = await rig(t)
   const before = claim(made.federation, 'alice')
   made.node.names.set('alice', made.federation.certify(before))
@@ -154,7 +154,7 @@ t.test('a change of key is told by whatever call sees it first', async (t) => {
   t.equal(made.events.filter(({ kind }) => kind === 'key-changed').length, 1, 'not for our own')
 })
 
-t.test('a quarantined name: nothing is worked on, signed or sent', async (t) => {
+t.test('for a quarantined name, no work is done and nothing is signed or sent', async (t) => {
   const quarantineMs = 30 * 86_400_000
   const made = await rig(t, { federation: { policy: { quarantineMs, admissionBits: 40 } } })
   const retired = { sequence: 1, previous: filled(7), action: 'retire' } as const
@@ -179,7 +179,7 @@ t.test('a quarantined name: nothing is worked on, signed or sent', async (t) => 
 })
 
 t.test(
-  'a node of an earlier version keeps it from its former owner: it says until when',
+  'if an older node quarantines a name against its former owner, the error says until when',
   async (t) => {
     const made = await rig(t, {
       federation: { policy: { quarantineMs: 30 * 86_400_000 } },
@@ -203,7 +203,7 @@ t.test(
   },
 )
 
-t.test('no answer to a registration: the next run sends the very same bytes', async (t) => {
+t.test('after an unanswered registration, the next run sends the same bytes', async (t) => {
   let isSilent = true
   const clock = leapingClock()
   const made = await rig(t, {
@@ -220,21 +220,21 @@ t.test('no answer to a registration: the next run sends the very same bytes', as
   t.ok(draft)
   isSilent = false
   const second = await made.connect()
-  // The node has decided meanwhile: what it was silent about was done.
+  // The node has meanwhile decided the registration that it did not answer.
   matches(t, await second.register('alice'), { changed: true })
   t.ok(registrationsHeard(made.node).every((one) => hex(one) === hex(draft)))
   t.equal((await made.keys.list()).length, 2)
   t.equal(await made.memory.loadDraft('alice'), undefined)
 })
 
-t.test('a rotation that got lost is carried on, not rotated twice', async (t) => {
+t.test('an interrupted rotation is resumed, not repeated', async (t) => {
   let isLost = false
   const made = await rig(t)
   const client = await made.connect()
   await client.register('alice')
   const lost = await made.connect({
     random: (length) => {
-      // The process ends between signing and sending: the draft is there, the request is not.
+      // The process ends between signing and sending: the draft is saved, but no request is sent.
       if (isLost && length === 16) throw new Error('the power fails')
       return globalThis.crypto.getRandomValues(new Uint8Array(length))
     },
@@ -262,7 +262,7 @@ t.test('a rotation that got lost is carried on, not rotated twice', async (t) =>
   )
 })
 
-t.test('asked twice at once, it is said once', async (t) => {
+t.test('concurrent calls for the same change submit one registration', async (t) => {
   const made = await rig(t)
   const client = await made.connect()
   const both = await Promise.all([client.register('alice'), client.register('ALICE')])
@@ -275,7 +275,7 @@ t.test('asked twice at once, it is said once', async (t) => {
   ])
 })
 
-t.test('fail-over takes the same bytes along', async (t) => {
+t.test('fail-over sends the same bytes to the next node', async (t) => {
   const made = await rig(t, {
     federation: { members: 4 },
     twist: (truth) => (truth.kind === 'register' ? undefined : truth),
@@ -289,7 +289,7 @@ t.test('fail-over takes the same bytes along', async (t) => {
   t.ok(registrationsHeard(second).length > 0)
 })
 
-t.test('work tells how far it is, and can be stopped', async (t) => {
+t.test('the proof of work reports its progress, and can be aborted', async (t) => {
   const made = await rig(t, { federation: { policy: { admissionBits: 40 } } })
   const client = await made.connect()
   const stop = new AbortController()
@@ -307,7 +307,7 @@ t.test('work tells how far it is, and can be stopped', async (t) => {
   t.equal(await made.memory.loadDraft('alice'), undefined)
 })
 
-t.test('sessions: log in, ping, log out', async (t) => {
+t.test('a session can log in, ping and log out', async (t) => {
   const made = await rig(t)
   const client = await made.connect()
   await t.rejects(client.login('alice'), { code: 'unknown-name' })

@@ -1,7 +1,7 @@
 /**
- * A user's connection to the in-memory mixnet that behaves like one to the public network. Each message is cut into packets, which
- * wait in the real pacer, take 235 ms each way, and may get lost. The node's stock of reply blocks is modelled too, because the
- * blocks that it requests wait for slots as well. Dummies are not sent.
+ * A user's connection to the in-memory mixnet that behaves like one to the public network. Each message is cut into
+ * packets, which wait in the real pacer, take 235 ms each way, and may get lost. The node's stock of reply blocks is
+ * modelled too, because the blocks that it requests also wait for slots. Dummies are not sent.
  */
 import type { Ways } from '../../client/library/homes/mixnet.js'
 import type { Asker, CarrierEvents } from '../../client/mixnet/carrier.js'
@@ -13,13 +13,13 @@ import { replyPackets } from '../../proto/requests/reply-packets.js'
 import { decodeRequest, type RequestBody } from '../../proto/requests/requests.js'
 
 const oneWayMs = 235
-/** The SDK repeats a packet whose ack has not come after this time. */
+/** The time after which the SDK retransmits a packet whose ack has not arrived. */
 const ackTimeoutMs = 1_635
 const replyBlockBytes = 460
 const headerBytes = 23
 
 export interface Usage {
-  /** The number of requests of each kind, with their repeats. */
+  /** The number of requests of each kind, including retransmissions. */
   readonly requests: Partial<Record<RequestBody['kind'], number>>
   packetsUp: number
   packetsDown: number
@@ -30,9 +30,9 @@ export interface PacedConnection {
   readonly ways: Ways
   /** The share of packets, and of acks, that get lost. */
   loss: number
-  /** Makes the stream fast for a minute, as a user's touch does. */
+  /** Speeds up the stream for a minute, as user activity does. */
   touch(): void
-  /** Returns what has been used since the last call. */
+  /** Returns the usage since the last call. */
   takeUsage(): Usage
 }
 
@@ -67,7 +67,7 @@ export function openPacedConnection(network: MemoryNetwork, mode: TrafficMode): 
   }
   pacer.setPace(pace && { ...pace, ...(burst && { burst }) })
 
-  /** Carries packets across the mixnet, and repeats those without an ack. Resolves when each has left once. */
+  /** Carries packets across the mixnet, and retransmits those without an ack. Resolves when each has left once. */
   async function carry(
     packets: number,
     enqueue: (leave: () => void) => void,

@@ -1,4 +1,6 @@
-/** Real clients and four real nodes in simulated time, behind the paced stream and the public network's delay. */
+/**
+ * Tests real clients and four real nodes in simulated time, with the paced stream and the delay of the public network.
+ */
 import { ok, strictEqual } from 'node:assert'
 import { join } from 'node:path'
 import t from 'tap'
@@ -10,7 +12,7 @@ import { replaceChance } from '../../tools/year/seeded-chance.js'
 import { hourMs, minuteMs, simulateTime } from '../../tools/year/simulated-time.js'
 import type { PacedConnection, Usage } from './paced-connection.js'
 
-// The product keeps the clocks and the random source that it finds when it is imported.
+// The product captures the clocks and the random source when it is imported, so they are replaced before the imports.
 const time = simulateTime()
 replaceChance(1)
 const { runToExitCode } = await import('../../client/cli/reporting.js')
@@ -46,7 +48,7 @@ function open(ways: Ways): Promise<Rookery> {
 interface User {
   readonly rookery: Rookery
   readonly connection: PacedConnection
-  /** Every state other than `live` that a home node was shown in since the registration. */
+  /** Every state other than `live` that was reported for a home node since the registration. */
   readonly outages: readonly string[]
 }
 
@@ -67,7 +69,7 @@ function total({ requests }: Usage): number {
   return Object.values(requests).reduce((sum, count) => sum + count, 0)
 }
 
-/** Runs `rookery` in a home on disk, and returns what it used. */
+/** Runs `rookery` in a data directory on disk, and returns its usage of the connection. */
 async function runCommand(...words: readonly string[]): Promise<Usage> {
   const connection = openPacedConnection(town.network, 'balanced')
   const running = runToExitCode(words, {
@@ -89,13 +91,16 @@ async function runCommand(...words: readonly string[]): Promise<Usage> {
   return connection.takeUsage()
 }
 
-/** Whether a node needs a Hello depends on which nodes are drawn, so this checks only that none gets two. */
+/**
+ * Returns the request counts without Hellos. Whether a node needs a Hello depends on which nodes are picked at random,
+ * so this checks only that none gets two.
+ */
 function withoutHellos({ requests: { hello = 0, ...others } }: Usage): Usage['requests'] {
   ok(hello <= town.nodes.length, `${hello} Hellos`)
   return others
 }
 
-t.test('what each step costs without loss', async (t) => {
+t.test('each step takes the expected requests and packets without loss', async (t) => {
   const bob = await register('bob')
   const home = join(folder.path, 'home')
   await time.outcome(createCheapHome(home, 'passphrase', { invite: town.invite }))
@@ -142,7 +147,7 @@ t.test('what each step costs without loss', async (t) => {
   for (const { rookery } of [bob, cleo, dan]) await time.outcome(rookery.close())
 })
 
-t.test('an untouched client', async (t) => {
+t.test('an idle client', async (t) => {
   const { rookery, connection, outages } = await register('ada')
   connection.loss = publicLoss
 
@@ -154,11 +159,11 @@ t.test('an untouched client', async (t) => {
     t.equal(rookery.homes.length, 3)
     t.strictSame(outages, [])
     t.equal(bursts, 0)
-    // A packet and its answer take 4.6 KB.
+    // A packet and its response take 4.6 KB.
     t.ok(packetsUp <= 230, `${packetsUp} packets`)
   })
 
-  await t.test('sends to a group of 20 without taking any node for silent', async (t) => {
+  await t.test('sends to a group of 20 without treating any node as silent', async (t) => {
     const openCarrier = (events: CarrierEvents) => town.network.open(events)
     const names = Array.from({ length: 19 }, (_, i) => `member-${i}`)
     for (const [i, name] of names.entries()) {

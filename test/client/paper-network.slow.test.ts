@@ -1,4 +1,4 @@
-/** Recovery words in real processes, on a local mixnet. paper.slow.test.ts has the other stories. */
+/** Tests the recovery phrase in real processes, on a local mixnet. The other scenarios are in recovery.slow.test.ts. */
 import { join } from 'node:path'
 import t from 'tap'
 import { matches } from '../support/matches.js'
@@ -6,19 +6,19 @@ import { homesOnNetwork, registered } from './homes-on-network.js'
 import { inTerminal, noTerminal } from './in-terminal.js'
 import { start } from './rookery.js'
 
-t.test('a name is recovered from its words', async (t) => {
+t.test('a name is recovered from its recovery phrase', async (t) => {
   const homes = await homesOnNetwork(t)
   const { folder, env } = homes
   const desk = await registered(t, homes, 'alice')
   const phone = await homes.join('phone')
 
-  await t.test('words from a pipe', async (t) => {
+  await t.test('with the phrase from a pipe', async (t) => {
     const { stdout } = await desk('words', '--print')
     const recovering = start(['recover', '--home', join(folder, 'phone')], env, stdout)
     matches(t, await recovering.ended, { exitCode: 0, stdout: /Recovered 'alice'/ })
   })
 
-  await t.test('words typed at a terminal', { skip: noTerminal }, async (t) => {
+  await t.test('with the phrase typed at a terminal', { skip: noTerminal }, async (t) => {
     const shown = await inTerminal(['words', '--home', join(folder, 'phone')], env, [])
     const now = [...shown.shown.matchAll(/\d+ ([a-z]+)/g)].map(([, word = '']) => word)
     t.equal(now.length, 24)

@@ -1,11 +1,14 @@
-/** Names on paper, and lost devices, at the command line: the in-memory mixnet, a real node, a home for each device. */
+/**
+ * Tests recovery phrases and lost devices on the command line, with the in-memory mixnet, a real node and a data
+ * directory for each device.
+ */
 import { join } from 'node:path'
 import t from 'tap'
 import { matches } from '../support/matches.js'
 import { homesInMemory } from './homes-in-memory.js'
 import { registered, textsOf } from './homes-on-network.js'
 
-t.test('a name comes back from paper, and a lost device stays out', async (t) => {
+t.test('a name is recovered from its phrase, and a lost device stays locked out', async (t) => {
   const homes = await homesInMemory(t)
   const { folder } = homes
   const desk = await registered(t, homes, 'alice')
@@ -29,14 +32,14 @@ t.test('a name comes back from paper, and a lost device stays out', async (t) =>
   })
   matches(t, await recover(words), { exitCode: 2, stderr: /Missing name\. Use: rookery recover/ })
   matches(t, await recover(words, 'bob'), { exitCode: 4, stderr: /do not belong to 'bob'/ })
-  // All that `words` prints can be given back, with the name in it.
+  // `recover` accepts the whole output of `words`, including the name.
   matches(t, await recover(printed.stdout), { exitCode: 0, stdout: /Recovered 'alice'/ })
   matches(t, await desk('login'), { exitCode: 4 })
   matches(t, await desk('devices', 'lost'), { exitCode: 4, stderr: /took over the name/ })
   matches(t, await bob('send', 'alice', 'welcome back'), { exitCode: 0 })
   t.ok(textsOf(await phone('inbox', '--json')).includes('welcome back'))
 
-  await t.test('a device is lost that has the owner key', async (t) => {
+  await t.test('handles the loss of a device that has the owner key', async (t) => {
     const desk = await registered(t, homes, 'carol')
     const file = join(folder, 'carol.backup')
     t.equal((await desk('export', file)).exitCode, 0)

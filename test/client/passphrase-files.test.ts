@@ -1,4 +1,7 @@
-/** Passphrases in files: what earlier versions made of a file still opens what they sealed with it, and nothing new is sealed so. */
+/**
+ * Tests passphrase files. Data that older versions encrypted with their reading of a file can still be opened, but new
+ * data is never encrypted that way.
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -9,7 +12,7 @@ import type { PassphraseSource } from '../../client/store/sealed-keys.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 
-/** As the program asks for it. */
+/** Returns the passphrase source that the program uses for this file, and its output. */
 function sourceOf(file: string) {
   let said = ''
   const stream = { write: (text: string) => (said += text) }
@@ -18,7 +21,7 @@ function sourceOf(file: string) {
   return { source, said: () => said }
 }
 
-/** As versions before this one read every passphrase file. */
+/** Reads a passphrase file the way older versions read all of them. */
 function earlierSource(file: string): PassphraseSource {
   return async () => readFileSync(file, 'utf8').split(/\r?\n/, 1)[0] ?? ''
 }
@@ -46,7 +49,7 @@ const files: readonly (readonly [how: string, content: Buffer])[] = [
   ['random bytes', Buffer.from('8f01c3d27799e0b1aa5d21ff00124cbe', 'hex')],
 ]
 
-t.test('whatever an earlier version made a home with opens it', async (t) => {
+t.test('any passphrase file with which an older version created a data directory still opens it', async (t) => {
   const folder = t.testdir()
   for (const [i, [how, content]] of files.entries()) {
     const file = join(folder, `passphrase-${i}`)
@@ -60,7 +63,7 @@ t.test('whatever an earlier version made a home with opens it', async (t) => {
   t.ok(await opens(join(folder, 'home-4'), sourceOf(saved).source), 'Latin-1, saved as UTF-8 since')
 })
 
-t.test('nothing is sealed with what is no text, and no two texts are one', async (t) => {
+t.test('a file that is not valid text encrypts nothing new, and different texts stay different', async (t) => {
   const folder = t.testdir()
   const file = (name: string, content: Buffer | string) => {
     const path = join(folder, name)

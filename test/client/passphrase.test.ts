@@ -1,10 +1,10 @@
-/** The question for a passphrase, as it is answered by hand or from the clipboard. */
+/** Tests the passphrase prompt with typed and pasted input. */
 import { PassThrough } from 'node:stream'
 import t from 'tap'
 import { createFeedback } from '../../client/cli/feedback.js'
 import { passphraseSource } from '../../client/cli/passphrase.js'
 
-/** A terminal at which somebody answers each question. */
+/** Creates a fake terminal that answers each prompt with the next of `answers`. */
 function terminal(...answers: string[]) {
   let shown = ''
   let isRaw = false
@@ -33,7 +33,7 @@ function terminal(...answers: string[]) {
   return { source, shown: () => shown, isRaw: () => isRaw }
 }
 
-t.test('keys of an editor, and what is pasted', async (t) => {
+t.test('handles editing keys and pasted text', async (t) => {
   const table: readonly (readonly [typed: string, passphrase: string])[] = [
     ['correct horse\r', 'correct horse'],
     ['horse\n', 'horse'],
@@ -56,7 +56,7 @@ t.test('keys of an editor, and what is pasted', async (t) => {
   }
 })
 
-t.test('two lines from the clipboard: the second answers nothing, and that is said', async (t) => {
+t.test('the second of two pasted lines is ignored, with a warning', async (t) => {
   for (const pasted of ['one\rother\r', '\u001b[200~one\nother\u001b[201~']) {
     const { source, shown } = terminal(pasted, 'one\r')
     t.equal(await source(true), 'one')
@@ -66,7 +66,7 @@ t.test('two lines from the clipboard: the second answers nothing, and that is sa
   }
 })
 
-t.test('Ctrl-C, and Ctrl-D where nothing is typed, end the command', async (t) => {
+t.test('Ctrl-C, and Ctrl-D on an empty line, end the command', async (t) => {
   for (const typed of ['\u0003', 'horse\u0003', '\u0004']) {
     const { source, isRaw } = terminal(typed)
     await t.rejects(source(false), { code: 'aborted' })

@@ -1,4 +1,4 @@
-/** Pictures in terminals: those that can show them are asked for it, and others stay as they are. */
+/** Tests pictures in terminals. Terminals that support pictures are sent them, and others are left unchanged. */
 import { randomBytes } from 'node:crypto'
 import { PassThrough, Writable } from 'node:stream'
 import xterm from '@xterm/headless'
@@ -6,7 +6,7 @@ import t from 'tap'
 import { showPicture } from '../../client/tui/terminal/picture-screen.js'
 import { containing, matches } from '../support/matches.js'
 
-/** @param answer what the terminal says to what is written */
+/** @param answer Returns the terminal's response to the text that is written to it. */
 function terminalOf(answer: (written: string) => string | undefined) {
   const input = new PassThrough()
   let all = ''
@@ -34,14 +34,14 @@ const named = (name: string) =>
     written.includes('\u001b[c') ? `\u001bP>|${name}\u001b\\\u001b[?62;4c` : undefined,
   )
 
-/** 300 pixels wide and 100 high. */
+/** A PNG that is 300 pixels wide and 100 high. */
 const png = Buffer.concat([
   Buffer.from('89504e470d0a1a0a0000000d494844520000012c00000064', 'hex'),
   randomBytes(5_000),
 ])
 const jpeg = Buffer.concat([Buffer.from('ffd8ff', 'hex'), randomBytes(100)])
 
-t.test('iTerm2 and its like get any picture, until a key is pressed', async (t) => {
+t.test('iTerm2 and compatible terminals show any picture until a key is pressed', async (t) => {
   const { ends, input, written } = named('iTerm2 3.5.1')
   const showing = showPicture(ends, jpeg)
   while (!written().includes('Press any key')) await new Promise((resolve) => setImmediate(resolve))
@@ -91,7 +91,7 @@ t.test('Kitty gets PNG in chunks, as wide as the screen', async (t) => {
   })
 })
 
-t.test('another terminal is asked, and nothing of that is seen', async (t) => {
+t.test('querying another terminal leaves nothing on its screen', async (t) => {
   const terminal = new xterm.Terminal({ cols: 80, rows: 24, allowProposedApi: true })
   const { ends, input } = terminalOf((written) => {
     terminal.write(written)

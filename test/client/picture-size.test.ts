@@ -1,8 +1,11 @@
-/** How large pictures are, by the beginnings of files that Pillow has written: 300 pixels wide, and 200 high. */
+/**
+ * Tests reading the size of a picture from the headers of files that Pillow wrote. All are 300 pixels wide and 200
+ * high.
+ */
 import t from 'tap'
 import { pictureSize } from '../../client/platform/files/picture-size.js'
 
-/** JPEG files without their tables. */
+/** The file headers. The tables of the JPEG files are removed. */
 const heads = [
   ['PNG', 'iVBORw0KGgoAAAANSUhEUgAAASwAAADI'],
   ['GIF', 'R0lGODdhLAHIAIEA'],
@@ -17,7 +20,7 @@ const heads = [
   ],
 ] as const
 
-t.test('each kind, whole or cut off', (t) => {
+t.test('reads the size of each format, and never a wrong size from a truncated header', (t) => {
   for (const [kind, base64] of heads) {
     const head = Buffer.from(base64, 'base64')
     t.strictSame(pictureSize(head), { width: 300, height: 200 }, kind)
@@ -30,7 +33,7 @@ t.test('each kind, whole or cut off', (t) => {
   t.end()
 })
 
-t.test('what is none, or says what cannot be', (t) => {
+t.test('returns no size for other data, or for impossible dimensions', (t) => {
   const endless = Buffer.from('89504e470d0a1a0a0000000d49484452ffffffff00000001', 'hex')
   const flat = Buffer.from('89504e470d0a1a0a0000000d494844520000000100000000', 'hex')
   for (const head of [endless, flat, Buffer.from('Green tea, as every morning')]) {

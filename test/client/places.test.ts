@@ -1,4 +1,7 @@
-/** Where homes are: on volumes, behind links, on full disks, and in folders of others. What cannot be is told with its place. */
+/**
+ * Tests data directories on volumes, behind links, on full disks and in other users' folders. Each error names the
+ * location.
+ */
 import { spawnSync } from 'node:child_process'
 import {
   chmodSync,
@@ -30,7 +33,7 @@ function make(folder: string) {
   })
 }
 
-t.test('a whole home: in a new folder, an empty one, behind a link, or none at all', async (t) => {
+t.test('a data directory is created atomically in a new folder, an empty one or behind a link', async (t) => {
   const folder = t.testdir({ empty: {}, disk: {}, volume: { 'lost+found': {} } })
   symlinkSync(join(folder, 'disk'), join(folder, 'link'))
   for (const name of ['new', 'empty', 'link', 'volume']) {
@@ -55,7 +58,7 @@ t.test('a whole home: in a new folder, an empty one, behind a link, or none at a
   t.notOk(readdirSync(folder).includes('never'))
 })
 
-t.test('a home that somebody makes there meanwhile is not replaced', async (t) => {
+t.test('a data directory that another process creates meanwhile is not replaced', async (t) => {
   const folder = join(t.testdir(), 'home')
   const slow = makeHomeWhole(folder, async (inside) => {
     mkdirSync(inside)
@@ -71,7 +74,7 @@ t.test('a home that somebody makes there meanwhile is not replaced', async (t) =
 
 const mounts = spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'none', '/mnt']).status === 0
 
-/** Runs in a namespace of its own: nobody else sees what it mounts, and it ends with the process. */
+/** A script that runs in its own mount namespace, so its mount is invisible to other processes and ends with it. */
 const onVolume = (place: string) => `
   const { execFileSync } = await import('node:child_process')
   const { writeFileSync } = await import('node:fs')
@@ -89,7 +92,7 @@ const onVolume = (place: string) => `
   await writingTo(place, async () => home.saveSettings({ much: 'x'.repeat(200_000) })).catch(tell)
   home.close()`
 
-t.test('a mounted volume, until it is full', { skip: !mounts && 'no mounts here' }, async (t) => {
+t.test('works on a mounted volume, and reports when it is full', { skip: !mounts && 'no mounts here' }, async (t) => {
   const place = join(realpathSync(t.testdir({ volume: {} })), 'volume')
   const node = [process.execPath, '--input-type=module', '-e', onVolume(place)]
   const { stdout, stderr } = spawnSync('unshare', ['-m', ...node], { encoding: 'utf8' })
@@ -102,7 +105,7 @@ t.test('a mounted volume, until it is full', { skip: !mounts && 'no mounts here'
   matches(t, stdout, containing(`SQLITE_FULL The disk that ${place} is on is full.`))
 })
 
-t.test('a backup that its disk has no room for is not taken for a whole one', async (t) => {
+t.test('an export that runs out of disk space fails', async (t) => {
   const folder = t.testdir({ passphrase: 'x', out: 'y'.repeat(1_048_576 - 100) })
   const home = openHome({
     folder: join(folder, 'home'),
@@ -112,8 +115,8 @@ t.test('a backup that its disk has no room for is not taken for a whole one', as
   })
   await home.keys.unlock()
   home.close()
-  // Room for 100 bytes more: the system takes so many, and says so. What the test runner puts into
-  // programs by NODE_OPTIONS would end them at that.
+  // Leave space for only 100 more bytes, so that the system reports a short write. NODE_OPTIONS is unset because the
+  // code that the test runner loads through it would end the program at that limit.
   const command = 'unset NODE_OPTIONS; ulimit -f 1024; exec "$0" "$@" >> "$OUT"'
   const words = ['export', '-', '--home', join(folder, 'home')]
   const secret = ['--passphrase-file', join(folder, 'passphrase')]
@@ -124,7 +127,7 @@ t.test('a backup that its disk has no room for is not taken for a whole one', as
   matches(t, ended, { status: 1, stderr: /The output could not be written: EFBIG/ })
 })
 
-t.test('a full disk and a home of another, in words', async (t) => {
+t.test('explains a full disk, and a data directory that belongs to another user', async (t) => {
   const folder = t.testdir()
   const database = openSqlite(join(folder, 'x.db'))
   database.exec('CREATE TABLE x (y)')
@@ -134,7 +137,7 @@ t.test('a full disk and a home of another, in words', async (t) => {
     code: 'SQLITE_FULL',
     message: `${folder} is on is full`,
   })
-  // As `export` does, with a home open: it is the disk of the backup.
+  // Nested calls, as in `export` with a data directory open: the error names the disk of the backup.
   await t.rejects(
     writingTo('/home', () => writingTo(folder, write)),
     { message: `${folder} is on is full` },
@@ -164,7 +167,10 @@ t.test('a full disk and a home of another, in words', async (t) => {
   t.ok(hasHome(home))
 })
 
-/** Root may see everything: it becomes somebody else for a moment. Others close their own folder. */
+/**
+ * Makes the data directory inaccessible. Root can read everything, so it switches to another user for a moment. Other
+ * users remove the folder's permissions.
+ */
 function asSomebodyElse(home: string): { end(): void } {
   const nobody = 65_534
   if (process.getuid?.() === 0 && process.seteuid !== undefined) {
@@ -175,7 +181,7 @@ function asSomebodyElse(home: string): { end(): void } {
   return { end: () => chmodSync(home, 0o700) }
 }
 
-t.test('a certificate that is not valid at this time: look at the clock', async (t) => {
+t.test('a TLS certificate that is not valid at this time suggests checking the clock', async (t) => {
   const cause = Object.assign(new Error('certificate is not yet valid'), {
     code: 'CERT_NOT_YET_VALID',
   })
@@ -186,7 +192,7 @@ t.test('a certificate that is not valid at this time: look at the clock', async 
   t.equal(fetchReason(new TypeError('fetch failed', { cause: new Error('refused') })), 'refused')
 })
 
-t.test('variables: empty ones, those of Windows, and those of others', async (t) => {
+t.test('handles environment variables that are empty, written on Windows, or set by other software', async (t) => {
   const given = {
     R_A: '',
     R_B: ' \r',
@@ -197,7 +203,7 @@ t.test('variables: empty ones, those of Windows, and those of others', async (t)
     R_F: undefined,
   }
   t.strictSame(settingsIn(given, 'R_'), { R_C: 'x', R_D: '/a b', R_E: "'" })
-  // As Kubernetes sets them for services `rookery-node` and `rookery-node-1`.
+  // Kubernetes sets these for services named `rookery-node` and `rookery-node-1`.
   const ofServices = [
     ...['SERVICE_HOST', 'SERVICE_PORT', 'SERVICE_PORT_PEERS', 'PORT', 'PORT_7470_TCP'],
     ...['PORT_7470_TCP_PROTO', 'PORT_7470_TCP_PORT', 'PORT_7470_TCP_ADDR', '1_SERVICE_HOST'],
@@ -209,7 +215,7 @@ t.test('variables: empty ones, those of Windows, and those of others', async (t)
   for (const path of ['~x/y', './~', '/~/x', '']) t.equal(expandedPath(path), path)
 })
 
-t.test('keys never come into the current folder by mistake', async (t) => {
+t.test('keys are never stored in the current folder by mistake', async (t) => {
   const folder = t.testdir()
   const inHome = { HOME: folder, ROOKERY_HOME: '' }
   matches(t, await rookery(['whoami'], inHome), {

@@ -1,4 +1,4 @@
-/** `rookery poll` and `rookery pass`, with real members. */
+/** Tests `rookery poll` and `rookery pass` with real members. */
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,10 +15,10 @@ import { commandsOf, type Done } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
 
 const json = ({ stdout }: Done) => JSON.parse(stdout)
-/** The day that is so many days ahead, in UTC. */
+/** Returns the UTC date that is `days` days ahead. */
 const dayIn = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
 
-t.test('a poll is made, voted in and counted', async (t) => {
+t.test('a poll is created, voted in and counted', async (t) => {
   let aheadMs = 0
   const place = await fourMembers(t, () => Date.now() + aheadMs)
   const folder = t.testdir()
@@ -109,7 +109,7 @@ t.test('a poll is made, voted in and counted', async (t) => {
   matches(t, await ben.run('poll', 'count', join(folder, 'lost')), { exitCode: 2, stderr: /lost/ })
 })
 
-t.test('a pass is drawn and checked', async (t) => {
+t.test('a pass is obtained and checked', async (t) => {
   const place = await fourMembers(t)
   const folder = t.testdir()
   const [ann, ben] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'ben')]
@@ -151,7 +151,7 @@ t.test('a pass is drawn and checked', async (t) => {
   })
 })
 
-t.test('services in other languages check passes by serve', async (t) => {
+t.test('services in other languages can check passes through serve', async (t) => {
   const firstDay = dayOf(Date.now())
   const days = { firstDay, lastDay: firstDay + 1 }
   const wifi = { kind: 'pass', question: 'Wifi', choices: [], ...days } as const
@@ -159,7 +159,7 @@ t.test('services in other languages check passes by serve', async (t) => {
   const service = formatServiceFile({ passes: file, quorum })
   const pass = formatPass(file, testTicket({ file, quorum, ...others }, 'alice'))
   const call = { signal: new AbortController().signal, tell: () => {} }
-  // It needs neither name nor home.
+  // The method needs neither a name nor a data directory.
   const check = (params: object) => requests['passes.check'].answer(params, {} as never, call)
   matches(t, await check({ service, pass }), { id: /^20\d\d-/ })
   for (const [params, error] of [

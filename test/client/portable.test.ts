@@ -1,4 +1,4 @@
-/** The library runs in browsers: bundled for one, it needs nothing of Node. */
+/** The library runs in browsers: its browser bundle needs nothing from Node.js. */
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import t from 'tap'
@@ -26,9 +26,9 @@ for (const entry of entries) {
   })
 }
 
-t.test('fingerprints are six groups of five digits, and stay as they are', (t) => {
+t.test('fingerprints are six groups of five digits, and are stable', (t) => {
   t.not(fingerprintOf(filled(2, 33)), fingerprintOf(filled(3, 33)))
-  // Computed apart from this code, with Python's hashlib.
+  // This value was computed independently, with Python's hashlib.
   t.equal(fingerprintOf(filled(2, 33)), '65203 91091 79934 69232 41344 41111')
   t.end()
 })

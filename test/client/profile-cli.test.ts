@@ -1,4 +1,4 @@
-/** `rookery profile`, in a home that reaches nobody. */
+/** Tests `rookery profile` in a data directory that is offline. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PNG } from 'pngjs'
@@ -44,7 +44,7 @@ t.test('a display name and a picture are set, shown and removed', async (t) => {
   const set = (await profile('picture', picture, '--json')).json() as { pictureBytes: number }
   matches(t, set, { ok: true, changed: true, name: 'alice', displayName: 'Alice Bell' })
   t.ok(set.pictureBytes > 300)
-  // As it is installed: bundled with what reads pictures.
+  // Run the installed form of the program, which is bundled with the image decoders.
   const png = join(folder, 'me.png')
   writeFileSync(png, PNG.sync.write(new PNG({ width: 300, height: 200 })))
   matches(t, (await rookery(['profile', 'picture', png, '--json'], env)).json(), { changed: true })

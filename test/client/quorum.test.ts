@@ -1,4 +1,4 @@
-/** Lookups that ask q different members: what each says, who is believed, and what a liar achieves. */
+/** Tests lookups that ask q different members: which responses count, and what a lying member can achieve. */
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
@@ -28,7 +28,7 @@ const pendingTwist =
   (truth: ResponseBody): ResponseBody =>
     truth.kind === 'lookup' ? { kind: 'lookup', outcome: 'pending', id, epoch: 0 } : truth
 
-t.test('q members are asked, and no more while these answer', async (t) => {
+t.test('only q members are asked as long as they respond', async (t) => {
   const place = await council(t)
   const client = await place.enter({ nodeShareMs: 60_000 })
   const absent = await client.lookup('alice', quorum)
@@ -47,7 +47,7 @@ t.test('q members are asked, and no more while these answer', async (t) => {
   matches(t, await client.lookup('alice'), { status: 'held', quorum: undefined })
 })
 
-t.test('a client may ask a quorum unless told otherwise', async (t) => {
+t.test('a client can use quorum lookups by default, and a call can override that', async (t) => {
   const place = await council(t)
   const client = await place.enter(quorum)
   matches(t, await client.lookup('alice'), { quorum: { agreeing: 3 } })
@@ -62,7 +62,7 @@ t.test('a federation of one has a quorum of one', async (t) => {
 
 for (const liar of four) {
   const dead = (liar + 1) % 4
-  t.test(`member ${liar} lies and member ${dead} is dead: the truth is found`, async (t) => {
+  t.test(`the lookup is correct when member ${liar} lies and member ${dead} is dead`, async (t) => {
     const place = await council(t)
     const [first, second] = history(place.federation, 'alice', 2)
     if (first === undefined || second === undefined) throw new RangeError('no history')
@@ -85,7 +85,7 @@ for (const liar of four) {
   })
 }
 
-t.test('a forger is caught, and a spare is asked', async (t) => {
+t.test('a forged certificate is detected, and another member is asked', async (t) => {
   for (const liar of four) {
     const place = await council(t)
     const certificate = place.federation.certify(claim(place.federation, 'alice'))
@@ -97,7 +97,7 @@ t.test('a forger is caught, and a spare is asked', async (t) => {
         : { kind: 'lookup', outcome: 'found', certificate: forged, epoch: 0, settled: true },
     )
     place.hold(certificate)
-    // With a short share, a timer would ask the spare too, which could then answer before the forger.
+    // With a short time per node, a timer would also ask the fourth member, which could then answer before the forger.
     const client = await place.enter({ nodeShareMs: 600_000 })
     const found = await client.lookup('alice', quorum)
     matches(t, found, { certificate: { registration: { id: certificate.registration.id } } })
@@ -106,7 +106,7 @@ t.test('a forger is caught, and a spare is asked', async (t) => {
   }
 })
 
-t.test('too few: the error says who failed and what is known', async (t) => {
+t.test('without a quorum, the error says which members failed and what is known', async (t) => {
   const place = await council(t)
   const certificate = place.federation.certify(claim(place.federation, 'alice'))
   place.hold(certificate)
@@ -135,7 +135,7 @@ t.test('too few: the error says who failed and what is known', async (t) => {
   })
 })
 
-t.test('pending: by one it is outvoted, by two it is told', async (t) => {
+t.test('one pending response is outvoted, and two are reported', async (t) => {
   const place = await council(t)
   const client = await place.enter()
   place.twists.set(1, pendingTwist(filled(7)))
@@ -150,7 +150,7 @@ t.test('pending: by one it is outvoted, by two it is told', async (t) => {
   )
 })
 
-t.test('what is being decided is asked for again', async (t) => {
+t.test('a name that is being decided is looked up again', async (t) => {
   const place = await council(t)
   const certificate = place.federation.certify(claim(place.federation, 'alice'))
   const client = await place.enter()
@@ -168,7 +168,7 @@ t.test('what is being decided is asked for again', async (t) => {
   matches(t, await client.lookup('alice', quorum), { status: 'held', quorum: { agreeing: 3 } })
 })
 
-t.test('who has not settled does not count, and shows what it has', async (t) => {
+t.test('a member that has not settled does not count, but its certificate is still reported', async (t) => {
   const place = await council(t)
   const [first, second] = history(place.federation, 'alice', 2)
   if (first === undefined || second === undefined) throw new RangeError('no history')
@@ -221,7 +221,7 @@ t.test('members of a closed epoch do not count', async (t) => {
   matches(t, await client.lookup('alice', quorum), { status: 'absent', quorum: { agreeing: 3 } })
 })
 
-t.test('an epoch that does not exist is a lie', async (t) => {
+t.test('a response for an epoch that does not exist is misbehaviour', async (t) => {
   for (const liar of four) {
     const place = await council(t)
     place.twists.set(liar, (truth) =>
@@ -236,7 +236,7 @@ t.test('an epoch that does not exist is a lie', async (t) => {
   }
 })
 
-t.test('members that know less than was verified here do not count', async (t) => {
+t.test('members whose certificate is older than the one verified locally do not count', async (t) => {
   const place = await council(t)
   const [first, second] = history(place.federation, 'alice', 2)
   if (first === undefined || second === undefined) throw new RangeError('no history')
@@ -253,7 +253,7 @@ t.test('members that know less than was verified here do not count', async (t) =
   })
 })
 
-t.test('two certificates for one slot', async (t) => {
+t.test('two certificates for one slot are reported as a contradiction', async (t) => {
   const place = await council(t)
   const { federation } = place
   place.hold(federation.certify(claim(federation, 'alice')))
@@ -263,7 +263,7 @@ t.test('two certificates for one slot', async (t) => {
   await t.rejects(client.lookup('alice', quorum), { code: 'contradiction' })
 })
 
-t.test('the abort of a call ends it', async (t) => {
+t.test('aborting a call ends the lookup', async (t) => {
   const place = await council(t)
   const client = await place.enter()
   for (const member of four) {
@@ -276,7 +276,7 @@ t.test('the abort of a call ends it', async (t) => {
 })
 
 t.test(
-  'asking one: a node that has not settled is believed when no other knows better',
+  'without a quorum, an unsettled node is believed only if no other knows better',
   async (t) => {
     const place = await council(t)
     const [first, second] = history(place.federation, 'alice', 2)

@@ -1,4 +1,4 @@
-/** The client against four real members in this process, over mixnet and overlay in memory. */
+/** Tests the client against four real members in this process, on an in-memory mixnet and overlay. */
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
@@ -6,7 +6,7 @@ import { fourMembers } from './four-members.js'
 
 const quorum = { assurance: 'quorum' } as const
 
-t.test('registered at one, agreed on by three; what one kill and two kills do', async (t) => {
+t.test('quorum lookups survive the loss of one member, but not of two', async (t) => {
   const { at, enter } = await fourMembers(t)
   const [alice, bob] = [await enter(0), await enter(1)]
   matches(t, await bob.lookup('alice', quorum), { status: 'absent', quorum: { agreeing: 3 } })
@@ -29,7 +29,7 @@ t.test('registered at one, agreed on by three; what one kill and two kills do', 
   })
 })
 
-t.test('two claims at two members: one wins, the other is told by whom', async (t) => {
+t.test('one of several claims at different members wins, and the losers learn its key', async (t) => {
   const { enter } = await fourMembers(t)
   const racers = [await enter(0), await enter(1), await enter(2)]
   const outcomes = await Promise.allSettled(racers.map((racer) => racer.register('alice')))
@@ -44,7 +44,7 @@ t.test('two claims at two members: one wins, the other is told by whom', async (
 })
 
 t.test(
-  'a member that is cut off cannot decide: another one does, with the same bytes',
+  'if a member is isolated, another decides the same registration',
   async (t) => {
     const { wire, at, enter } = await fourMembers(t)
     const alice = await enter(0)

@@ -1,4 +1,4 @@
-/** The client against the real node, over an in-memory mixnet at its worst. */
+/** Tests the client against a real node, over an in-memory mixnet with heavy faults. */
 import { join } from 'node:path'
 import t from 'tap'
 import { connect } from '../../client/core/connect.js'
@@ -49,7 +49,7 @@ async function realNode(t: Place, options: MemoryNetworkOptions = {}, quarantine
   return { network, node, client }
 }
 
-t.test('a name’s whole life at a real node', async (t) => {
+t.test('a name goes through its whole life cycle at a real node', async (t) => {
   const { client } = await realNode(t)
   const [alice, bob] = [await client(), await client()]
   matches(t, await bob.lookup('alice'), { status: 'absent', absence: { epoch: 0 } })
@@ -75,7 +75,7 @@ t.test('a name’s whole life at a real node', async (t) => {
   await t.rejects(alice.rotate('alice'), { code: 'not-owner' })
 })
 
-t.test('the quarantine is told in the node’s words', async (t) => {
+t.test('a quarantined name is refused with the node’s reason', async (t) => {
   const { client } = await realNode(t, {}, 600_000)
   const [alice, bob] = [await client(), await client()]
   await alice.register('alice')
@@ -84,7 +84,7 @@ t.test('the quarantine is told in the node’s words', async (t) => {
     code: 'refused',
     details: { refusal: { code: 'quarantined' } },
   })
-  await t.test('but whoever has given it up has it back at once, with all keys', async (t) => {
+  await t.test('its former owner gets it back immediately, with all keys', async (t) => {
     const { certificate } = await alice.register('alice')
     matches(t, await alice.register('alice'), { changed: false })
     const { registration } = certificate
@@ -98,7 +98,7 @@ t.test('the quarantine is told in the node’s words', async (t) => {
   })
 })
 
-t.test('sessions at a real node', async (t) => {
+t.test('sessions work at a real node', async (t) => {
   const { client, node } = await realNode(t)
   const alice = await client()
   await alice.register('alice')
@@ -112,7 +112,7 @@ t.test('sessions at a real node', async (t) => {
   matches(t, self, { mixnetAddress: node.address, role: 'member', state: 'serving' })
 })
 
-t.test('two claims race for one name: one wins, the other is told by whom', async (t) => {
+t.test('one of several racing claims for a name wins, and the losers learn its key', async (t) => {
   const { client } = await realNode(t)
   const racers = await Promise.all(Array.from({ length: 6 }, client))
   const outcomes = await Promise.allSettled(racers.map((racer) => racer.register('alice')))
@@ -128,7 +128,7 @@ t.test('two claims race for one name: one wins, the other is told by whom', asyn
 })
 
 for (const seed of [1, 2, 3]) {
-  t.test(`loss, repetition and reordering, seed ${seed}`, async (t) => {
+  t.test(`works despite loss, duplication and reordering, seed ${seed}`, async (t) => {
     const mischief = { seed, loss: 0.15, duplication: 0.2, reordering: 0.3 }
     const { client, network } = await realNode(t, mischief)
     const [alice, bob] = [await client(), await client()]

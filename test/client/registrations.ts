@@ -1,4 +1,4 @@
-/** What tests of registrations ask of hand-made nodes and clocks. */
+/** Helpers for tests of registrations, with fake nodes and clocks. */
 import { systemClock } from '../../client/core/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type RefusalCode, refusalKinds } from '../../proto/errors.js'
@@ -6,12 +6,15 @@ import type { Registration } from '../../proto/names/registration.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { HandMadeNode } from './hand-made-node.js'
 
-/** Of all requests, repeats left out: how often one is repeated is a matter of the machine's load. */
+/**
+ * Returns the registrations that a node has received. Retransmissions are left out, because their number depends on the
+ * machine's load.
+ */
 export function registrationsHeard(node: HandMadeNode): Registration[] {
   return node.asked().flatMap(({ body }) => (body.kind === 'register' ? [body.registration] : []))
 }
 
-/** The system's clock, until it is told to leap over every deadline. */
+/** Creates a clock that follows the system clock until `leap` moves it past every deadline. */
 export function leapingClock() {
   let leapMs = 0
   return {

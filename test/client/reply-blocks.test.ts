@@ -1,4 +1,4 @@
-/** How many reply blocks go along: a node is given those that it has used. */
+/** Tests how many reply blocks are attached to a request: enough to replace those that the node has used. */
 import t from 'tap'
 import { ReplyBlocks } from '../../client/core/requests/reply-blocks.js'
 import { replyBlocksKept, replyPacketBytes } from '../../proto/limits.js'
@@ -19,7 +19,7 @@ const take = (bytesMax: number): RequestBody => {
   return { kind: 'take-piece', fileId: new Uint8Array(32), number: 0, bytesMax }
 }
 
-t.test('whoever is asked once gets one for the answer, and one to spare', async (t) => {
+t.test('a single request carries one reply block for the response, and one extra', async (t) => {
   const blocks = new ReplyBlocks()
   t.equal(blocks.take('a', lookup), 2)
   blocks.answered('a', 300)
@@ -28,12 +28,12 @@ t.test('whoever is asked once gets one for the answer, and one to spare', async 
   t.equal(blocks.take('b', lookup), 2, 'which is of no use to another')
 })
 
-t.test('a piece of a file comes back by as many as its bytes need', async (t) => {
+t.test('a chunk request carries as many reply blocks as the chunk needs', async (t) => {
   t.equal(new ReplyBlocks().take('a', take(24_000)), 18)
   t.equal(new ReplyBlocks().take('a', take(65_000)), 44, 'the largest as well')
 })
 
-t.test('pieces that are requested at once each bring their own blocks', async (t) => {
+t.test('concurrent chunk requests each carry their own reply blocks', async (t) => {
   const blocks = new ReplyBlocks()
   const piece = take(16 * replyPacketBytes)
   t.strictSame([blocks.take('a', piece), blocks.take('a', piece)], [19, 16])
@@ -49,7 +49,7 @@ t.test('pieces that are requested at once each bring their own blocks', async (t
   t.equal(blocks.take('a', piece), 1, 'a piece that is not there yet leaves its blocks unused')
 })
 
-t.test('in a session, what was used is made up for, and no more', async (t) => {
+t.test('in a session, exactly the used reply blocks are replaced', async (t) => {
   const blocks = new ReplyBlocks()
   t.equal(blocks.take('a', login), replyBlocksKept + 1)
   blocks.answered('a', 100)
@@ -62,7 +62,7 @@ t.test('in a session, what was used is made up for, and no more', async (t) => {
   t.equal(blocks.take('a', ping), 4, 'a long one uses several')
 })
 
-t.test('a push counts at every node, for it does not say of which it is', async (t) => {
+t.test('a push counts against every node, because its sender is unknown', async (t) => {
   const blocks = new ReplyBlocks()
   for (const address of ['a', 'b']) {
     blocks.take(address, login)
@@ -72,12 +72,12 @@ t.test('a push counts at every node, for it does not say of which it is', async 
   t.strictSame([blocks.take('a', ping), blocks.take('b', ping)], [2, 2])
 })
 
-t.test('a node that was logged in at anew has none of before', async (t) => {
+t.test('after a new login, a node is assumed to have no earlier reply blocks', async (t) => {
   const blocks = new ReplyBlocks()
   for (let i = 0; i < 3; i++) t.equal(blocks.take('a', login), replyBlocksKept + 1)
 })
 
-t.test('a long answer brings its own, as many as fit one request', async (t) => {
+t.test('a request with a long response carries its reply blocks, up to what fits one request', async (t) => {
   const blocks = new ReplyBlocks()
   t.equal(blocks.take('a', hello), 9)
   t.equal(blocks.take('b', { ...hello, knownEpoch: 0 }), 2, 'without manifests it is short')

@@ -1,4 +1,4 @@
-/** One client, one hand-made node, and what both are made of. */
+/** A test rig with one client, one fake node and their dependencies. */
 import { type Client, type ConnectOptions, connect } from '../../client/core/connect.js'
 import type { ClientEvent } from '../../client/core/events.js'
 import type { Keys, Memory } from '../../client/core/ports.js'
@@ -33,7 +33,9 @@ export interface Rig {
   readonly keys: Keys
   readonly memory: Memory
   readonly events: ClientEvent[]
-  /** A node of the same federation; asked after the first when its address is in `addresses`. */
+  /**
+   * Starts another node of the same federation. The client asks it after the first if its address is in `addresses`.
+   */
   another(options: Omit<HandMadeNodeOptions, 'network' | 'federation'>): Promise<HandMadeNode>
   connect(options?: Partial<ConnectOptions> & { addresses?: readonly string[] }): Promise<Client>
 }
@@ -43,13 +45,13 @@ export interface RigOptions extends Omit<HandMadeNodeOptions, 'network' | 'feder
   readonly network?: MemoryNetworkOptions
 }
 
-/** Nothing is far away in memory: what has not come after this was lost. */
+/** Short retransmission timings. The in-memory network has no latency, so a response that takes longer was lost. */
 export const hasty = { firstMs: 40, factor: 1.5, longestMs: 400 }
 
 export async function rig(t: CleanUp, options: RigOptions = {}): Promise<Rig> {
   const network = createMemoryNetwork(options.network)
   const federation = smallFederation(options.federation)
-  // Nodes live in the time of whoever came last, unless they have one of their own.
+  // Nodes use the clock of the client that connected last, unless they have their own.
   let nowMs: () => number = Date.now
   const open = async (more: Omit<HandMadeNodeOptions, 'network' | 'federation'>) => {
     const made = await openHandMadeNode({ nowMs: () => nowMs(), ...more, network, federation })
@@ -91,7 +93,7 @@ export async function rig(t: CleanUp, options: RigOptions = {}): Promise<Rig> {
 export const someOwner = p256Signer(p256PrivateKey(filled(3, 48)))
 export const otherOwner = p256Signer(p256PrivateKey(filled(4, 48)))
 
-/** A claim of a name by `someOwner`, unless told otherwise. */
+/** Returns a signed claim of a name, by `someOwner` unless another owner is given. */
 export function claim(
   federation: SmallFederation,
   name: string,

@@ -1,4 +1,4 @@
-/** Where a client leaves its push address: with a node that rings, and is no home of its name. */
+/** Tests where a client registers its push address: at a push relay that is not a home node of its name. */
 import t from 'tap'
 import { connect, contextOf } from '../../client/core/connect.js'
 import { systemClock } from '../../client/core/ports.js'
@@ -19,7 +19,7 @@ import { hasty } from './rig.js'
 const push = { contact: 'mailto:operator@example.org', services: ['http://127.0.0.1:1'] }
 const address = 'http://127.0.0.1:1/send/phone'
 
-t.test('it is left, renewed and taken back by Nym clients that nobody knows', async (t) => {
+t.test('a push address is registered, renewed and withdrawn through anonymous Nym clients', async (t) => {
   const several = foundSeveral(t, 4)
   const { network, directories } = several
   const nodes = await Promise.all(
@@ -76,7 +76,7 @@ t.test('it is left, renewed and taken back by Nym clients that nobody knows', as
   t.equal(await renewPushAddress(context, left, deadline()), false, 'it rings no more')
 })
 
-t.test('without a Nym client of its own it leaves nothing', async (t) => {
+t.test('without a separate Nym client, no push address is registered', async (t) => {
   const several = foundSeveral(t, 3)
   const nodes = await Promise.all(several.directories.map((one) => several.start(one, { push })))
   const client = await connect({

@@ -1,6 +1,6 @@
 /**
- * Runs `rookery` in this process: for tests of what commands do, not of how a process begins and ends. A third of what a
- * short command costs is to load it.
+ * Runs `rookery` in this process, for tests of what commands do rather than of how a process starts and exits. Loading
+ * the program takes a third of the time of a short command.
  */
 import { readFileSync } from 'node:fs'
 import { createFeedback } from '../../client/cli/feedback.js'
@@ -11,16 +11,16 @@ import type { Ways } from '../../client/library/homes/mixnet.js'
 import { repositoryFile } from '../support/vectors.js'
 import type { Ended } from './rookery.js'
 
-/** A process that has a home open takes commands of its own version only. */
+/** The package version. A process that has a data directory open accepts only commands of its own version. */
 const { version } = JSON.parse(readFileSync(repositoryFile('package.json'), 'utf8'))
 
 interface Extras {
-  /** Replaces the mixnet that the home names. */
+  /** Replaces the mixnet that is configured in the data directory. */
   readonly ways?: Ways
   readonly stdin?: string
-  /** Aborting it has the effect of Ctrl-C. */
+  /** A signal whose abort has the effect of Ctrl-C. */
   readonly signal?: AbortSignal
-  /** Is called with all of stdout whenever it grows. */
+  /** Called with the whole of stdout whenever it grows. */
   readonly onStdout?: (stdout: string) => void
 }
 

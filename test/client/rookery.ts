@@ -1,4 +1,4 @@
-/** Runs `rookery` as a user does: as a process of its own. */
+/** Runs `rookery` in its own process, as a user does. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { closeSync, existsSync, openSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
@@ -12,20 +12,23 @@ export interface Ended {
   readonly signal: NodeJS.Signals | null
   readonly stdout: string
   readonly stderr: string
-  /** The last line of stdout as JSON. */
+  /** Parses the last line of stdout as JSON. */
   json(): unknown
 }
 
 export interface Started {
   readonly process: ChildProcess
   readonly ended: Promise<Ended>
-  /** Resolves when this text has come on stderr. */
+  /** Resolves when this text has appeared on stderr. */
   says(text: string): Promise<void>
-  /** The first line of stdout that has this text; any when absent. */
+  /** Resolves with the first line of stdout that contains `text`, or with the first line if `text` is omitted. */
   prints(text?: string): Promise<string>
 }
 
-/** @param input what comes on stdin; undefined: nothing, and it is no pipe @param main of another version */
+/**
+ * @param input The text for stdin. If undefined, stdin is empty and is not a pipe.
+ * @param main The entry file of the program, for running another version.
+ */
 export function start(
   words: readonly string[],
   env: Record<string, string> = {},
@@ -80,15 +83,15 @@ export function rookery(
   return start(words, env).ended
 }
 
-/** Takes whatever is written, and says that the disk is full. */
+/** A device on which every write fails because the disk is full. */
 const fullDisk = '/dev/full'
 
-/** Where nobody reads what a program prints. */
+/** The kinds of stdout to which a program cannot write. */
 export const unheardPlaces = existsSync(fullDisk)
   ? (['a full disk', 'a closed pipe'] as const)
   : (['a closed pipe'] as const)
 
-/** Runs it as with `> /dev/full`, or `| true`. */
+/** Runs the program with a broken stdout, as with `> /dev/full` or `| true`. */
 export async function unheard(
   place: (typeof unheardPlaces)[number],
   words: readonly string[],

@@ -1,4 +1,4 @@
-/** JSON-RPC over lines: what is no request of it is answered as its specification says. */
+/** Tests line-delimited JSON-RPC. Invalid requests are answered as the specification requires. */
 import { PassThrough } from 'node:stream'
 import { setImmediate as turn } from 'node:timers/promises'
 import t from 'tap'
@@ -27,7 +27,7 @@ function opened() {
   return { connection, input, output }
 }
 
-/** All that comes back once the input has ended. */
+/** Sends the input, ends it, and returns all the output. */
 async function textAnswering(sent: string | Uint8Array): Promise<string> {
   const { input, output } = opened()
   input.end(sent)
@@ -49,7 +49,7 @@ const double = (id: unknown) =>
 const answer = (id: unknown) => ({ jsonrpc: '2.0', id, result: 42 })
 const error = (id: unknown, code: number, message: RegExp) => ({ id, error: { code, message } })
 
-t.test('what comes is answered, or refused with the code for it', async (t) => {
+t.test('each request gets a result, or the right error code', async (t) => {
   const cases: [sent: string, answers: unknown[]][] = [
     [`${double(1)}\n`, [answer(1)]],
     [double('no end of the line'), [answer('no end of the line')]],
@@ -82,8 +82,8 @@ t.test('what comes is answered, or refused with the code for it', async (t) => {
   matches(t, latin1, [error(null, -32700, /not UTF-8/)])
 })
 
-t.test('an id that is a number comes back as it was written', async (t) => {
-  // Time in nanoseconds, 64 random bits, and what other languages make of a 7.
+t.test('a numeric id is returned exactly as it was written', async (t) => {
+  // A time in nanoseconds, 64 random bits, and the ways in which other languages write a 7.
   const ids = ['1795228759123456789', '18446744073709551615', '-9007199254740993', '7.0', '7e0']
   const request = (id: string, method = 'double') =>
     `{"jsonrpc":"2.0","id":${id},"method":"${method}","params":{"of":21,"id":1}}`
@@ -96,7 +96,7 @@ t.test('an id that is a number comes back as it was written', async (t) => {
   t.match(await textAnswering(batch), /"id":1795228759123456789,.*"id":7\.0,/)
 })
 
-t.test('both sides ask; whoever asks one that goes is told', async (t) => {
+t.test('both sides can send requests, and pending requests fail when the peer leaves', async (t) => {
   const [there, back] = [new PassThrough(), new PassThrough()]
   const open = (input: PassThrough, output: PassThrough): RpcConnection =>
     openRpc({ input, output, end: () => output.end() }, { lineBytesMax, errorOf: rpcErrorOf })

@@ -1,4 +1,4 @@
-/** Files of messages on a disk: whole or not at all, and where their user expects them. */
+/** Tests saving the files of messages to disk: completely or not at all, and where the user expects them. */
 import { spawnSync } from 'node:child_process'
 import { readdirSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,7 +7,7 @@ import type { Message } from '../../client/messaging/events.js'
 import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
 import { fileAt, fileToSend, saveFileOf } from '../../client/rpc/server/files.js'
 
-/** What a Rookery gives of a message with a file of so many bytes. */
+/** Returns a fake Rookery that has one message with a file of `size` bytes. */
 function sentFile(name: string, size: number) {
   const file = { name, type: 'text/plain', size } as Message['file']
   return {
@@ -20,7 +20,7 @@ function sentFile(name: string, size: number) {
   }
 }
 
-t.test('in its folder, whatever its sender has called it', async (t) => {
+t.test('a file is saved inside the chosen folder, whatever name its sender gave it', async (t) => {
   const folder = t.testdir({ here: {} })
   const here = join(folder, 'here')
   const names = ['../up.txt', '/etc/passwd', '..', 'C:\\con', '']
@@ -29,7 +29,7 @@ t.test('in its folder, whatever its sender has called it', async (t) => {
   t.strictSame(readdirSync(here).sort(), ['_con', 'file', 'file.txt', 'passwd', 'up.txt'])
 })
 
-t.test('a folder that is not there is not made', async (t) => {
+t.test('a missing folder is not created', async (t) => {
   const folder = t.testdir()
   for (const path of [join(folder, 'none', 'tea.txt'), `${join(folder, 'none')}/`]) {
     const saving = saveFileOf(sentFile('tea.txt', 5), { key: 'x', path })
@@ -41,7 +41,7 @@ t.test('a folder that is not there is not made', async (t) => {
   t.strictSame(readdirSync(folder), [])
 })
 
-t.test('a backup may be larger than what can be sent', async (t) => {
+t.test('a backup may be larger than the limit for sent files', async (t) => {
   const path = join(t.testdir({ backup: Buffer.alloc(fileSizeMax + 1).toString() }), 'backup')
   let size = 0
   for await (const part of fileAt(path)) size += part.length
@@ -51,7 +51,7 @@ t.test('a backup may be larger than what can be sent', async (t) => {
 
 const mounts = spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'none', '/mnt']).status === 0
 
-/** In a namespace of its own: nobody else sees what it mounts. */
+/** A script that runs in its own mount namespace, so its mount is invisible to other processes. */
 const onVolume = (place: string) => `
   const { execFileSync } = await import('node:child_process')
   const { readdirSync } = await import('node:fs')
@@ -67,7 +67,7 @@ const onVolume = (place: string) => `
   await saveFileOf({ ...sentFile('tea.txt', 9), fileOf }, { key: 'x', path: place }).catch(tell)`
 
 t.test(
-  'a full disk is named before anything is fetched, and keeps nothing of it',
+  'a full disk is reported before the download, and no partial file remains',
   { skip: !mounts && 'no mounts here' },
   (t) => {
     const place = join(realpathSync(t.testdir({ volume: {} })), 'volume')

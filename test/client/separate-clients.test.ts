@@ -1,4 +1,6 @@
-/** Nym clients for other names: one name each, few at a time, none for long. */
+/**
+ * Tests the pool of lanes for requests about other names: one name per lane, few lanes at a time, and none for long.
+ */
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Clock } from '../../client/core/ports.js'
@@ -6,7 +8,7 @@ import { openMax, SeparateClients } from '../../client/core/requests/separate-cl
 import { type Deadline, deadlineIn } from '../../client/core/waiting.js'
 import { CarrierError } from '../../client/mixnet/carrier.js'
 
-/** Time that passes when the test says so. */
+/** Creates a clock that advances only when the test advances it. */
 function handClock() {
   let nowMs = 0
   const timers = new Set<{ atMs: number; run: () => void }>()
@@ -49,13 +51,13 @@ function open() {
     },
   })
   const deadline: Deadline = deadlineIn(clock, 3_600_000)
-  /** Which one serves a name now. */
+  /** Returns the number of the lane that currently serves a name. */
   const serving = (name: string) => clients.use(name, deadline, async ({ number }) => number)
   const living = () => opened.filter(({ isClosed }) => !isClosed).map(({ number }) => number)
   return { clients, clock, deadline, opened, serving, living, pass }
 }
 
-t.test('each name has its own, which serves it again while it is in use', async (t) => {
+t.test('each name has its own lane, which is reused until it is idle', async (t) => {
   const { serving, living, pass } = open()
   t.strictSame([await serving('ben'), await serving('carl'), await serving('ben')], [1, 2, 1])
   await pass(20_000)
@@ -67,7 +69,7 @@ t.test('each name has its own, which serves it again while it is in use', async 
   t.equal(await serving('ben'), 3, 'and a new one comes after it')
 })
 
-t.test('none serves a name for long', async (t) => {
+t.test('a lane is replaced after a while, even if it is in use', async (t) => {
   const { serving, living, pass } = open()
   for (let minute = 0; minute < 10; minute += 1 / 3) {
     t.equal(await serving('ben'), 1)
@@ -78,7 +80,7 @@ t.test('none serves a name for long', async (t) => {
 })
 
 t.test(
-  'their number is limited: a further name waits, or takes the place of an idle one',
+  'at the limit, another name waits or replaces an idle lane',
   async (t) => {
     const { clients, deadline, serving, living } = open()
     const ends: (() => void)[] = []
@@ -107,7 +109,7 @@ t.test(
   },
 )
 
-t.test('one that has lost its way into the mixnet is not used again', async (t) => {
+t.test('a lane that has lost its connection to the mixnet is not reused', async (t) => {
   const { clients, deadline, serving, living } = open()
   const cause = new CarrierError('disconnected', 'gone')
   const lost = new ClientError('unreachable', 'gone', {}, { cause })
@@ -119,7 +121,7 @@ t.test('one that has lost its way into the mixnet is not used again', async (t) 
   t.strictSame(living(), [2])
 })
 
-t.test('closing ends all of them, and opens none', async (t) => {
+t.test('closing the pool closes all lanes, and no more are opened', async (t) => {
   const { clients, serving, living } = open()
   await serving('ben')
   await clients.close()

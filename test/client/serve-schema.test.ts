@@ -1,4 +1,7 @@
-/** `rookery serve --schema`: what it says is what is checked and answered. */
+/**
+ * Tests that the output of `rookery serve --schema` matches the parameters that are accepted and the results that are
+ * returned.
+ */
 import { readFileSync } from 'node:fs'
 import * as openRpc from '@open-rpc/meta-schema'
 import fc from 'fast-check'
@@ -12,12 +15,12 @@ import { makeAnswerSchemas, schemasFile } from '../support/answer-schemas.js'
 import { rookeryHere } from './rookery-here.js'
 import { expectAnswer } from './serve-schema.js'
 
-t.test('it is an OpenRPC document with all methods', async (t) => {
+t.test('the schema is an OpenRPC document with all methods', async (t) => {
   const shown = (await rookeryHere(['serve', '--schema', '--json'], {})).json()
   t.strictSame(shown, JSON.parse(JSON.stringify(serviceSchema())))
-  // Its types leave out what it exports.
+  // The package's types omit this export.
   const { openrpcDocument } = openRpc as unknown as { openrpcDocument: { definitions: object } }
-  // What a JSON Schema may be is a document of its own, somewhere on the web.
+  // The definition of a JSON Schema is a separate document on the web, so it is replaced with a stub.
   const definitions = { ...openrpcDocument.definitions, JSONSchema: { type: 'object' } }
   t.strictSame(Schema.Compile({ ...openrpcDocument, definitions }).Errors(shown), [true, []])
   const names = serviceSchema().methods.map(({ name }) => name)
@@ -26,12 +29,12 @@ t.test('it is an OpenRPC document with all methods', async (t) => {
   for (const { name, result } of serviceSchema().methods) t.not(result.schema, undefined, name)
 })
 
-t.test('the schemas of answers are those of the types', async (t) => {
+t.test('the result schemas match the result types', async (t) => {
   const advice = 'run: node dist/test/support/make-answer-schemas.js'
   t.equal(readFileSync(schemasFile, 'utf8'), makeAnswerSchemas(), advice)
 })
 
-t.test('a parameter that the schema allows is taken, and no other', async (t) => {
+t.test('exactly the parameters that the schema allows are accepted', async (t) => {
   const kinds = new Map<string, Kind<unknown>>()
   for (const request of Object.values(requests)) {
     for (const kind of Object.values<Kind<unknown>>(request.kinds)) kinds.set(kind.what, kind)
@@ -52,7 +55,7 @@ t.test('a parameter that the schema allows is taken, and no other', async (t) =>
   }
 })
 
-t.test('an answer that does not fit is found', async (t) => {
+t.test('a result that violates its schema is detected', async (t) => {
   expectAnswer('unsent', { unsent: 3, later: 'versions may add fields' })
   t.throws(() => expectAnswer('unsent', { unsent: '3' }), /The answer of unsent does not fit/)
   t.throws(() => expectAnswer('homeNodes.add', { name: 'alice' }), /homeNodes/)

@@ -1,4 +1,4 @@
-/** The schema of `rookery serve`, for tests that have real answers: none may say something else than it promises. */
+/** Lets tests check real results and notifications against the schema of `rookery serve`. */
 import Schema from 'typebox/schema'
 import { serviceSchema } from '../../client/rpc/server/schema.js'
 
@@ -7,12 +7,12 @@ const checkOf = (schema: object) => Schema.Compile({ ...schema, components })
 const ofAnswers = new Map(methods.map(({ name, result }) => [name, result.schema]))
 const ofNotifications = new Map(notifications.map(({ name, params }) => [name, params]))
 
-/** @throws Error, where an answer is other than its method promises */
+/** @throws Error If the result violates the schema of its method. */
 export function expectAnswer(method: string, answer: unknown): void {
   expectFit(`The answer of ${method}`, ofAnswers.get(method), answer)
 }
 
-/** @throws Error as `expectAnswer` */
+/** @throws Error If the parameters violate the schema of the notification. */
 export function expectNotification(method: string, params: unknown): void {
   expectFit(`The notification ${method}`, ofNotifications.get(method), params)
 }

@@ -1,4 +1,4 @@
-/** `rookery serve` end to end: a local mixnet, a real node, and programs that ask. */
+/** Tests `rookery serve` end to end, with a local mixnet, a real node and JSON-RPC clients. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
@@ -25,7 +25,7 @@ interface Heard {
   readonly error?: { readonly code: number; readonly data?: unknown }
 }
 
-/** A program that asks at a socket. */
+/** Connects a JSON-RPC client to a socket. */
 async function program(path: string) {
   const socket = connect(path)
   await once(socket, 'connect')
@@ -58,14 +58,14 @@ async function program(path: string) {
   }
 }
 
-t.test('the manual has every request', (t) => {
+t.test('the manual lists every method', (t) => {
   for (const name of Object.keys({ ...requests, ...nymchatRequests })) {
     t.ok(manual.includes(`| \`${name}\` |`), name)
   }
   t.end()
 })
 
-t.test('programs ask and are told', async (t) => {
+t.test('programs send requests and receive notifications', async (t) => {
   const homes = await homesOnNetwork(t)
   const { folder, env } = homes
   const bob = await registered(t, homes, 'bob')
@@ -77,7 +77,7 @@ t.test('programs ask and are told', async (t) => {
   const ready = await serving.prints()
   matches(t, JSON.parse(ready), { event: 'ready', socket: other })
 
-  await t.test('a name is claimed, and writes', async (t) => {
+  await t.test('registers a name and sends a message', async (t) => {
     const { ask, hears, end } = await program(join(home, 'socket'))
     matches(t, await ask('conversations'), { error: { code: -32000, data: { code: 'no-name' } } })
     const registered = await ask('register', { name: 'Ann', progress: true })
@@ -119,7 +119,7 @@ t.test('programs ask and are told', async (t) => {
     t.strictSame(textsOf(await bob('inbox', 'ann', '--json')), words)
   })
 
-  await t.test('what comes is told once, to all who are subscribed', async (t) => {
+  await t.test('each subscriber is notified once of an incoming message', async (t) => {
     matches(t, await bob('send', 'ann', 'before'), { exitCode: 0 })
     const [one, two] = [await program(other), await program(join(home, 'socket'))]
     const isText = (text: string) => (heard: Heard) => {
@@ -136,7 +136,7 @@ t.test('programs ask and are told', async (t) => {
     two.end()
   })
 
-  await t.test('who shows messages to a person says when they are read', async (t) => {
+  await t.test('with markRead off, the program decides when messages count as read', async (t) => {
     const { ask, hears, end } = await program(other)
     matches(t, await ask('subscribe', { markRead: false }), { result: {} })
     matches(t, await bob('send', 'ann', 'look'), { exitCode: 0 })
@@ -151,7 +151,7 @@ t.test('programs ask and are told', async (t) => {
     end()
   })
 
-  await t.test('the example in Python', { skip: !hasPython && 'no python3' }, async (t) => {
+  await t.test("the manual's Python example works", { skip: !hasPython && 'no python3' }, async (t) => {
     const example = /```python\n([\s\S]*?)```/.exec(manual)?.[1] ?? ''
     const python = spawn('python3', ['-c', example, other], { stdio: ['ignore', 'ignore', 'pipe'] })
     const watching = start(['inbox', '--watch', '--json', '--home', join(folder, 'bob')], env)
@@ -164,7 +164,7 @@ t.test('programs ask and are told', async (t) => {
     await once(python, 'close')
   })
 
-  await t.test('commands, and programs at stdin, go through it', async (t) => {
+  await t.test('commands and serve --stdio go through the running server', async (t) => {
     matches(t, await ann('whoami'), { exitCode: 0, stdout: /ann: held/ })
     const second = await ann('serve', '--json')
     matches(t, second, { exitCode: 1, stderr: /rookery serve .* already serves this home at/ })
@@ -177,7 +177,7 @@ t.test('programs ask and are told', async (t) => {
   matches(t, await serving.ended, { exitCode: 0 })
   t.notOk(existsSync(other))
 
-  await t.test('at stdin, everything is answered before it ends', async (t) => {
+  await t.test('serve --stdio answers all requests before it exits', async (t) => {
     const lines = ['whoami', 'groups.list'].map((method, id) =>
       JSON.stringify({ jsonrpc: '2.0', id, method }),
     )

@@ -1,4 +1,4 @@
-/** Several names in one request: which share it, and that each is answered, and fails, by itself. */
+/** Tests batching several names into one lookup request. Each name is answered, or fails, independently. */
 import t from 'tap'
 import type { Client } from '../../client/core/connect.js'
 import { ClientError } from '../../client/core/errors.js'
@@ -15,7 +15,7 @@ import { claim, type Rig, rig } from './rig.js'
 type Twist = NonNullable<HandMadeNodeOptions['twist']>
 const names = ['a', 'b', 'c', 'd'] as const
 
-/** A rig whose node holds the first two names. */
+/** Creates a rig whose node has the first two names registered. */
 async function rigWith(context: Parameters<typeof rig>[0], twist?: Twist): Promise<Rig> {
   const made = await rig(context, twist && { twist })
   for (const name of ['a', 'b']) {
@@ -24,14 +24,14 @@ async function rigWith(context: Parameters<typeof rig>[0], twist?: Twist): Promi
   return made
 }
 
-/** The names of each lookup that was asked. */
+/** Returns the names in each lookup request that the node has received. */
 function lookupsAt(node: HandMadeNode): readonly (readonly string[])[] {
   return node
     .asked()
     .flatMap(({ body }) => (body.kind === 'lookup' ? [[body.name, ...(body.more ?? [])]] : []))
 }
 
-/** What is said of each name, or the error's code. */
+/** Looks up the names concurrently, and returns the status or the error code of each. */
 function lookAtOnce(client: Client, asked: readonly string[]): Promise<readonly string[]> {
   return Promise.all(
     asked.map(async (name) => {
@@ -46,7 +46,7 @@ function lookAtOnce(client: Client, asked: readonly string[]): Promise<readonly 
   )
 }
 
-/** A node that says something else of each of the names of a lookup. */
+/** Makes a node rewrite the outcomes for the names of a lookup. */
 function twisted(change: (outcomes: readonly LookupOutcome[]) => readonly LookupOutcome[]): Twist {
   return (truth) => {
     if (truth.kind !== 'lookup') return truth
@@ -56,7 +56,7 @@ function twisted(change: (outcomes: readonly LookupOutcome[]) => readonly Lookup
   }
 }
 
-t.test('lookups at once share requests of four names', async (t) => {
+t.test('concurrent lookups are batched into requests of four names', async (t) => {
   const { node, connect } = await rigWith(t)
   const client = await connect()
   t.strictSame(await lookAtOnce(client, [...names, 'e', 'f']), [
@@ -66,7 +66,7 @@ t.test('lookups at once share requests of four names', async (t) => {
   t.strictSame(lookupsAt(node), [names, ['e', 'f']])
 })
 
-t.test('a name is asked for once, for all who ask at once', async (t) => {
+t.test('concurrent lookups of the same name request it once', async (t) => {
   const { node, connect } = await rigWith(t)
   const client = await connect()
   t.strictSame(await lookAtOnce(client, ['a', 'c', 'a', 'c']), ['held', 'absent', 'held', 'absent'])
@@ -75,7 +75,7 @@ t.test('a name is asked for once, for all who ask at once', async (t) => {
   t.strictSame(lookupsAt(node), [['a', 'c'], ['a']], 'and again later')
 })
 
-t.test('a lookup alone is the request that it always was', async (t) => {
+t.test('a single lookup is encoded as an unbatched request', async (t) => {
   const { node, connect } = await rigWith(t)
   const client = await connect()
   await client.lookup('a')
@@ -86,7 +86,7 @@ t.test('a lookup alone is the request that it always was', async (t) => {
 })
 
 t.test(
-  'who comes while a lookup is under way waits for company, and not for its answer',
+  "a lookup during another one waits for more names to batch, not for the other's response",
   async (t) => {
     const { node, connect } = await rigWith(t, (truth, { body }) =>
       body.kind === 'lookup' && body.name === 'lost' ? undefined : truth,
@@ -107,7 +107,7 @@ t.test(
   },
 )
 
-t.test('names that a node leaves out are asked for again', async (t) => {
+t.test('names that a node leaves out are requested again', async (t) => {
   const { node, connect } = await rigWith(
     t,
     twisted((outcomes) => outcomes.slice(0, 2)),
@@ -121,7 +121,7 @@ t.test('names that a node leaves out are asked for again', async (t) => {
   ])
 })
 
-t.test('a lie about one name is caught, and the others are answered', async (t) => {
+t.test('a lie about one name is detected, and the other names are answered', async (t) => {
   const { connect, events } = await rigWith(
     t,
     twisted(([a, b, c]) => [a, c, b].flatMap((one) => (one === undefined ? [] : [one]))),
@@ -140,7 +140,7 @@ t.test('a lie about one name is caught, and the others are answered', async (t) 
   t.strictSame(await lookAtOnce(another, ['a', 'c']), ['held', 'misbehaviour'], 'not asked')
 })
 
-t.test('more outcomes than names are caught, also of a lookup alone', async (t) => {
+t.test('more outcomes than names are misbehaviour, even for a single lookup', async (t) => {
   const { connect, events } = await rigWith(
     t,
     twisted(([a]) => (a === undefined ? [] : [a, a])),
@@ -154,7 +154,7 @@ t.test('more outcomes than names are caught, also of a lookup alone', async (t) 
   )
 })
 
-t.test('an honest node answers what a liar was asked at once', async (t) => {
+t.test('an honest node answers the batch that a lying node was asked', async (t) => {
   const made = await rig(t, {
     federation: { members: 4 },
     twist: twisted((outcomes) => outcomes.toReversed()),
@@ -165,7 +165,7 @@ t.test('an honest node answers what a liar was asked at once', async (t) => {
   t.strictSame(lookupsAt(honest).flat().toSorted(), ['a', 'b'])
 })
 
-t.test('a refusal is of the first name', async (t) => {
+t.test('a refusal applies only to the first name', async (t) => {
   const { node, connect } = await rigWith(t, (truth, { body }) => {
     if (body.kind !== 'lookup' || body.name !== 'c') return truth
     return { kind: 'refusal', code: 'not-ready', sentence: 'No.', retry: false, retryAfterMs: 0 }
@@ -178,7 +178,7 @@ t.test('a refusal is of the first name', async (t) => {
   ])
 })
 
-t.test('a node of an earlier version is asked for one name at a time', async (t) => {
+t.test('an older node is asked for one name at a time', async (t) => {
   const sentence = 'Request: not in its one exact encoding.'
   const malformed: ResponseBody = {
     kind: 'refusal',
@@ -200,7 +200,7 @@ t.test('a node of an earlier version is asked for one name at a time', async (t)
   )
 })
 
-t.test('one who waits no longer takes nobody along', async (t) => {
+t.test('a lookup that is aborted or times out does not affect the rest of its batch', async (t) => {
   const { node, connect } = await rigWith(t)
   const client = await connect()
   const stop = new AbortController()
@@ -215,7 +215,7 @@ t.test('one who waits no longer takes nobody along', async (t) => {
   t.strictSame(lookupsAt(node), [['a', 'c', 'b']])
 })
 
-t.test('a request that nobody waits for is not repeated', async (t) => {
+t.test('a request with no waiting caller is not retransmitted', async (t) => {
   const { node, connect, events } = await rigWith(t)
   const client = await connect()
   const before = events.length
@@ -244,7 +244,7 @@ function lookAtOnceWith(client: Client, asked: readonly string[], signal: AbortS
   )
 }
 
-t.test('closing ends what waits', async (t) => {
+t.test('closing the client rejects waiting lookups', async (t) => {
   const { connect } = await rigWith(t, (truth) => (truth.kind === 'lookup' ? undefined : truth))
   const client = await connect()
   const told = lookAtOnce(client, [...names, 'e'])
@@ -258,7 +258,7 @@ t.test('closing ends what waits', async (t) => {
   t.strictSame(await late, ['closed'])
 })
 
-t.test('lookups with a quorum share requests at each member', async (t) => {
+t.test('quorum lookups are batched for each member', async (t) => {
   const place = await council(t)
   place.hold(place.federation.certify(claim(place.federation, 'a')))
   const client = await place.enter({ assurance: 'quorum' })

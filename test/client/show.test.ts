@@ -1,4 +1,4 @@
-/** What others wrote, as it is shown: nothing of it may act on the terminal, or end the program. */
+/** Tests how text from other users and nodes is displayed. It must not control the terminal or crash the program. */
 import t from 'tap'
 import { failureOf } from '../../client/cli/exit-codes.js'
 import { createFeedback } from '../../client/cli/feedback.js'
@@ -19,7 +19,7 @@ import { smallFederation } from './small-federation.js'
 const evil = 'ok\u001b[2K\r\n\u009b1A\u0007\u202egood\u2028x\u{e0041}'
 const harmless = 'ok�[2K���1A��good�x'
 
-t.test('controls are shown as strange, and kept in JSON', (t) => {
+t.test('control characters are replaced in plain output, and preserved in JSON', (t) => {
   t.equal(plainLine(evil), harmless)
   t.equal(plainLine('Müller – 東京 😀'), 'Müller – 東京 😀')
   const json = plainJson({ evil })
@@ -28,7 +28,7 @@ t.test('controls are shown as strange, and kept in JSON', (t) => {
   t.end()
 })
 
-t.test('a node cannot forge lines: of what it says about itself, or on stderr', (t) => {
+t.test('a node cannot forge lines in its description or on stderr', (t) => {
   const version = '1.0\nverified  yes'
   const presence = smallFederation().presence(0, 'somewhere', { version })
   const verified = verifyPresence(presence, portableSignatures)
@@ -44,7 +44,7 @@ t.test('a node cannot forge lines: of what it says about itself, or on stderr', 
   t.end()
 })
 
-t.test('a table: lists have a line for each', (t) => {
+t.test('a list in a table gets one line per entry', (t) => {
   const rows = table([
     ['one', 'a'],
     ['three', ['b', 'c']],
@@ -53,7 +53,7 @@ t.test('a table: lists have a line for each', (t) => {
   t.end()
 })
 
-t.test('times beyond what a date can say are shown as numbers', (t) => {
+t.test('times beyond the range of a date are shown as numbers', (t) => {
   t.equal(showTime(0), '1970-01-01T00:00:00.000Z')
   t.equal(showTime(8_640_000_000_000_000), '+275760-09-13T00:00:00.000Z')
   t.equal(showTime(Number.MAX_SAFE_INTEGER), '9007199254740991 ms after 1970')
@@ -69,7 +69,7 @@ t.test('durations are shown in the unit that fits', (t) => {
   t.end()
 })
 
-t.test('a clock that is off: by how much, and what follows', (t) => {
+t.test('a clock skew is reported with its size and its consequence', (t) => {
   let written = ''
   const stream = { write: (text: string) => (written += text) }
   const { onEvent } = createFeedback({ stream, verbose: false })
@@ -82,7 +82,7 @@ t.test('a clock that is off: by how much, and what follows', (t) => {
   t.end()
 })
 
-t.test('a quorum: how many agree, and what the others did', (t) => {
+t.test('a quorum is shown with how many members agree, and what the others did', (t) => {
   const view = (member: number, said: MemberAnswer): MemberView => {
     const nothing = { node: undefined, sequence: undefined, reason: undefined }
     return { member, nodeKey: new Uint8Array(32), said, ...nothing }
@@ -109,7 +109,7 @@ t.test('a quorum: how many agree, and what the others did', (t) => {
   t.end()
 })
 
-t.test('too few for a quorum: exit code 5, and who said what', (t) => {
+t.test("a missing quorum gives exit code 5, and each member's response", (t) => {
   const member: MemberView = {
     member: 0,
     nodeKey: new Uint8Array(32),
@@ -129,7 +129,7 @@ t.test('too few for a quorum: exit code 5, and who said what', (t) => {
   t.end()
 })
 
-t.test('a node that was asked shows whether it answers', (t) => {
+t.test('a node that was probed is shown with whether it answers', (t) => {
   const presence = verifyPresence(smallFederation().presence(0, 'somewhere'), portableSignatures)
   const asked = (answer: Parameters<typeof placeData>[0]['answer']) =>
     placeLines(placeData({ presence, member: 0, answer })).at(-1)
@@ -138,7 +138,7 @@ t.test('a node that was asked shows whether it answers', (t) => {
   t.end()
 })
 
-t.test('what is typed into a chat: commands, and texts as they were written', (t) => {
+t.test('chat input is parsed into commands and unaltered messages', (t) => {
   const texts: readonly (readonly [typed: string, text: string])[] = [
     ['hello \n', 'hello'],
     ['//help', '/help'],
@@ -154,7 +154,7 @@ t.test('what is typed into a chat: commands, and texts as they were written', (t
   t.end()
 })
 
-t.test('titles that look the same are the same', (t) => {
+t.test('titles that look the same are treated as equal', (t) => {
   for (const other of ['Cafe\u0301', 'Ca\u200bfé', ' Café\u3164', 'Caf\u00ad\u00e9 ']) {
     t.equal(seenAs(other), seenAs('Café'), JSON.stringify(other))
   }

@@ -1,4 +1,4 @@
-/** The native check of BLS signatures says what the portable one does. */
+/** The native BLS verifier gives the same results as the portable one. */
 import t from 'tap'
 import { loadSignerCheck } from '../../client/platform/native/signer-check.js'
 import { asciiBytes, concatBytes } from '../../proto/basics/bytes.js'
@@ -11,7 +11,7 @@ import {
 } from '../../proto/polls/blind-signatures.js'
 import { labelBytes } from '../support/federation.js'
 
-t.test('both checks are of one mind', async (t) => {
+t.test('the native and the portable verifier agree', async (t) => {
   const { check, fault } = loadSignerCheck()
   t.equal(fault, undefined, 'there is native code for this platform')
   t.not(check, isSignedBy)
@@ -24,7 +24,7 @@ t.test('both checks are of one mind', async (t) => {
     signers.map((one) => signBlinded(one, blinded.point)),
     blinded,
   )
-  // The same point with the other sign: together they are zero.
+  // The same point with the opposite sign, so that the two keys sum to zero.
   const opposite = key.with(0, (key[0] ?? 0) ^ 0x20)
   const zero = (length: number) => new Uint8Array(length).with(0, 0xc0)
   const outside = new Uint8Array(96).with(0, 0x80).with(95, 2)
@@ -52,7 +52,7 @@ t.test('both checks are of one mind', async (t) => {
   }
 })
 
-t.test('without native code the portable check takes its place', async (t) => {
+t.test('without native code, the portable verifier is used', async (t) => {
   const missing = new Error('no such module')
   const { check, fault } = loadSignerCheck(() => {
     throw missing

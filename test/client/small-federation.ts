@@ -1,4 +1,4 @@
-/** A federation whose keys the test holds, so that it can say everything, also what is not true. */
+/** A federation whose keys the test holds, so that it can sign any statement, including false ones. */
 
 import { signBatch, type Vote } from '../../proto/decisions/votes.js'
 import {
@@ -24,9 +24,9 @@ export interface SmallFederation {
   readonly id: Uint8Array
   readonly genesis: CertifiedManifest
   readonly nodeKeys: readonly Signer[]
-  /** By epoch, then member. */
+  /** The voting keys, indexed by epoch and then by member. */
   readonly votingKeys: readonly (readonly Signer[])[]
-  /** One of each epoch, rising. */
+  /** One manifest for each epoch, in ascending order. */
   readonly manifests: readonly CertifiedManifest[]
   certify(registration: Registration, epoch?: number, round?: number): Certificate
   isMember(node: number, epoch: number): boolean
@@ -42,12 +42,12 @@ export interface SmallFederation {
 export interface SmallFederationOptions {
   readonly members?: number
   readonly epochs?: number
-  /** Which of the nodes are members, by epoch and in the manifest's order; all of them when absent. */
+  /** For each epoch, the nodes that are members, in the order of the manifest. By default all nodes are members. */
   readonly seats?: readonly (readonly number[])[]
   readonly policy?: Partial<Policy>
-  /** From epoch 1 on. */
+  /** The policy from epoch 1 on. */
   readonly laterPolicy?: Partial<Policy>
-  /** Tells federations apart. */
+  /** A seed that makes one federation differ from another. */
   readonly seed?: number
 }
 

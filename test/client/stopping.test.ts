@@ -1,4 +1,7 @@
-/** Ctrl-C and SIGTERM end a command that derives the key of a passphrase, which native code does in one piece. */
+/**
+ * Ctrl-C and SIGTERM end a command while it derives a key from a passphrase, which native code does in one
+ * uninterruptible call.
+ */
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -7,7 +10,7 @@ import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { rookery, start } from './rookery.js'
 
-/** Runs before the program: each key takes hours, and its beginning is told. */
+/** A script that is loaded before the program. It makes each key derivation take hours, and reports when one begins. */
 const endlessScrypt = `
   import crypto from 'node:crypto'
   import { syncBuiltinESMExports } from 'node:module'
@@ -18,7 +21,7 @@ const endlessScrypt = `
   }
   syncBuiltinESMExports()`
 
-t.test('whatever is opened', async (t) => {
+t.test('SIGTERM ends each command during its key derivation, and leaves no partial files', async (t) => {
   const folder = t.testdir()
   const backup = fileURLToPath(repositoryFile('test/fixtures/backup-cc96a1a.rookery'))
   writeFileSync(join(folder, 'passphrase'), 'correct horse battery\n', { mode: 0o600 })

@@ -1,4 +1,4 @@
-/** The home: what a crash, a stranger, a typing mistake and a second process can do to it. */
+/** Tests the data directory against crashes, other users, mistyped passphrases and a second process. */
 import { spawnSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import {
@@ -27,7 +27,7 @@ import { opens } from './opens.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
 
-/** Weak on purpose: the tests are about the store and not about scrypt's patience. */
+/** A deliberately weak cost, because these tests are about the store and not about scrypt. */
 const scryptCost = { costLog2: 4, blockSize: 1, parallelism: 1 }
 const federation = smallFederation({ members: 4, epochs: 2 })
 
@@ -36,7 +36,7 @@ const homeOf = (folder: string, passphrase = 'correct horse', create = true): Ho
 
 const mode = (path: string) => (statSync(path).mode & 0o777).toString(8)
 
-t.test('only the owner may look in', async (t) => {
+t.test('only the owner has access', async (t) => {
   const folder = join(t.testdir(), 'a', 'home')
   const home = homeOf(folder)
   await home.keys.create({ purpose: 'owner', name: 'alice' })
@@ -51,14 +51,14 @@ t.test('only the owner may look in', async (t) => {
   t.equal(mode(empty), '700')
 })
 
-t.test('without a home there is none', (t) => {
+t.test('opening a missing data directory fails, and creates nothing', (t) => {
   const folder = join(t.testdir(), 'none')
   t.throws(() => homeOf(folder, '', false), { code: 'missing', message: /rookery init/ })
   t.throws(() => statSync(folder), { code: 'ENOENT' }, 'and none is made')
   t.end()
 })
 
-t.test('keys come back, sealed, under the right passphrase only', async (t) => {
+t.test('keys are stored encrypted, and open only with the right passphrase', async (t) => {
   const folder = t.testdir()
   chmodSync(folder, 0o700)
   const first = homeOf(folder)
@@ -110,7 +110,7 @@ t.test('the passphrase is asked for once, and again after a mistake', async (t) 
   home.close()
 })
 
-t.test('private keys are nowhere in the files in the clear', async (t) => {
+t.test('no file contains a private key in the clear', async (t) => {
   const folder = join(t.testdir(), 'home')
   const home = homeOf(folder)
   await home.keys.create({ purpose: 'owner', name: 'alice' })
@@ -133,7 +133,7 @@ t.test('private keys are nowhere in the files in the clear', async (t) => {
   moved.close()
 })
 
-t.test('sealing: every bit counts', async (t) => {
+t.test('decryption fails if any byte is changed', async (t) => {
   const key = await deriveSealingKey('p', filled(1, 16), scryptCost)
   const sealed = seal(key, filled(5), 'label')
   t.strictSame(unseal(key, sealed, 'label'), filled(5))
@@ -150,7 +150,7 @@ t.test('sealing: every bit counts', async (t) => {
   t.strictSame(composed, decomposed, 'keyboards agree')
 })
 
-t.test('memory comes back as it was saved', async (t) => {
+t.test('stored client data is loaded as it was saved', async (t) => {
   const folder = join(t.testdir(), 'home')
   const first = homeOf(folder)
   const registration = claim(federation, 'alice')
@@ -199,7 +199,7 @@ t.test('memory comes back as it was saved', async (t) => {
   again.close()
 })
 
-t.test('a second process is kept out, and let in when the first has ended', (t) => {
+t.test('a second process is locked out until the first has closed the data directory', (t) => {
   const folder = join(t.testdir(), 'home')
   const first = homeOf(folder)
   t.throws(() => homeOf(folder), { code: 'locked', message: /another process/ })
@@ -211,7 +211,7 @@ t.test('a second process is kept out, and let in when the first has ended', (t) 
   t.end()
 })
 
-t.test('the lock dies with its process, and what it saved is there', async (t) => {
+t.test('a killed process releases its lock, and its saved data remains', async (t) => {
   const folder = join(t.testdir(), 'home')
   const script = `
     for (let i = 0; i < 50; i++) home.saveSettings({ last: String(i), same: String(i) })
@@ -224,7 +224,7 @@ t.test('the lock dies with its process, and what it saved is there', async (t) =
   home.close()
 })
 
-t.test('killed in the middle of a transaction: all or nothing', (t) => {
+t.test('a transaction is atomic if the process is killed in the middle of it', (t) => {
   const folder = join(t.testdir(), 'home')
   homeOf(folder).close()
   const script = `
@@ -242,7 +242,7 @@ t.test('killed in the middle of a transaction: all or nothing', (t) => {
   t.end()
 })
 
-t.test('damage is said and not repaired by guessing', async (t) => {
+t.test('damage is reported, and not repaired by guessing', async (t) => {
   const text = join(t.testdir(), 'text')
   mkdirSync(text, { mode: 0o700 })
   writeFileSync(join(text, 'rookery.db'), 'this is no database at all, but it is long enough')
@@ -265,7 +265,7 @@ t.test('damage is said and not repaired by guessing', async (t) => {
   t.throws(() => homeOf(later), { code: 'damaged', message: /newer version/ })
 })
 
-t.test('a damaged row is said when it is read', async (t) => {
+t.test('a damaged row is reported when it is read', async (t) => {
   const folder = join(t.testdir(), 'home')
   const home = homeOf(folder)
   await home.memory.saveManifests(federation.manifests)
@@ -286,7 +286,7 @@ t.test('a damaged row is said when it is read', async (t) => {
   close()
 })
 
-/** Opens the home in another process and runs a script there. */
+/** Opens the data directory in another process, and runs a script there. */
 function openElsewhere(folder: string, script: string) {
   const module = fileURLToPath(new URL('../../client/store/home.js', import.meta.url))
   const source = `
@@ -301,7 +301,7 @@ function openElsewhere(folder: string, script: string) {
   return spawnSync(process.execPath, ['--input-type=module', '-e', source], { encoding: 'utf8' })
 }
 
-t.test('of a nymCHAT server only so many repeats are known, the newest', async (t) => {
+t.test('only the newest messages from a nymCHAT server are remembered to detect duplicates', async (t) => {
   const folder = t.testdir()
   const database = openDatabase(join(folder, 'rookery.db'))
   t.teardown(() => database.close())

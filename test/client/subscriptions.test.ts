@@ -1,4 +1,7 @@
-/** What programs are told of messages: each counts as shown once it has been written to one of them. */
+/**
+ * Tests message notifications to subscribed programs. A message counts as shown once it has been written to one of
+ * them.
+ */
 import { PassThrough, Writable } from 'node:stream'
 import t from 'tap'
 import { Incoming } from '../../client/library/messenger/incoming.js'
@@ -8,7 +11,7 @@ import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
 import { createSubscriptions } from '../../client/rpc/server/subscriptions.js'
 import { one, world } from '../messaging/conversations/people.js'
 
-/** A program that reads nothing from a number of lines on. */
+/** Creates a subscriber whose output fails after `linesMax` lines. */
 function program(linesMax: number) {
   const lines: string[] = []
   const output = new Writable({
@@ -24,7 +27,7 @@ function program(linesMax: number) {
   return { connection, texts }
 }
 
-t.test('what a program did not get, the next one does', async (t) => {
+t.test('messages that one program did not receive go to the next one', async (t) => {
   const place = world(95)
   const { clock } = place
   const alice = await one(place, 'alice')

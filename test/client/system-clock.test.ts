@@ -1,7 +1,7 @@
 import t from 'tap'
 import { systemClock } from '../../client/core/ports.js'
 
-t.test('a deadline that has passed sets no negative timer, for which Node.js would warn', (t) => {
+t.test('a past deadline sets no negative timer, which Node.js would warn about', (t) => {
   const calls = t.capture(globalThis, 'setTimeout')
   systemClock.startTimer(-0.5, () => {})
   t.strictSame(

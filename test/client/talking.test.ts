@@ -1,4 +1,7 @@
-/** What the commands of messages keep in mind: which messages were shown, what is still to be sent, what a chat shows. */
+/**
+ * Tests the state that the messaging commands keep: which messages were shown, what remains to be sent, and what a chat
+ * shows.
+ */
 import { base64url } from '@scure/base'
 import t from 'tap'
 import type { HomeCalls } from '../../client/cli/home-calls.js'
@@ -36,7 +39,7 @@ interface CleanUp {
 
 const privateKey = p256PrivateKey(filled(3, 48))
 
-/** A messenger that reaches nobody. */
+/** Opens a messenger that is offline. */
 async function messenger(t: CleanUp, memory: MessageMemory): Promise<Messenger> {
   const opened = await openMessenger({
     name: 'alice',
@@ -53,7 +56,7 @@ async function messenger(t: CleanUp, memory: MessageMemory): Promise<Messenger> 
   return opened
 }
 
-/** What a command asks of a home, with a messenger that is open already. */
+/** Builds the calls that a command makes on a data directory, from a messenger that is already open. */
 function callsTo(
   messenger: Messenger,
   marks: ShownMarks,
@@ -109,7 +112,7 @@ async function say(memory: MessageMemory, rows: readonly HistoryRow[]): Promise<
   ])
 }
 
-/** The same, and how many rows were given out. */
+/** Wraps a message store, and counts the rows that are read from it. */
 function counting(memory: MessageMemory) {
   const read = { rows: 0 }
   const counted = <Rows extends readonly unknown[]>(rows: Rows): Rows => {
@@ -128,7 +131,7 @@ function counting(memory: MessageMemory) {
   return { watched, read }
 }
 
-t.test('each message is new once, whenever it is dated, and whatever is left out', async (t) => {
+t.test('each message is unread once, whatever its date and whichever others are skipped', async (t) => {
   const memory = forgetfulMessageMemory()
   const marks = shownMarks(memory)
   const placesNew = async () => (await marks.unshown('@bob')).map(({ place }) => place)
@@ -163,7 +166,7 @@ t.test('each message is new once, whenever it is dated, and whatever is left out
   t.strictSame(await marks.unshown('@carol'), [])
 })
 
-t.test('to know what is new costs nothing of what is not', async (t) => {
+t.test('finding unread messages does not read the rest of the history', async (t) => {
   const readFor = async (length: number) => {
     const memory = forgetfulMessageMemory()
     await say(
@@ -183,7 +186,7 @@ t.test('to know what is new costs nothing of what is not', async (t) => {
   t.equal(await readFor(3_000), await readFor(3))
 })
 
-t.test('marks of earlier versions are taken over, once', async (t) => {
+t.test('read marks of older versions are migrated once', async (t) => {
   const memory = forgetfulMessageMemory()
   const place = forgetfulPlace()
   const pair = {
@@ -196,7 +199,7 @@ t.test('marks of earlier versions are taken over, once', async (t) => {
     { table: 'conversations', put: pair },
     ...rows.map((put) => ({ table: 'history', put }) as const),
   ])
-  // As it was written: everything before place 100 was shown, and of the rest what is listed by hashes.
+  // The old format: everything before position 100 was shown, and later shown messages are listed by their hashes.
   const hashOf = (key: string) =>
     base64url.encode(sha256(new TextEncoder().encode(key))).slice(0, 16)
   const shown = rows.slice(99, 450).map(({ key }) => hashOf(key))
@@ -218,7 +221,7 @@ t.test('marks of earlier versions are taken over, once', async (t) => {
   }
 })
 
-t.test('a text that comes while one stays online costs nothing of the history', async (t) => {
+t.test('a message that arrives while online causes no reading of the history', async (t) => {
   const readFor = async (length: number) => {
     const town = world(91)
     const { clock } = town
@@ -260,7 +263,7 @@ t.test('a text that comes while one stays online costs nothing of the history', 
   t.equal(await readFor(2_000), await readFor(2))
 })
 
-t.test('pending work: until each was tried, or the time is up', async (t) => {
+t.test('pending work is awaited until each item was tried, or until the timeout', async (t) => {
   const inner = forgetfulMessageMemory()
   const draft = { key: 'x', conversation: '@bob', madeAtMs: 0, attempts: 2, dueAtMs: 0 }
   await inner.commit([{ table: 'drafts', put: draft }])
@@ -291,7 +294,7 @@ t.test('pending work: until each was tried, or the time is up', async (t) => {
   await stopped
 })
 
-t.test('what could not be sent is due when a messenger is opened, and nothing else', async (t) => {
+t.test('only unsent items become due when a messenger is opened', async (t) => {
   const memory = forgetfulMessageMemory()
   const nowMs = Date.now()
   const later = { attempts: 7, dueAtMs: nowMs + 500_000, madeAtMs: nowMs }
@@ -334,7 +337,7 @@ t.test('what could not be sent is due when a messenger is opened, and nothing el
   t.strictSame([...begun].sort(), ['tried', 'x'])
 })
 
-t.test('a chat: history page by page, states, commands, notices', async (t) => {
+t.test('a chat shows the history in pages, with states, commands and notices', async (t) => {
   const memory = forgetfulMessageMemory()
   await say(
     memory,

@@ -1,4 +1,7 @@
-/** Texts as people and their programs save them: read alike, or refused with what they seem to be. */
+/**
+ * Tests text files as users and their programs save them. They are all read the same way, or rejected with their likely
+ * format.
+ */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, ftruncateSync, openSync, writeFileSync } from 'node:fs'
@@ -17,7 +20,7 @@ const swapped = (bytes: Buffer) => Buffer.from(bytes).swap16()
 const utf32 = (text: string) =>
   Buffer.concat([...text].map((one) => Buffer.from([one.charCodeAt(0), 0, 0, 0])))
 
-/** As Windows, its shells, and editors write one text. */
+/** The encodings in which Windows, its shells and editors save a text. */
 const readable: readonly (readonly [how: string, save: (text: string) => Buffer])[] = [
   ['UTF-8', (text) => Buffer.from(text)],
   ['UTF-8 with its mark', (text) => Buffer.from(`\ufeff${text}`)],
@@ -38,7 +41,7 @@ const refused: readonly (readonly [how: string, save: (text: string) => Buffer, 
     ['a program', () => Buffer.from([0x7f, 0x45, 0x4c, 0x46, 2, 1, 0xff, 0xfe]), /for programs/],
   ]
 
-t.test('one text, however it is saved', async (t) => {
+t.test('reads the same text from each supported encoding', async (t) => {
   const folder = t.testdir()
   const text = 'schlüssel\n漢字 👍\n'
   for (const [i, [how, save]] of readable.entries()) {
@@ -54,7 +57,7 @@ t.test('one text, however it is saved', async (t) => {
   }
 })
 
-t.test('what is no text is refused, with what it seems to be', async (t) => {
+t.test('rejects a file that is not text, and names its likely format', async (t) => {
   const folder = t.testdir()
   for (const [i, [how, save, seems]] of refused.entries()) {
     const file = join(folder, `${i}`)
@@ -66,7 +69,7 @@ t.test('what is no text is refused, with what it seems to be', async (t) => {
   }
 })
 
-t.test('reading ends at a limit: files that are long, and those without an end', async (t) => {
+t.test('stops reading long and endless files at a limit', async (t) => {
   const folder = t.testdir()
   const long = join(folder, 'long')
   const file = openSync(long, 'w')
@@ -90,11 +93,11 @@ t.test('reading ends at a limit: files that are long, and those without an end',
   t.throws(() => readText(join(folder, 'none'), options), { message: /it is not there/ })
 })
 
-t.test('a pipe is read once, and a passphrase without waiting for its end', async (t) => {
+t.test('a pipe is read once, and a passphrase is read without waiting for the pipe to close', async (t) => {
   const pipe = join(t.testdir(), 'pipe')
   const [made] = await once(spawn('mkfifo', [pipe]), 'exit')
   t.equal(made, 0)
-  // It writes one line, and keeps the pipe open until it is ended.
+  // The writer writes one line, and keeps the pipe open until its stdin is closed.
   const writer = spawn('sh', ['-c', `exec 3>'${pipe}'; echo 'correct horse' >&3; read _`])
   t.equal(readPassphraseFile(pipe).text, 'correct horse')
   t.equal(readPassphraseFile(pipe).text, 'correct horse', 'nobody would write it again')
@@ -102,7 +105,7 @@ t.test('a pipe is read once, and a passphrase without waiting for its end', asyn
   await once(writer, 'exit')
 })
 
-t.test('JSON by hand: the line, and what is wrong in it', async (t) => {
+t.test('errors in hand-written JSON name the line and the mistake', async (t) => {
   const file = join(t.testdir(), 'x.json')
   const cases: readonly (readonly [text: string, message: RegExp])[] = [
     ['{\n  "a": 1, // one\n  "b": 2\n}', /line 2 has a comment/],

@@ -1,4 +1,4 @@
-/** `--traffic`, and the requests about the traffic mode. */
+/** Tests `--traffic`, and the JSON-RPC methods for the traffic mode. */
 import t from 'tap'
 import { TrafficControl } from '../../client/mixnet/traffic-modes.js'
 import { connectSocket, homeSocketPath } from '../../client/rpc/connection/home-socket.js'
@@ -10,7 +10,7 @@ import { fourMembers } from './four-members.js'
 import { rookeryHere } from './rookery-here.js'
 import { expectAnswer } from './serve-schema.js'
 
-t.test('a wrong mode is refused, also from the environment', async (t) => {
+t.test('an invalid mode is rejected, also from the environment', async (t) => {
   const refused = {
     exitCode: 2,
     stderr: /--traffic must be one of balanced, save-data, maximum, not fast\./,
@@ -19,7 +19,7 @@ t.test('a wrong mode is refused, also from the environment', async (t) => {
   matches(t, await rookeryHere(['whoami'], { ROOKERY_TRAFFIC: 'fast' }), refused)
 })
 
-t.test('without traffic modes, the requests say so', async (t) => {
+t.test('the methods report a transport that has no traffic modes', async (t) => {
   t.strictSame(await callsOf({}).ask('traffic.show', {}), {})
   await t.rejects(callsOf({}).ask('traffic.set', { mode: 'maximum' }), { code: 'unreachable' })
   await t.rejects(callsOf({ client: {} as never }).ask('traffic.set', { mode: 'maximum' }), {
@@ -28,7 +28,7 @@ t.test('without traffic modes, the requests say so', async (t) => {
   })
 })
 
-t.test('init stores the mode, and programs can change it while a home is served', async (t) => {
+t.test('init stores the mode, and programs can change it through serve', async (t) => {
   const place = await fourMembers(t)
   const ann = commandsOf(t, place, 'ann')
   matches(t, await ann.run('init', place.at(0).invite, '--traffic', 'save-data'), { exitCode: 0 })

@@ -1,4 +1,4 @@
-/** Two people who can write to each other, in this process: a real node, and a mixnet in memory. */
+/** Two users who can message each other in this process, with a real node and the in-memory mixnet. */
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
 import type { Rookery } from '../../client/library/rookery.js'
@@ -8,7 +8,7 @@ import type { NodeSettings } from '../../node/settings.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startTestNode } from '../node/support/node.js'
 
-/** @param t is asked to end all of it */
+/** @param t The test, whose teardown closes everything. */
 export async function twoPeople(
   t: Parameters<typeof startTestNode>[0],
 ): Promise<readonly [ann: Rookery, ben: Rookery]> {
@@ -16,7 +16,10 @@ export async function twoPeople(
   return [await open('ann'), await open('ben')]
 }
 
-/** The node, and how to open a home there. A home in the same place is the one of before. */
+/**
+ * Starts a node, and returns it with a function that opens a user's `Rookery` there. Passing the same storage again
+ * reopens that user's data.
+ */
 export async function placeForPeople(
   t: Parameters<typeof startTestNode>[0],
   settings: Partial<NodeSettings> = {},

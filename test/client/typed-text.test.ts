@@ -1,10 +1,10 @@
-/** What people type for a text, and what arrives of it. */
+/** Tests how the text of a message is extracted from the command line. */
 import t from 'tap'
 import { spoken } from '../../client/cli/send-options.js'
 import { optionsFirst } from '../../client/cli/typed-text.js'
 import { rookery } from './rookery.js'
 
-t.test('a text is what follows the name, as it was typed', (t) => {
+t.test('the text is everything after the name, as it was typed', (t) => {
   const table: readonly (readonly [typed: string, text: string, forYargs?: string])[] = [
     ['send bob hello there', 'hello there'],
     ['send bob tea - or coffee', 'tea - or coffee'],
@@ -17,7 +17,7 @@ t.test('a text is what follows the name, as it was typed', (t) => {
     ['send bob yours, --jon', 'yours, --jon'],
     ['send bob help', 'help'],
     ['send bob -', '-'],
-    // Options before it, and at the very end.
+    // Options before the text, and at the very end.
     ['send bob hello --json', 'hello', 'send bob --json'],
     ['send bob hello --wait delivered --json', 'hello', 'send bob --wait delivered --json'],
     ['send bob our tea --file tea.jpg', 'our tea', 'send bob --file tea.jpg'],
@@ -29,7 +29,7 @@ t.test('a text is what follows the name, as it was typed', (t) => {
     ['send bob hello --json --as', 'hello', 'send bob --json --as'],
     ['send bob', ''],
     ['send bob I know -- it is late --json', 'I know -- it is late', 'send bob --json'],
-    // Two dashes before the text, or before an option in it.
+    // Two dashes before the text, or before an option inside it.
     ['send bob -- use --json', 'use --json'],
     ['send bob -- -1 degrees', '-1 degrees'],
     ['send bob --json -- --', '--', 'send bob --json'],
@@ -37,13 +37,13 @@ t.test('a text is what follows the name, as it was typed', (t) => {
     ['send bob both -- --json and --wait', 'both -- --json and --wait'],
     ['send bob -- it is late --json', 'it is late --json'],
     ['send -- bob hello --json', 'hello --json'],
-    // To a group there is no name.
+    // A message to a group has no recipient name.
     ['send --group Friends tea - or coffee', 'tea - or coffee', 'send --group Friends'],
     ['send tea or coffee --group Friends', 'tea or coffee', 'send --group Friends'],
     ['send --group=Friends -', '-', 'send --group=Friends'],
     ['group rename Friends Tea - or --json', 'Tea - or', 'group rename Friends --json'],
     ['group recreate Friends it -- was stuck', 'it -- was stuck', 'group recreate Friends'],
-    // A slip is yargs' business, and so is whatever else is said.
+    // Mistyped options and other commands are left to yargs.
     ['send bob --wiat delivered hello', 'delivered hello', 'send bob --wiat'],
     ['send bob -h', '', 'send bob -h'],
     ['send help I am lost', 'I am lost', 'send @help'],
@@ -61,7 +61,7 @@ t.test('a text is what follows the name, as it was typed', (t) => {
   t.end()
 })
 
-t.test('a book of words is one text, and nothing that yargs has to read', (t) => {
+t.test('a very long text is kept whole, and is not passed to yargs', (t) => {
   const book = Array.from({ length: 100_000 }, (_, i) => (i % 7 === 1 ? '--json' : `word${i}`))
   const { words, text } = spoken(['send', 'bob', ...book, 'end'])
   t.strictSame(words, ['send', 'bob'])
@@ -72,7 +72,7 @@ t.test('a book of words is one text, and nothing that yargs has to read', (t) =>
   t.end()
 })
 
-t.test('every option that the help of a text has is known at its end', async (t) => {
+t.test('every option in the help of send is recognised after the text', async (t) => {
   const key = (seed: string) => seed.repeat(44).slice(0, 44)
   const server = ['--nymchat', `${key('2')}.${key('3')}@${key('4')}`]
   for (const before of [[], server]) {

@@ -1,4 +1,4 @@
-/** What nodes see of somebody who runs one command at a time: a text must not come right after a login. */
+/** Tests what nodes see of a user who runs one command at a time. A message must not be sent right after a login. */
 import t from 'tap'
 import type { RequestBody } from '../../proto/requests/requests.js'
 import { type Commands, commandsOf } from './commands-in-process.js'
@@ -8,7 +8,7 @@ const logins = (asked: readonly RequestBody[]) => asked.filter(({ kind }) => kin
 const asksFor = (asked: readonly RequestBody[], name: string) =>
   asked.some((one) => one.kind === 'lookup' && [one.name, ...(one.more ?? [])].includes(name))
 
-/** @returns runs a command that works, and gives what it has asked nodes */
+/** Returns a function that runs a command, expects it to succeed, and returns the requests that it sent to nodes. */
 function askedBy({ run }: Commands) {
   return async (...words: readonly string[]): Promise<readonly RequestBody[]> => {
     const { exitCode, stderr, asked } = await run(...words)
@@ -17,7 +17,7 @@ function askedBy({ run }: Commands) {
   }
 }
 
-t.test('who only writes does not log in, nor ask for his own name', async (t) => {
+t.test("a command that only sends neither logs in nor looks up the sender's own name", async (t) => {
   const place = await fourMembers(t)
   const ann = askedBy(commandsOf(t, place, 'ann'))
   const ben = askedBy(commandsOf(t, place, 'ben'))

@@ -1,4 +1,4 @@
-/** The socket of a running cluster: what is asked, what is answered, and who leaves early. */
+/** Tests the control socket of a running cluster: requests, responses, and early disconnects. */
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { createConnection } from 'node:net'
@@ -13,7 +13,7 @@ import { type HandleRequest, serveControl } from '../../tools/cluster/control-se
 import { matches } from '../support/matches.js'
 
 function emptyPaths(t: Test): ClusterPaths {
-  // Unix sockets have short paths.
+  // The path of a Unix socket must be short.
   const directory = mkdtempSync(join(tmpdir(), 'rookery-control-'))
   t.teardown(() => rmSync(directory, { recursive: true, force: true }))
   return clusterPaths(directory)
@@ -26,7 +26,10 @@ async function serve(t: Test, handle: HandleRequest): Promise<ClusterPaths> {
   return paths
 }
 
-/** Sends a line as it is. @returns everything that comes back */
+/**
+ * Sends a raw line.
+ * @returns Everything that the server sends back.
+ */
 async function sendRaw({ controlSocket }: ClusterPaths, text: string): Promise<string> {
   const socket = createConnection(controlSocket)
   socket.setEncoding('utf8')
@@ -39,7 +42,7 @@ async function sendRaw({ controlSocket }: ClusterPaths, text: string): Promise<s
   return answer
 }
 
-t.test('progress, then the answer', async (t) => {
+t.test('sends progress, and then the result', async (t) => {
   const paths = await serve(t, async (request, progress) => {
     progress({ second: 1 })
     progress({ second: 2 })
@@ -52,7 +55,7 @@ t.test('progress, then the answer', async (t) => {
   t.strictSame(seen, [{ second: 1 }, { second: 2 }])
 })
 
-t.test('a refusal keeps its sentence and exit code', async (t) => {
+t.test('an error keeps its message and exit code', async (t) => {
   const paths = await serve(t, async ({ ask }) => {
     if (ask === 'heal') throw new Error('broken')
     throw new ClusterError('No such thing.', 2)
@@ -61,13 +64,13 @@ t.test('a refusal keeps its sentence and exit code', async (t) => {
   await t.rejects(askCluster(paths, { ask: 'heal' }), { message: 'broken', exitCode: 1 })
 })
 
-t.test('where no cluster runs', async (t) => {
+t.test('reports that no cluster is running', async (t) => {
   const paths = emptyPaths(t)
   const refusal = { exitCode: 3, message: /There is no cluster in .*rookery-cluster up --data/ }
   await t.rejects(askCluster(paths, { ask: 'status' }), refusal)
 })
 
-t.test('a cluster that ends in the middle of it', async (t) => {
+t.test('reports a cluster that stops during a request', async (t) => {
   const paths = emptyPaths(t)
   const close = await serveControl(paths.controlSocket, async () => {
     throw new ClusterError('The cluster is stopping.')
@@ -77,7 +80,7 @@ t.test('a cluster that ends in the middle of it', async (t) => {
   await t.rejects(askCluster(paths, { ask: 'heal' }), { message: /There is no cluster/ })
 })
 
-t.test('whoever leaves ends what he asked for', async (t) => {
+t.test('a client that disconnects aborts its request', async (t) => {
   let left: () => void = () => {}
   const hasLeft = new Promise<void>((resolve) => {
     left = resolve
@@ -109,7 +112,7 @@ const nonsense: string[] = [
   'x'.repeat(20_000),
 ]
 
-t.test('nonsense is refused and reaches nobody', async (t) => {
+t.test('malformed requests are rejected before they reach the handler', async (t) => {
   const paths = await serve(t, async () => {
     t.fail('nothing was asked')
     return {}
@@ -124,7 +127,7 @@ t.test('nonsense is refused and reaches nobody', async (t) => {
   t.throws(() => parseRequest('{"ask":"load","rate":1}'), { message: /does not know/ })
 })
 
-t.test('whoever is connected and asks nothing keeps no cluster from ending', async (t) => {
+t.test('an idle connection does not keep the cluster from stopping', async (t) => {
   const paths = emptyPaths(t)
   const close = await serveControl(paths.controlSocket, async () => ({}))
   const idle = createConnection(paths.controlSocket)

@@ -1,4 +1,4 @@
-/** A passphrase that came from a pipe reaches the nodes that a cluster starts, each of them, again and again. */
+/** A passphrase that was read from a pipe is forwarded to each node that a cluster starts, on every start. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
@@ -20,13 +20,13 @@ async function readByChild(words: readonly string[]): Promise<string> {
   const child = spawn(process.execPath, node, { stdio: ['pipe', 'pipe', 'inherit', ...stdio] })
   give(child)
   const pipe = child.stdio[3]
-  // The child goes on, and keeps its end of it.
+  // The child keeps running, and keeps its end of the pipe open.
   if (pipe) await once(pipe, 'close')
   child.stdin?.end()
   return child.stdout === null ? '' : text(child.stdout)
 }
 
-t.test('from a pipe, and from a file', async (t) => {
+t.test('forwards a passphrase from a pipe and from a file', async (t) => {
   const folder = t.testdir()
   const pipe = join(folder, 'pipe')
   t.equal(spawnSync('mkfifo', [pipe]).status, 0)

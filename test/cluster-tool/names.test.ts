@@ -1,10 +1,10 @@
-/** What people may write for nodes and groups, and what is cut for it. */
+/** Tests how users name nodes and partition groups, and which links a partition cuts. */
 import t from 'tap'
 import { cutOffFrom, nodeNamed, parseGroups, showGroups } from '../../tools/cluster/node-names.js'
 
 const names = ['node-1', 'node-2', 'node-3', 'node-4', 'mirror-1']
 
-t.test('a node goes by its name or its number', async (t) => {
+t.test('a node is identified by its name or its number', async (t) => {
   t.equal(nodeNamed('node-2', names), 'node-2')
   t.equal(nodeNamed(' 2 ', names), 'node-2')
   t.equal(nodeNamed('mirror-1', names), 'mirror-1')
@@ -24,7 +24,7 @@ const readings: [texts: string[], groups: string][] = [
   [['node-1 | node-2 | 3'], 'node-1 | node-2 | node-3 | node-4, mirror-1'],
 ]
 
-t.test('groups, and the one of whoever is in none', async (t) => {
+t.test('parses groups, and puts unlisted nodes into a group of their own', async (t) => {
   for (const [texts, groups] of readings) {
     t.equal(showGroups(parseGroups(texts, names)), groups, texts.join(' '))
   }
@@ -39,13 +39,13 @@ const refusals: [texts: string[], reason: RegExp][] = [
   [['1|9'], /There is no node '9'/],
 ]
 
-t.test('groups that make no sense', async (t) => {
+t.test('rejects invalid groups', async (t) => {
   for (const [texts, reason] of refusals) {
     t.throws(() => parseGroups(texts, names), { exitCode: 2, message: reason }, texts.join(' '))
   }
 })
 
-t.test('everybody of another group is cut off, and nobody when the network is whole', async (t) => {
+t.test('a node is cut off from all other groups, and from no node without a partition', async (t) => {
   const groups = parseGroups(['1,2|3'], names)
   t.strictSame(cutOffFrom('node-1', groups), ['node-3', 'node-4', 'mirror-1'])
   t.strictSame(cutOffFrom('mirror-1', groups), ['node-1', 'node-2', 'node-3'])

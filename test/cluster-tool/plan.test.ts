@@ -1,4 +1,4 @@
-/** What a cluster's directory says that it consists of, and which wishes do not fit it. */
+/** Tests the plan that is stored in a cluster's directory, and the options that conflict with it. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -19,7 +19,7 @@ function emptyPaths(t: Test) {
   return clusterPaths(join(directory, 'cluster'))
 }
 
-t.test('a new plan is kept, and comes back as it was', async (t) => {
+t.test('a new plan is saved, and read back unchanged', async (t) => {
   const paths = emptyPaths(t)
   t.equal(readPlan(paths), undefined)
   const plan = await settlePlan(paths, { members: 3, mirrors: 1 })
@@ -33,7 +33,7 @@ t.test('a new plan is kept, and comes back as it was', async (t) => {
   t.strictSame(await settlePlan(paths, { members: 3, mirrors: 1 }), plan)
 })
 
-t.test('mirrors can be added, and take nothing from the others', async (t) => {
+t.test('mirrors can be added without changing the existing nodes', async (t) => {
   const paths = emptyPaths(t)
   const before = await settlePlan(paths, { members: 1 })
   const after = await settlePlan(paths, { mirrors: 2 })
@@ -61,7 +61,7 @@ const impossible: [wishes: ClusterWishes, reason: RegExp][] = [
   [{ members: 1, addresses: ['/ip4/1.2.3.4/udp/1'] }, /--address: .* is not a TCP address/],
 ]
 
-t.test('impossible wishes change nothing', async (t) => {
+t.test('invalid options change nothing', async (t) => {
   const paths = emptyPaths(t)
   for (const [wishes, message] of impossible) {
     await t.rejects(settlePlan(paths, wishes), { exitCode: 2, message }, JSON.stringify(wishes))
@@ -76,7 +76,7 @@ const unfitting: [wishes: ClusterWishes, reason: RegExp][] = [
   [{ basePort: 1_000 }, /has a federation at other addresses/],
 ]
 
-t.test('wishes that do not fit what is there change nothing', async (t) => {
+t.test('options that conflict with the existing plan change nothing', async (t) => {
   const paths = emptyPaths(t)
   await settlePlan(paths, { members: 3, mirrors: 1 })
   const before = readFileSync(paths.plan, 'utf8')
@@ -86,7 +86,7 @@ t.test('wishes that do not fit what is there change nothing', async (t) => {
   t.equal(readFileSync(paths.plan, 'utf8'), before)
 })
 
-t.test('a directory of somebody else, and a damaged plan', async (t) => {
+t.test("rejects a directory that is not a cluster's, and a damaged plan", async (t) => {
   const strange = emptyPaths(t)
   mkdirSync(strange.node('node-1'), { recursive: true })
   writeFileSync(join(strange.node('node-1'), 'names.sqlite'), '')
@@ -115,7 +115,7 @@ t.test('a directory of somebody else, and a damaged plan', async (t) => {
   t.throws(() => readPlan(outside), /list of nodes/, 'a name is no path')
 })
 
-t.test('members for other machines do not run here', async (t) => {
+t.test('members configured for other machines are not run locally', async (t) => {
   const paths = emptyPaths(t)
   const addresses = ['/dns4/a/tcp/7470', '/dns4/b/tcp/7470', '/dns4/c/tcp/7470']
   const plan = await settlePlan(paths, { members: 3, addresses })
@@ -126,7 +126,7 @@ t.test('members for other machines do not run here', async (t) => {
   await t.rejects(settlePlan(paths, { members: 3, addresses: turned }), /other addresses/)
 })
 
-t.test('ports are free, and not those that are spoken for', async (t) => {
+t.test('allocated ports are free, and exclude reserved ones', async (t) => {
   const [port = 0] = await freePorts(1)
   const server = createServer().listen(port, '127.0.0.1')
   t.teardown(() => server.close())

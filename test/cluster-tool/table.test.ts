@@ -1,4 +1,4 @@
-/** What a terminal shows: columns, cuts, and lines that are drawn again in place. */
+/** Tests the status table in a terminal: columns, truncation, and lines that are redrawn in place. */
 import t from 'tap'
 import { isWell, rowOf } from '../../tools/cluster/node-facts.js'
 import { redrawn } from '../../tools/cluster/redrawn.js'
@@ -23,7 +23,7 @@ const status = {
   peers: [{ connected: true }, { connected: false }, { connected: true }],
 }
 
-t.test('a row for each node', async (t) => {
+t.test('shows a row for each node', async (t) => {
   const rows = [
     rowOf({ ...base, name: 'node-1', state: 'running', pid: 7, status }, 3, 6_000),
     rowOf(
@@ -50,7 +50,7 @@ t.test('a row for each node', async (t) => {
   )
 })
 
-t.test('well is who runs, serves, and has what the others have', async (t) => {
+t.test('a node is healthy if it runs, serves and is in sync with the others', async (t) => {
   t.ok(isWell({ state: 'running', status }))
   t.ok(isWell({ state: 'running', status: { ...status, synced: undefined } }), 'alone')
   t.notOk(isWell({ state: 'running', status: { ...status, synced: false } }))
@@ -69,7 +69,7 @@ t.test('well is who runs, serves, and has what the others have', async (t) => {
   t.notOk(among('mirror', member(true), member(true)))
 })
 
-t.test('a row says who does not vote, and who is not synced', async (t) => {
+t.test('a row shows that a node does not vote, or is not synced', async (t) => {
   const node = { ...base, name: 'node-1', state: 'running', pid: 7 }
   const row = rowOf(
     { ...node, status: { ...status, voting: 'it is a mirror', synced: false, peers: 'odd' } },
@@ -79,7 +79,7 @@ t.test('a row says who does not vote, and who is not synced', async (t) => {
   matches(t, row, { role: 'member, not voting', synced: 'no', peers: undefined })
 })
 
-t.test('times and cuts', async (t) => {
+t.test('formats times, and truncates text', async (t) => {
   t.strictSame([0, 60_000, 600_000, 7_200_000].map(ago), [
     'just now',
     '60 s ago',
@@ -89,7 +89,7 @@ t.test('times and cuts', async (t) => {
   t.strictSame([cut('abc', 3), cut('abcd', 3), cut('abc', 1)], ['abc', 'ab…', '…'])
 })
 
-t.test('lines are drawn over what was drawn, and words stay above', async (t) => {
+t.test('lines are redrawn in place, and messages stay above them', async (t) => {
   let text = ''
   const write = (more: string) => {
     text += more

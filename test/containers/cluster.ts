@@ -1,4 +1,6 @@
-/** The cluster of docker-compose.cluster.yml, as a project of its own beside whatever else the engine runs. */
+/**
+ * Runs the cluster of docker-compose.cluster.yml as its own Compose project, apart from anything else on the engine.
+ */
 import { fileURLToPath } from 'node:url'
 import { repositoryFile } from '../support/vectors.js'
 import { type Outcome, type RunOptions, run, runWell, until } from './commands.js'
@@ -55,7 +57,9 @@ export function clusterOf({ project, environment }: ClusterOptions) {
         (now) => now === wanted,
       ),
 
-    /** Until a node holds the same names as another, which must have its names root at hand. */
+    /**
+     * Waits until a node has the same names as another, by their count and their names root, which must be available.
+     */
     untilCaughtUp: (node: string, other: string) =>
       until(
         `${node} as ${other}`,
@@ -69,17 +73,17 @@ export function clusterOf({ project, environment }: ClusterOptions) {
     disconnect: async (service: string) =>
       runWell('docker', ['network', 'disconnect', network, await containerOf(service)]),
 
-    /** Containers find each other by their service's name, which a reconnected one has to be given again. */
+    /** Reconnects a container. Containers find each other by service name, so its alias has to be set again. */
     connect: async (service: string) => {
       const container = await containerOf(service)
       await runWell('docker', ['network', 'connect', '--alias', service, network, container])
     },
 
-    /** The client's profile has to be named, or its volume stays. */
+    /** Takes the cluster down. The client's profile has to be named, or else its volume remains. */
     down: (...args: string[]) =>
       runWell('docker', [...withProject, '--profile', 'client', 'down', ...args], { environment }),
 
-    /** What the engine still has of this project. */
+    /** Returns the containers, volumes and networks of this project that still exist. */
     leftovers: async (): Promise<string[]> => {
       const filter = ['--filter', `label=com.docker.compose.project=${project}`]
       const lists = [

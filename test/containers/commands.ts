@@ -1,20 +1,20 @@
-/** Programs of the machine, run to their end. */
+/** Runs external programs to completion. */
 import { execFile } from 'node:child_process'
 
 export interface Outcome {
   readonly code: number
   readonly stdout: string
-  /** stdout and stderr as they came. */
+  /** The output of stdout and stderr, in order of arrival. */
   readonly said: string
 }
 
 export interface RunOptions {
   readonly environment?: Readonly<Record<string, string>>
-  /** Seconds after which it is ended. */
+  /** The number of seconds after which the program is killed. */
   readonly secondsMax?: number
 }
 
-/** Never rejects: a program that cannot be run, or not in time, has a code other than 0. */
+/** Runs a program. Never rejects: a program that cannot start or times out gets an exit code other than 0. */
 export function run(
   program: string,
   args: readonly string[],
@@ -42,7 +42,10 @@ export function run(
   })
 }
 
-/** @throws Error with the last words of a program that failed */
+/**
+ * Runs a program that must succeed.
+ * @throws Error If it fails, with the end of its output.
+ */
 export async function runWell(
   program: string,
   args: readonly string[],
@@ -55,9 +58,9 @@ export async function runWell(
 }
 
 /**
- * Asks until the answer is one to go on with.
- * @param secondsMax a bound for machines that are slow, not an expectation
- * @throws Error with the last answer, after that time
+ * Polls until `good` accepts the result.
+ * @param secondsMax An upper bound for slow machines, not the expected duration.
+ * @throws Error After that time, with the last result.
  */
 export async function until<Answer>(
   what: string,

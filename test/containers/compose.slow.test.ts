@@ -1,4 +1,7 @@
-/** The image of a release and docker-compose.cluster.yml on a real engine, as their users run them: built, cut, killed, and taken down. */
+/**
+ * Tests the release image and docker-compose.cluster.yml on a real container engine, as users run them: built,
+ * partitioned, killed and taken down.
+ */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -17,12 +20,12 @@ const quorum = 3
 const project = `rookery-test-${process.pid}`
 const version = `0.0.0-test.${process.pid}`
 const image = `rookery:${version}`
-// A loopback address of its own, so that its ports meet no cluster that runs here already.
+// A separate loopback address, so that the ports do not collide with a cluster that already runs on this machine.
 const publishAddress = `127.${1 + (process.pid % 250)}.${1 + (Math.floor(process.pid / 250) % 250)}.1`
 const engine = await findEngine()
 const skip = engine.present ? false : engine.reason
 
-t.test('the cluster in containers', { skip }, async (t) => {
+t.test('the cluster runs in containers', { skip }, async (t) => {
   if (!engine.present) return
   const cluster = clusterOf({
     project,
@@ -49,13 +52,15 @@ t.test('the cluster in containers', { skip }, async (t) => {
     }
   }
 
-  /** Not by `--wait`, which gives up on a node that had to be started twice. */
+  /** Starts the cluster. This avoids `--wait`, which gives up on a node that had to be restarted. */
   const up = async () => {
     await cluster.compose(['up', '--detach'], { secondsMax: 300 })
     for (const node of nodes) await cluster.untilHealth(node, 'healthy')
   }
 
-  /** The client service, with names of nodes: what its two homes saw. */
+  /**
+   * Runs the client service, which registers a name at one node and looks it up at another, from two data directories.
+   */
   const registerAndLookUp = async (name: string, at: string, from: string) => {
     const { stdout } = await timed(`'${name}' registered at ${at}, looked up at ${from}`, () =>
       cluster.compose(
@@ -152,7 +157,7 @@ t.test('the cluster in containers', { skip }, async (t) => {
       },
     )
 
-    await t.test('the file for one production node makes a node with its secrets', async (t) => {
+    await t.test('the Compose file for a production node creates a node with its secrets', async (t) => {
       const file = fileURLToPath(repositoryFile('docker-compose.node.yml'))
       const secret = fileURLToPath(repositoryFile('tools/docker/passphrase.example'))
       const env = {
@@ -193,7 +198,7 @@ t.test('the cluster in containers', { skip }, async (t) => {
     )
     await timed('node-4 is healthy', () => cluster.untilHealth('node-4', 'healthy'))
 
-    // The nym-api that clients ask first.
+    // node-1 serves the nym-api that clients ask first.
     await cluster.compose(['kill', 'node-1'])
     await registerAndLookUp('carol', 'node-2', 'node-4')
     await cluster.compose(['start', 'node-1'])
@@ -217,13 +222,14 @@ t.test('the cluster in containers', { skip }, async (t) => {
     throw error
   }
 
-  /** In the place of what was built. */
+  /** Replaces the locally built image with one that is packed and loaded as for a release. */
   async function loadReleased() {
     const source = fileURLToPath(repositoryFile('.'))
     const architecture = (await engineArchitecture(source)) === 'arm64' ? 'arm64' : 'amd64'
     const file = join(home, 'image.tar.gz')
     process.env.NODE_IMAGE = nodeImage
-    // Nothing is newer: the engine knows the layers of the base image again, and need not unpack them.
+    // With the current time no file is newer than the timestamp, so the engine recognises the layers of the base image
+    // and need not unpack them.
     const seconds = Math.floor(Date.now() / 1_000)
     await makeImage({ source, version, seconds, architecture, file })
     await runWell('docker', ['image', 'rm', image])

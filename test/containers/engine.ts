@@ -1,11 +1,14 @@
-/** A container engine to test with: the machine's own, or one that is installed and started where that is allowed. */
+/** Finds a container engine for tests: the machine's own, or one that is installed and started if that is allowed. */
 import { fileURLToPath } from 'node:url'
 import { repositoryFile } from '../support/vectors.js'
 import { run } from './commands.js'
 
 const script = fileURLToPath(repositoryFile('tools/docker-engine.sh'))
 
-/** What the image is built on here: the script can stand in for the Node.js that runs this. */
+/**
+ * The base image for the tests, with the major version of this Node.js, so that tools/docker-engine.sh can build a
+ * local stand-in for it.
+ */
 export const nodeImage = `node:${process.versions.node.split('.')[0]}-bookworm-slim`
 const environment = { DOCKER_ENGINE_BASE: nodeImage }
 
@@ -14,8 +17,8 @@ export type Engine =
   | { readonly present: false; readonly reason: string }
 
 /**
- * Installing and starting an engine changes the machine, so that is done only when ROOKERY_DOCKER_ENGINE=start says
- * so, as it does in CI. `stop` ends an engine that was started here, and no other.
+ * Finds an engine. Installing and starting one changes the machine, so that happens only with
+ * ROOKERY_DOCKER_ENGINE=start, which CI sets. `stop` stops only an engine that was started here.
  */
 export async function findEngine(): Promise<Engine> {
   const before = await run('bash', [script, 'status'], { environment })

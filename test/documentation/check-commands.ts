@@ -1,8 +1,11 @@
-/** Whether a program understands a command line of the manual. */
+/** Checks that the programs accept the command lines in the manual. */
 import { isProgram, optionsOfAll, type Taken, understoodBy } from './programs.js'
 import type { CommandLine, Word } from './shell.js'
 
-/** @param scripts of package.json */
+/**
+ * Returns the problem with an npm command that names an unknown script, if any.
+ * @param scripts The script names in package.json.
+ */
 export function scriptFault(
   { words }: CommandLine,
   scripts: ReadonlySet<string>,
@@ -14,7 +17,10 @@ export function scriptFault(
   return `package.json has no script '${script}'`
 }
 
-/** @param isWhole it can be typed as it stands; else it may only name a command */
+/**
+ * Returns the problem with a command line for one of the project's programs, if any.
+ * @param isWhole Whether the line must be complete as it stands. Otherwise it may only name a command.
+ */
 export async function commandFault(
   { words }: CommandLine,
   isWhole: boolean,
@@ -37,8 +43,8 @@ export async function commandFault(
 }
 
 /**
- * An option that stands alone, as in a table: some command should have it.
- * @param beside what the page shows besides
+ * Checks an option that appears on its own, as in a table: some command must have it.
+ * @param beside The other command lines on the page.
  */
 export async function optionFault(
   { words: [first] }: CommandLine,
@@ -49,26 +55,26 @@ export async function optionFault(
   return `no program has the option ${first.text}`
 }
 
-/** Whether it is a program whose options are not known here. */
+/** Whether the line runs a program whose options this check does not know. */
 function hasOwnOptions({ words }: CommandLine): boolean {
   const [program, ...others] = words.map(({ text }) => text)
   if (program === 'npm') return others.includes('--')
   return program === 'docker' || program === 'nym-client'
 }
 
-/** Also for what is no option. */
+/** Whether `text` is one of the options. Also true if it is not an option at all. */
 function hasOption(options: ReadonlySet<string>, text: string): boolean {
   const option = optionIn(text)
   return option === undefined || options.has(option) || options.has(option.replace(/^no-/, ''))
 }
 
-/** What follows `--` is no option. */
+/** Returns the arguments before `--`, because those after it are not options. */
 function untilText(words: readonly Word[]): readonly Word[] {
   const end = words.findIndex(({ text, isQuoted }) => text === '--' && !isQuoted)
   return end === -1 ? words : words.slice(0, end)
 }
 
-/** `--json`, `[--out` and `--wait=stored` name an option; `-` is a file. */
+/** Returns the option that an argument such as `--json`, `[--out` or `--wait=stored` names. A lone `-` is a file. */
 function optionIn(text: string): string | undefined {
   const [, option] = /^\[?--?([a-z][a-z0-9-]*)/i.exec(text) ?? []
   return option
@@ -76,9 +82,9 @@ function optionIn(text: string): string | undefined {
 
 interface PlainWord {
   readonly text: string
-  /** The last one before it; empty when there is none. */
+  /** The last option before this argument, or an empty string if there is none. */
   readonly option: string
-  /** It stands behind an option, which may take it. */
+  /** Whether the argument follows an option, and so may be its value. */
   readonly mayBeValue: boolean
 }
 
@@ -97,13 +103,13 @@ function plainWords(words: readonly Word[]): readonly PlainWord[] {
 
 interface Followed {
   readonly path: readonly string[]
-  /** Behind the last command. */
+  /** The arguments after the last command. */
   readonly rest: readonly PlainWord[]
   readonly taken?: Taken | undefined
   readonly fault?: string
 }
 
-/** Goes from command to command: `group`, `create`. */
+/** Follows the arguments through nested commands, such as `group` and then `create`. */
 async function followCommands(program: string, words: readonly PlainWord[]): Promise<Followed> {
   const path: string[] = []
   let rest = words
@@ -127,7 +133,7 @@ async function followCommands(program: string, words: readonly PlainWord[]): Pro
   }
 }
 
-/** `COMMAND`, `<command>` or `…` */
+/** Whether the text is a placeholder such as `COMMAND`, `<command>` or `…`. */
 function isPlaceholder(text: string): boolean {
   return /^[A-Z][A-Z0-9_-]*$|[<…]/.test(text)
 }

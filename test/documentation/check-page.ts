@@ -1,4 +1,4 @@
-/** What is wrong with a page of the manual: links, file names and commands that lead nowhere. */
+/** Finds broken links, missing files and invalid commands on a page of the manual. */
 import { posix } from 'node:path'
 import { commandFault, optionFault, scriptFault } from './check-commands.js'
 import { pathFault } from './check-paths.js'
@@ -6,17 +6,23 @@ import { type Page, type Placed, readPage } from './markdown.js'
 import { type CommandLine, commandsIn, commandsOf } from './shell.js'
 
 export interface Repository {
-  /** Paths from its root. */
+  /** All file paths, relative to the root of the repository. */
   readonly files: ReadonlySet<string>
-  /** Of package.json. */
+  /** The script names in package.json. */
   readonly scripts: ReadonlySet<string>
-  /** Texts in the source that begin like a command and are none: `rookery order` is hashed with a group's id. */
+  /**
+   * Strings in the source that begin like a command but are not one. For example, `rookery order` is hashed with a
+   * group's id.
+   */
   readonly labels: ReadonlySet<string>
-  /** The text of a page. */
+  /** Returns the text of a page. */
   readonly read: (path: string) => string
 }
 
-/** @returns a line for each fault: file, line, and what is wrong */
+/**
+ * Checks a page.
+ * @returns One line for each fault, with the file, the line number and the problem.
+ */
 export async function faultsOf(path: string, repository: Repository): Promise<readonly string[]> {
   const { files, scripts, labels, read } = repository
   const page = readPage(read(path))
@@ -41,7 +47,7 @@ export async function faultsOf(path: string, repository: Repository): Promise<re
     .map(({ line, fault }) => `${path}:${line}: ${fault}`)
 }
 
-/** `node dist/test/proto/names.test.js` */
+/** Returns the file that a command such as `node dist/test/proto/names.test.js` runs. */
 function fileRun({ words: [program, file], line }: CommandLine): readonly Placed[] {
   return program?.text === 'node' && file !== undefined ? [{ text: file.text, line }] : []
 }

@@ -1,4 +1,4 @@
-/** Comments cite pages of the manual, and headings on them, that are there. */
+/** The manual pages and headings that comments cite must exist. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,7 +14,10 @@ interface Citation {
   readonly heading: string | undefined
 }
 
-/** `docs/x.md`, or `docs/x.md, "A heading"`, never by a number; also where a comment goes on in its next line. */
+/**
+ * Finds citations of the forms `docs/x.md` and `docs/x.md, "A heading"`, also across the lines of a comment. Citations
+ * by section number are returned too, so that they are rejected.
+ */
 function citationsIn(source: string): Citation[] {
   const joined = source.replace(/\n\s*(?:\*|\/\/|#)? ?/g, ' ')
   const found = joined.matchAll(/(docs\/[\w/-]+\.md)(?:, "([^"]+)"|,? (sections? \d+))?/g)
@@ -24,7 +27,7 @@ function citationsIn(source: string): Citation[] {
   }))
 }
 
-/** What is wrong with a citation; undefined: nothing. */
+/** Returns the problem with a citation, or undefined if it is valid. */
 function faultOf({ page, heading }: Citation, markdown: string | undefined): string | undefined {
   if (markdown === undefined) return `there is no ${page}`
   if (heading === undefined) return undefined
@@ -33,7 +36,7 @@ function faultOf({ page, heading }: Citation, markdown: string | undefined): str
   return `${page} has no heading "${heading}"`
 }
 
-t.test('every citation leads somewhere', async (t) => {
+t.test('every cited page and heading exists', async (t) => {
   const sources = ['*.ts', '*.mjs', '*.proto', '*.yml', 'Dockerfile', ':!test/documentation']
   const files = execFileSync('git', ['ls-files', '--', ...sources], { cwd: root, encoding: 'utf8' })
   let citations = 0
@@ -49,7 +52,7 @@ t.test('every citation leads somewhere', async (t) => {
   t.ok(citations > 200, `${citations} of them`)
 })
 
-t.test('wrong ones are found', async (t) => {
+t.test('invalid citations are detected', async (t) => {
   const [one] = citationsIn('/**\n * Why. docs/some/page.md, "A long\n * heading".\n */')
   t.strictSame(one, { page: 'docs/some/page.md', heading: 'A long heading' })
   if (one === undefined) return

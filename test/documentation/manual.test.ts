@@ -1,4 +1,4 @@
-/** The manual leads somewhere: its links, the files that it names, and the commands that it shows. */
+/** Checks the manual's links, the files that it names, and the commands that it shows. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -32,12 +32,12 @@ const pages = [...files].filter((file) =>
   /^(README|CONTRIBUTING)\.md$|^docs\/.*\.md$|\/README\.md$/.test(file),
 )
 
-t.test('every link, file name and command of the manual leads somewhere', async (t) => {
+t.test('every link, file name and command in the manual is valid', async (t) => {
   t.ok(pages.length > 20, 'there is something to read')
   for (const page of pages) t.strictSame(await faultsOf(page, repository), [], page)
 })
 
-/** Checks a made-up page beside the real files. */
+/** Checks an invented page against the real files of the repository. */
 async function faultsIn(...lines: readonly string[]): Promise<readonly string[]> {
   const text = lines.join('\n')
   const path = 'docs/made-up.md'
@@ -49,7 +49,7 @@ async function faultsIn(...lines: readonly string[]): Promise<readonly string[]>
   return faults.map((fault) => fault.replace(`${path}:`, ''))
 }
 
-t.test('wrong links are found', async (t) => {
+t.test('broken links are detected', async (t) => {
   const faults = await faultsIn(
     '# Many Names, one `page`',
     '[here](#many-names-one-page), [there](library.md#a-node-in-a-program), [code](../node/main.ts),',
@@ -65,7 +65,7 @@ t.test('wrong links are found', async (t) => {
   ])
 })
 
-t.test('wrong file names are found', async (t) => {
+t.test('missing files are detected', async (t) => {
   const faults = await faultsIn(
     'See `proto/limits.ts`, `limits.ts`, `client/core`, `test/cluster/rules-*.test.ts`, `genesis.json` and `DIR/log`.',
     'Import `./dist/client/core/connect.js`; run `node dist/test/proto/make-vectors.js`.',
@@ -81,7 +81,7 @@ t.test('wrong file names are found', async (t) => {
   ])
 })
 
-t.test('commands as they are meant pass', async (t) => {
+t.test('valid commands and placeholders are accepted', async (t) => {
   const faults = await faultsIn(
     '`rookery`, `rookery lookup`, `rookery COMMAND`, `rookery group create <title> <names..>`, `rookery …`,',
     '`rookery --nymchat ADDRESS register|login|lookup NAME`, `rookery-cluster kill|start NODE`, `npm run demo`,',
@@ -106,7 +106,7 @@ t.test('commands as they are meant pass', async (t) => {
   t.strictSame(await faultsIn('`--rm` is of `docker run --rm IMAGE`'), [])
 })
 
-t.test('wrong commands, options and scripts are found', async (t) => {
+t.test('unknown commands, options and scripts are detected', async (t) => {
   const faults = await faultsIn(
     '`rookery look-up alice`, `rookery group make` and `rookery lookup --assurances quorum`',
     '```console',

@@ -1,25 +1,25 @@
-/** What can be checked of a page in Markdown: headings, links and code, each with its line. */
+/** Extracts the checkable parts of a Markdown page: headings, links and code, with their line numbers. */
 
 export interface Placed {
   readonly text: string
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number
 }
 
 export interface CodeBlock {
-  /** As written behind the fence; empty when there is none. */
+  /** The language after the opening fence, or an empty string if there is none. */
   readonly language: string
   readonly lines: readonly Placed[]
 }
 
 export interface Page {
-  /** As written, without the signs before them. */
+  /** The headings as written, without the leading `#` signs. */
   readonly headings: readonly string[]
-  /** What `#…` in a link may be, as GitHub makes it of headings. */
+  /** The valid `#…` link targets, as GitHub derives them from the headings. */
   readonly anchors: ReadonlySet<string>
-  /** Where links lead, as written. */
+  /** The link targets as written. */
   readonly links: readonly Placed[]
-  /** Code in backticks. */
+  /** The code spans in backticks. */
   readonly spans: readonly Placed[]
   readonly blocks: readonly CodeBlock[]
 }
@@ -30,16 +30,16 @@ export function readPage(text: string): Page {
     text: (found[2] ?? '').replace(/\s+/g, ' ').replaceAll('\\|', '|').trim(),
     line: lineAt(prose, found.index),
   }))
-  // Brackets in code are no links.
+  // Brackets inside code are not links.
   const rest = prose.replace(codeSpan, (code) => code.replace(/[^\n]/g, ' '))
   const headings = headingsIn(prose)
   return { headings, anchors: anchorsOf(prose, headings), links: linksIn(rest), spans, blocks }
 }
 
-/** It may go on in the next line, and not in the next paragraph. */
+/** Matches a code span, which may continue on the next line but not in the next paragraph. */
 const codeSpan = /(?<!`)(`+)(?!`)((?:(?!\n\s*\n)[\s\S])*?[^`])\1(?!`)/g
 
-/** Blanks the lines of code blocks, so that the others keep their numbers. */
+/** Blanks the lines of code blocks, so that the other lines keep their numbers. */
 function withoutBlocks(lines: readonly string[]): {
   readonly prose: string
   readonly blocks: readonly CodeBlock[]

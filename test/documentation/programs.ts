@@ -1,4 +1,4 @@
-/** What the three programs understand, as their own help says it. */
+/** Reads the commands and options of the three programs from their own help. */
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import yargs, { type CommandModule } from 'yargs'
@@ -7,20 +7,20 @@ import { completionCommand } from '../../client/platform/command-line/completion
 import { runHere } from '../node/support/program.js'
 import { silentTerminal } from '../support/silent-terminal.js'
 
-/** How many words a command takes, beside its options. */
+/** The number of positional arguments that a command takes. */
 export interface Taken {
   readonly min: number
   readonly max: number
 }
 
 export interface Understood {
-  /** The commands that may follow. */
+  /** The subcommands that may follow. */
   readonly commands: ReadonlyMap<string, Taken>
-  /** What the one takes that need not be said. */
+  /** The arguments of the default command, if there is one. */
   readonly unsaid: Taken | undefined
-  /** Without the dashes. */
+  /** The option names, without the dashes. */
   readonly options: ReadonlySet<string>
-  /** Those that take all words up to the next option. */
+  /** The array options, which take all arguments up to the next option. */
   readonly lists: ReadonlySet<string>
 }
 
@@ -34,14 +34,17 @@ const helps: Readonly<Record<string, ShowHelp>> = {
 }
 
 const known = new Map<string, Promise<Understood>>()
-/** One at a time: what yargs prints has to be caught. */
+/** The last queued help request. Requests run one at a time, because the output of yargs has to be captured. */
 let last: Promise<unknown> = Promise.resolve()
 
 export function isProgram(word: string): boolean {
   return helps[word] !== undefined
 }
 
-/** @param path the commands that were typed so far: `group`, `create` */
+/**
+ * Returns the subcommands and options of a command.
+ * @param path The commands typed so far, such as `group` and `create`.
+ */
 export function understoodBy(program: string, path: readonly string[]): Promise<Understood> {
   const key = [program, ...path].join(' ')
   const earlier = known.get(key)
@@ -54,7 +57,7 @@ export function understoodBy(program: string, path: readonly string[]): Promise<
 
 let everyOption: Promise<ReadonlySet<string>> | undefined
 
-/** The options of all commands of all programs. */
+/** Returns the options of all commands of all programs. */
 export function optionsOfAll(): Promise<ReadonlySet<string>> {
   everyOption ??= Promise.all(Object.keys(helps).map((program) => optionsBelow(program, []))).then(
     (all) => new Set(all.flat()),
@@ -72,7 +75,7 @@ async function readHelp(program: string, path: readonly string[]): Promise<Under
   const help = await helps[program]?.(path)
   if (!help?.includes('--help')) throw new Error(`'${program} ${path.join(' ')}' has no help`)
   const [beforeExamples = ''] = help.split(/^Examples:$/m)
-  // Each with its description, which may go on in further lines.
+  // Matches each option with its description, which may continue on further lines.
   const described = /^ {2,6}(?:-(\w), )?--([a-z][a-z0-9-]*)(.*(?:\n {7,}.*)*)/gm
   const options = [...beforeExamples.matchAll(described)]
   const [unsaid] = commandRows(help, '[default]').map((row) => commandOf(row, path.length))
@@ -87,8 +90,9 @@ async function readHelp(program: string, path: readonly string[]): Promise<Under
 }
 
 /**
- * `rookery group create <title> <names..>`: those that are too long go on in the next line.
- * @param mark only of those that have it
+ * Returns the usage of each command in the help, such as `rookery group create <title> <names..>`. A long one continues
+ * on the next line.
+ * @param mark Selects only the commands whose entry contains this text.
  */
 function commandRows(help: string, mark = ''): string[] {
   const [, section = ''] = /^Commands:\n((?: .*\n)+)/m.exec(`${help}\n`) ?? []
@@ -112,7 +116,7 @@ function commandOf(row: string, depth: number): [command: string, taken: Taken] 
   return [words[depth] ?? '', { min: places.filter((one) => one.startsWith('<')).length, max }]
 }
 
-/** yargs prints the help of this program by itself. */
+/** Returns the help of `rookery`, which yargs prints directly to the console. */
 async function helpOfClient(words: readonly string[]): Promise<string> {
   const { log } = console
   const said: unknown[] = []
@@ -133,7 +137,10 @@ async function helpOfClient(words: readonly string[]): Promise<string> {
 
 let clusterCommands: Promise<readonly CommandModule[]> | undefined
 
-/** Its main module runs the program, so it is put together here: from all that its files export as commands. */
+/**
+ * Returns the help of `rookery-cluster`. Importing its main module would run the program, so the parser is assembled
+ * here from all the commands that its files export.
+ */
 async function helpOfCluster(words: readonly string[]): Promise<string> {
   clusterCommands ??= loadClusterCommands()
   const parser = yargs().scriptName('rookery-cluster').detectLocale(false).exitProcess(false)

@@ -1,21 +1,24 @@
-/** Command lines as a reader would type them, from code blocks and from code in backticks. */
+/** Extracts command lines, as a reader would type them, from code blocks and code spans. */
 import type { CodeBlock, Placed } from './markdown.js'
 
 export interface Word {
   readonly text: string
-  /** Then it is no option, whatever it begins with. */
+  /** Whether the word is quoted. A quoted word is never an option, whatever it begins with. */
   readonly isQuoted: boolean
 }
 
 export interface CommandLine {
-  /** The program first; without variables before it, and without `npx`. */
+  /** The words, starting with the program. Leading variable assignments and `npx` are removed. */
   readonly words: readonly Word[]
   readonly line: number
 }
 
 const shells: readonly string[] = ['', 'console', 'sh', 'bash', 'shell', 'zsh', 'text']
 
-/** What a block shows to be typed: lines behind a `$`, if there are any, since the others are output. */
+/**
+ * Returns the commands in a code block. If any line has a `$` prompt, only such lines count, because the others are
+ * output.
+ */
 export function commandsIn({ language, lines }: CodeBlock): readonly CommandLine[] {
   if (!shells.includes(language)) return []
   const prompt = /^\s*\$ /
@@ -33,19 +36,19 @@ export function commandsIn({ language, lines }: CodeBlock): readonly CommandLine
   return typed.flatMap(commandsOf)
 }
 
-/** In help texts a description stands behind each command, after a gap. Options may stand there, too. */
+/** Removes the description that follows a command in a help text, after a gap. Options after such a gap are kept. */
 function withoutRemark(text: string): string {
   return text.replace(/(\S) {2,}(?![-#\s\\]).*$/, '$1')
 }
 
-/** Several, where one is piped into the next, or follows it. */
+/** Splits a line into its commands. There are several if one is piped into the next, or follows it. */
 export function commandsOf({ text, line }: Placed): readonly CommandLine[] {
   const commands: Word[][] = [[]]
   let isTarget = false
   for (const token of tokensOf(text)) {
     if (token === '#') break
     if (typeof token !== 'string') {
-      // Where output goes to is no word of the command.
+      // The target of a redirection is not an argument of the command.
       if (!isTarget) commands.at(-1)?.push(token)
       isTarget = false
     } else if (/^\d?>|^<$/.test(token)) isTarget = !token.includes('&')
@@ -56,9 +59,12 @@ export function commandsOf({ text, line }: Placed): readonly CommandLine[] {
     .filter(({ words }) => words.length > 0)
 }
 
-/** The beginning of a comment, a redirection, or what ends a command. */
+/** Matches the start of a comment, a redirection, or an operator that ends a command. */
 const mark = /#|\d?>{1,2}(?:&\d)?|<(?=\s)|<\(|\|\|?|&&?|;|\$\(|\)/.source
-/** With its quotes; `<name>` is a placeholder, and a `|` without a gap before it is between words to choose from. */
+/**
+ * Matches a word with its quotes. `<name>` is a placeholder, and a `|` without a space before it separates
+ * alternatives.
+ */
 const word = /(?:'[^']*(?:'|$)|"(?:\\.|[^"])*(?:"|$)|<[^<>\s][^<>]*>|\\.|[^\s;&>'"\\)])+/.source
 
 function* tokensOf(text: string): Generator<Word | string> {

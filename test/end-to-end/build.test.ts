@@ -1,4 +1,4 @@
-/** What building leaves of sources that are gone: nothing. */
+/** The build leaves no outputs of deleted sources behind. */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import t from 'tap'
 import { repositoryFile } from '../support/vectors.js'
 
-t.test('outputs without a source are removed, everything else stays', async (t) => {
+t.test('outputs without a source are removed, and all other files stay', async (t) => {
   const root = mkdtempSync(join(tmpdir(), 'rookery-build-'))
   t.teardown(() => rmSync(root, { recursive: true }))
   const outputs = (stem: string) => ['.js', '.js.map', '.d.ts'].map((end) => `dist/${stem}${end}`)

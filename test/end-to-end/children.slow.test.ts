@@ -1,4 +1,4 @@
-/** Programs that we start end with us, however we end. */
+/** Child processes end with their parent, however the parent ends. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
@@ -16,7 +16,7 @@ function temporaryFolder(t: Test): string {
   return folder
 }
 
-/** Whoever ended and was not yet waited for by its parent does not run. */
+/** Whether a process is running. A zombie, which has exited but has not been reaped, does not count. */
 function runs(pid: number): boolean {
   try {
     const state = execFileSync('ps', ['-o', 'stat=', '-p', `${pid}`], { encoding: 'utf8' })
@@ -35,7 +35,7 @@ async function untilGone(pids: readonly number[]): Promise<void> {
   while (pids.some(runs)) await pause(50)
 }
 
-t.test('a parent that is killed leaves no children, and they end in order', async (t) => {
+t.test('the children of a killed parent shut down cleanly', async (t) => {
   const folder = temporaryFolder(t)
   const program = fileURLToPath(repositoryFile('dist/test/end-to-end/parent-process.js'))
   const parent = spawn(process.execPath, [program, folder], {
@@ -51,8 +51,9 @@ t.test('a parent that is killed leaves no children, and they end in order', asyn
 })
 
 /**
- * A command of package.json as ours are: npm has a shell run a program that looks after npm, and that starts another one in
- * its place. The last one tells who it is, and at its end that this was in order.
+ * A package whose script works like this project's scripts: npm starts a shell, which runs a runner that watches npm,
+ * and the runner hands over to the program. The program prints the process ids, and writes a file when it shuts down
+ * cleanly.
  */
 const likeOurs = {
   'package.json': JSON.stringify({ scripts: { start: 'node runner.mjs' } }),
@@ -68,7 +69,7 @@ console.log(JSON.stringify({ program: process.pid, runner: process.ppid }))
 setInterval(() => {}, 60_000)`,
 }
 
-t.test('what npm runs ends with npm and with what is between, however these end', async (t) => {
+t.test('a program run by npm ends with npm or with the runner, whichever signal ends them', async (t) => {
   const ends = [
     ['npm', 'SIGTERM'],
     ['npm', 'SIGKILL'],
@@ -83,7 +84,7 @@ t.test('what npm runs ends with npm and with what is between, however these end'
     }
     const npm = spawn('npm', ['start', '--silent'], {
       cwd: folder,
-      // Its shell tells of whatever is killed.
+      // Ignore stderr, where npm's shell reports each killed process.
       stdio: ['ignore', 'pipe', 'ignore'],
     })
     const [line] = (await once(npm.stdout, 'data')) as [Buffer]
@@ -96,7 +97,7 @@ t.test('what npm runs ends with npm and with what is between, however these end'
   await Promise.all(ends.map(tryOne))
 })
 
-t.test('a start can be interrupted, and one that fails says why', async (t) => {
+t.test('a start can be aborted, and a failed start reports its reason', async (t) => {
   const folder = temporaryFolder(t)
   const start = (args: readonly string[], signal?: AbortSignal) =>
     startProgram({
@@ -116,7 +117,7 @@ t.test('a start can be interrupted, and one that fails says why', async (t) => {
   )
 })
 
-t.test('a second Ctrl-C ends `npm start` at once, also when a part does not stop', async (t) => {
+t.test('a second Ctrl-C ends `npm start` immediately, even if a component does not stop', async (t) => {
   const folder = temporaryFolder(t)
   const program = fileURLToPath(repositoryFile('dist/tools/start/main.js'))
   const main = spawn(process.execPath, [program, '--data', folder, '--mean-delay-ms', '0'], {
@@ -131,7 +132,7 @@ t.test('a second Ctrl-C ends `npm start` at once, also when a part does not stop
   t.equal(pids.length, 5, 'the mixnet and four nodes')
   for (const pid of pids) process.kill(pid, 'SIGSTOP')
   const ended = once(main, 'exit')
-  // The first one as a terminal and npm together give it: twice.
+  // The first Ctrl-C arrives twice: once from the terminal and once from npm.
   main.kill('SIGINT')
   main.kill('SIGINT')
   while (!said.includes('Stopping')) await once(main.stderr, 'data')
@@ -142,7 +143,7 @@ t.test('a second Ctrl-C ends `npm start` at once, also when a part does not stop
   await untilGone(pids)
 })
 
-t.test('an interrupted bench leaves nothing behind', async (t) => {
+t.test('an interrupted benchmark leaves nothing behind', async (t) => {
   const folder = temporaryFolder(t)
   const program = fileURLToPath(repositoryFile('dist/tools/bench/main.js'))
   const bench = spawn(process.execPath, [program, 'carrier'], {

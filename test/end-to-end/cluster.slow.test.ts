@@ -1,4 +1,7 @@
-/** Four nodes as four processes, driven by `rookery-cluster`: one is killed, one is cut off, and it goes on. */
+/**
+ * Tests four nodes in four processes under `rookery-cluster`. The cluster keeps working when a node is killed or
+ * partitioned.
+ */
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
@@ -16,15 +19,18 @@ import { containing, matches } from '../support/matches.js'
 import { runProgram, startProgram } from '../support/run-program.js'
 
 const program = 'dist/tools/cluster/main.js'
-// Unix sockets have short paths, so this is not the test's own (long) directory.
+// The path of a Unix socket must be short, so this is not the test's own (long) directory.
 const folder = mkdtempSync(join(tmpdir(), 'rookery-cluster-'))
 const data = join(folder, 'c')
 t.teardown(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }))
 
-/** Runs a command of rookery-cluster to its end. */
+/** Runs a command of rookery-cluster to completion. */
 const run = (...args: string[]) => runProgram(program, args)
 
-/** A command on our cluster, which must succeed. @returns its last line of data */
+/**
+ * Runs a command on the test's cluster, and expects it to succeed.
+ * @returns Its last line of JSON.
+ */
 async function done(...args: string[]): Promise<Record<string, unknown>> {
   const { code, stdout, stderr } = await run(...args, '--data', data, '--json')
   if (code !== 0) throw new Error(`${args.join(' ')} ended with ${code}: ${stderr}${stdout}`)
@@ -67,7 +73,7 @@ function nodeIn({ nodes }: ClusterOverview, name: string): NodeOverview {
 
 const namesAt = (seen: ClusterOverview, name: string) => Number(nodeIn(seen, name).status?.names)
 
-/** Each of the five has all others as peers, as the table says it. */
+/** Whether the status table shows each of the five nodes with all the others as peers. */
 const isMeshed = ({ nodes }: ClusterOverview) =>
   nodes.every((node) => rowOf(node, 4, 0).peers === '4/4')
 
@@ -89,7 +95,7 @@ t.teardown(() => first.kill('SIGKILL'))
 
 let ready: Record<string, unknown> = {}
 
-t.test('up: one line when it is ready, and everybody agrees', async (t) => {
+t.test('up prints one line when it is ready, and all nodes agree', async (t) => {
   const [line] = await Promise.race([
     once(first.stdout, 'data') as Promise<[string]>,
     once(first, 'exit').then(() => {
@@ -113,7 +119,7 @@ t.test('up: one line when it is ready, and everybody agrees', async (t) => {
   const { stdout } = await run('status', '--data', data)
   t.match(stdout, /node +pid +state +role +epoch +peers +synced/)
   t.match(stdout, /node-4 +\d+ +running +member +0 +4\/4 +yes/)
-  // As in `up | head -1`. All that follows has this cluster go on without anybody who hears it.
+  // Close the pipes, as `up | head -1` does. In the following tests the cluster runs without a reader of its output.
   first.stdout.destroy()
   first.stderr.destroy()
 })
@@ -139,7 +145,7 @@ const wrong: [args: string[], code: number, reason: RegExp][] = [
   [['status', '--nonsense'], 2, /nonsense/],
 ]
 
-t.test('wrong input is refused precisely, and changes nothing', async (t) => {
+t.test('invalid input gets a precise error, and changes nothing', async (t) => {
   for (const [args, code, reason] of wrong) {
     const said = await run(...args, '--data', data)
     t.equal(said.code, code, `${args.join(' ')}: ${said.stderr}`)
@@ -180,7 +186,7 @@ t.test('a name registered at one node is found at every other, through the mixne
   }
 })
 
-t.test('one is killed: registrations go on, and it catches up', async (t) => {
+t.test('registrations continue while a node is killed, and it catches up afterwards', async (t) => {
   const { pid } = nodeIn(await overview(), 'node-4')
   matches(t, await done('kill', '4'), { node: 'node-4', state: 'killed', pid })
   t.notOk(isAlive(pid))
@@ -206,7 +212,7 @@ t.test('one is killed: registrations go on, and it catches up', async (t) => {
   t.equal(namesAt(seen, 'node-1'), 21)
 })
 
-t.test('one is cut off: it says so, the others go on, and healed it has everything', async (t) => {
+t.test('a partitioned node reports it, the others continue, and it catches up after healing', async (t) => {
   const { partition } = await done('partition', '1', '2,3,4,mirror-1')
   t.strictSame(partition, [['node-1'], ['node-2', 'node-3', 'node-4', 'mirror-1']])
   await until('only node-1 is not well', (seen) => {
@@ -221,7 +227,7 @@ t.test('one is cut off: it says so, the others go on, and healed it has everythi
   t.equal(namesAt(apart, 'node-1'), 21)
   t.equal(namesAt(apart, 'node-3'), 31)
 
-  // Also whoever comes back while the network is cut is on his side of it.
+  // A node that restarts during the partition stays on its side of it.
   await done('kill', '1')
   await done('start', '1')
   const again = await overview()
@@ -234,7 +240,7 @@ t.test('one is cut off: it says so, the others go on, and healed it has everythi
   })
 })
 
-t.test('load at every node, and a stop in order', async (t) => {
+t.test('handles load at every node, and stops a node cleanly', async (t) => {
   const summary = await done('load', '--rate', '40', '--for', '3')
   matches(t, summary, { submitted: 120, certified: 120, refused: 0, sameNames: true, isWell: true })
   t.ok(Number(summary.p50Ms) > 0 && Number(summary.p99Ms) >= Number(summary.p50Ms))
@@ -242,7 +248,7 @@ t.test('load at every node, and a stop in order', async (t) => {
   matches(t, await done('start', '2'), { state: 'running' })
 })
 
-t.test('down ends everything; the next up goes on with the same', async (t) => {
+t.test('down ends all processes, and the next up resumes with the same state', async (t) => {
   const { nodes, mixnet } = await overview()
   const pids = [...nodes.map(({ pid }) => pid), mixnet.pid]
   const ended = once(first, 'exit')
@@ -272,7 +278,7 @@ t.test('down ends everything; the next up goes on with the same', async (t) => {
   matches(t, await done('down'), { pid: again.pid })
 })
 
-t.test('a supervisor that is killed leaves nobody behind, and the next one starts', async (t) => {
+t.test('a killed supervisor leaves no process behind, and the next one starts', async (t) => {
   const start = async () => {
     const { child } = startProgram(program, upArguments)
     t.teardown(() => child.kill('SIGKILL'))
@@ -282,7 +288,7 @@ t.test('a supervisor that is killed leaves nobody behind, and the next one start
   const { child } = await start()
   const { nodes, mixnet } = await overview()
   child.kill('SIGKILL')
-  // At once, while what the killed one has left is still ending.
+  // Start immediately, while the children of the killed supervisor are still shutting down.
   const next = await start()
   matches(t, next.ready, { nodes: 4, mirrors: 1, running: 5, invite: ready.invite })
   t.notOk([...nodes.map(({ pid }) => pid), mixnet.pid].some(isAlive))
@@ -290,7 +296,7 @@ t.test('a supervisor that is killed leaves nobody behind, and the next one start
   matches(t, await run('status', '--data', data), { code: 3 })
 })
 
-t.test('genesis: complete directories, and nothing the second time', async (t) => {
+t.test('genesis creates complete directories, and changes nothing the second time', async (t) => {
   const fed = join(folder, 'fed')
   const make = ['genesis', '--data', fed, '--nodes', '3', '--json']
   const made = await run(...make, '--admission-bits', '2')
@@ -343,7 +349,7 @@ t.test('genesis: complete directories, and nothing the second time', async (t) =
   })
 })
 
-t.test('genesis of cards: keys that never meet', async (t) => {
+t.test('genesis from cards founds a federation without bringing the private keys together', async (t) => {
   const node = (...args: string[]) => runProgram('dist/node/main.js', args)
   const cards: string[] = []
   for (const name of ['a', 'b', 'c']) {

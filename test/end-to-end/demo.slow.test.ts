@@ -1,4 +1,4 @@
-/** The stories of messages as a newcomer runs them: `npm run demo -- --json`, without npm. */
+/** Runs the demos as a new user does: `npm run demo -- --json`, but without npm. */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,14 +6,14 @@ import t from 'tap'
 import { matches } from '../support/matches.js'
 import { runProgram } from '../support/run-program.js'
 
-// Unix sockets have short paths, so this is not the test's own (long) directory.
+// The path of a Unix socket must be short, so this is not the test's own (long) directory.
 const temporary = mkdtempSync(join(tmpdir(), 'rookery-demo-'))
 t.teardown(() => rmSync(temporary, { recursive: true, force: true }))
 
 const run = (story: 'messages' | 'newcomers' | 'community' | 'vote', ...args: string[]) =>
   runProgram(`dist/tools/demo/${story}.js`, args, { ...process.env, TMPDIR: temporary })
 
-t.test('all that is promised holds, and nothing is left behind', async (t) => {
+t.test('the messages demo passes all its checks, and leaves nothing behind', async (t) => {
   const { code, stdout, stderr } = await run('messages', '--json', '--mean-delay-ms', '0')
   t.equal(code, 0, stderr)
   const told = JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? '')
@@ -27,7 +27,7 @@ t.test('all that is promised holds, and nothing is left behind', async (t) => {
     deviceMs: Number,
     textsOnce: Number,
   })
-  // A new device gets again what was said just before its name was looked up.
+  // Messages sent just before a new device was discovered by a lookup are sent to it again.
   t.ok(told.textsOnce >= 29, `${told.textsOnce} texts`)
   t.strictSame(told.warnings, [])
   t.match(stderr, /queued at another node/)
@@ -35,7 +35,7 @@ t.test('all that is promised holds, and nothing is left behind', async (t) => {
   t.strictSame(readdirSync(temporary), [])
 })
 
-t.test('two newcomers reach each other by four commands, and a node dies between', async (t) => {
+t.test('two new users reach each other in four commands, even after a node dies', async (t) => {
   const { code, stdout, stderr } = await run('newcomers', '--json', '--mean-delay-ms', '0')
   t.equal(code, 0, stderr)
   matches(t, JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? ''), {
@@ -49,7 +49,7 @@ t.test('two newcomers reach each other by four commands, and a node dies between
   t.strictSame(readdirSync(temporary), [])
 })
 
-t.test('a community keeps strangers out, and friends get in', async (t) => {
+t.test('a community keeps strangers out, and lets friends in', async (t) => {
   const { code, stdout, stderr } = await run('community', '--json', '--mean-delay-ms', '0')
   t.equal(code, 0, stderr)
   const told = JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? '')
@@ -61,7 +61,7 @@ t.test('a community keeps strangers out, and friends get in', async (t) => {
   t.strictSame(readdirSync(temporary), [])
 })
 
-t.test('a vote is counted though a member cheats, and a service lets each in once', async (t) => {
+t.test('a vote is counted although a member cheats, and a service admits each user once', async (t) => {
   const args = ['--json', '--mean-delay-ms', '0', '--people', '4']
   const { code, stdout, stderr } = await run('vote', ...args)
   t.equal(code, 0, stderr)
@@ -76,7 +76,7 @@ t.test('a vote is counted though a member cheats, and a service lets each in onc
   t.strictSame(readdirSync(temporary), [])
 })
 
-t.test('wrong options are refused before anything starts', async (t) => {
+t.test('invalid options are rejected before anything starts', async (t) => {
   const { code, stdout, stderr } = await run('messages', '--mean-delay-ms', '-1')
   t.equal(code, 1)
   t.equal(stdout, '')

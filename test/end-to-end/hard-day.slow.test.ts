@@ -1,7 +1,7 @@
 /**
- * A node and two people on a network where everything happens that the real one does to them in a day: midnight, new
- * mix keys, a gateway that restarts, moves and forgets its clients, and no nym-api for longer than a client keeps its
- * topology. They write to each other and look each other up all the time, and nothing may be lost or come twice.
+ * Exposes a node and two users to everything that the real network does in a day: midnight, new mix keys, a gateway
+ * that restarts, moves and forgets its clients, and a nym-api outage that outlasts a client's topology. The users
+ * message and look up each other throughout, and no message may be lost or duplicated.
  */
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -24,16 +24,16 @@ import {
 import { temporaryFolder } from '../client/local-federation.js'
 import { until } from '../support/until.js'
 
-/** Epochs of seconds instead of an hour: the clients look for a new topology every half second. */
+/** Epochs of seconds instead of an hour, with which the clients refresh the topology every half second. */
 const epochs = { epochSeconds: 6, rotationEpochs: 10_000 }
-/** Ten answers of nym-api that do not come, and the client forgets the topology: 55 minutes with real epochs. */
+/** The time after which a client discards its topology: ten failed nym-api requests, or 55 minutes with real epochs. */
 const topologyEndsMs = 8_000
 const writingMs = 1_000
 
 interface Talker {
   readonly person: Person
   readonly messenger: Messenger
-  /** Texts that came, in their order. */
+  /** The received messages, in order. */
   readonly heard: Message[]
 }
 
@@ -87,12 +87,15 @@ async function openTalker(
     },
   })
   t.teardown(() => messenger.close())
-  // Only then can somebody write who was never written to.
+  // A first message to this user is possible only once its home nodes have key packages.
   while (!messenger.homes.every(({ isSupplied }) => isSupplied)) await pause(20)
   return { person, messenger, heard }
 }
 
-/** Both write and look up as long as it lasts. @returns how many texts each wrote */
+/**
+ * Makes both users send messages and look each other up until `end` is called, which returns how many messages each has
+ * sent.
+ */
 function keepTalking(t: Test, [ann, bob]: readonly [Talker, Talker]) {
   let isOver = false
   const lookups: Promise<void>[] = []
@@ -119,7 +122,7 @@ function keepTalking(t: Test, [ann, bob]: readonly [Talker, Talker]) {
   }
 }
 
-t.test('a day on the network', async (t) => {
+t.test('no message is lost or duplicated during a day of network events', async (t) => {
   const folder = temporaryFolder('rookery-day-')
   const network = await startLocalnet({ gateways: 3, meanDelayMs: 0, ...epochs })
   const { apiUrl, faults } = network
@@ -166,7 +169,7 @@ t.test('a day on the network', async (t) => {
   for (const [what, happen] of hours) {
     const before = ann.heard.length
     await happen()
-    // The next hour begins when something came through this one.
+    // The next event begins only when messages have got through after this one.
     await t.resolves(
       until(() => ann.heard.length >= before + 2),
       `${what}: texts go on`,
@@ -177,7 +180,8 @@ t.test('a day on the network', async (t) => {
     ['bob', ann],
     ['ann', bob],
   ] as const) {
-    // What was pushed to a connection that died is in the mailbox, which is looked into every two minutes.
+    // Messages that were pushed to a dropped connection are still in the mailbox, which is polled only every two
+    // minutes.
     while (heard.length < texts) await messenger.fetch()
     const expected = Array.from({ length: texts }, (_, i) => `from ${from} ${i}`)
     const came = heard.map(({ text }) => text)

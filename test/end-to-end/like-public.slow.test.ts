@@ -23,7 +23,7 @@ const connectionsFile = join(folder, 'connections')
 // Child processes and worker threads inherit these.
 process.env.ROOKERY_TEST_CONNECTIONS = connectionsFile
 process.env.NODE_OPTIONS = `--import=${repositoryFile('dist/test/support/record-connections.js').href}`
-/** Only ends a test that is broken. */
+/** A timeout that only ends a broken test. */
 const timeoutMs = 300_000
 
 async function gatewaysOf({ mixnet }: ClusterOverview) {
@@ -44,7 +44,7 @@ async function receive(
   throw new Error('The message has not arrived.')
 }
 
-t.test('two people talk through one gateway connection each, and only on loopback', async (t) => {
+t.test('two users exchange messages through one gateway connection each, and only on loopback', async (t) => {
   await clusterUp(t, fileURLToPath(repositoryFile(program)), [
     '--like-public',
     '--nodes',
@@ -106,7 +106,7 @@ t.test('two people talk through one gateway connection each, and only on loopbac
   }
 })
 
-t.test('the delay at the mixes cannot be chosen', async (t) => {
+t.test('--like-public rejects a custom mix delay', async (t) => {
   const { code, stderr } = await runProgram(program, [
     'up',
     '--like-public',

@@ -1,7 +1,8 @@
 /**
- * 120 messages among six users over four nodes: some users and a node are killed, and 5 % of packets are lost. The
- * nodes write down all that they hear. Two users are careless: they have one Nym client for everything, as programs
- * may that use the library. The nodes find their contacts, and those of nobody else. `npm run observe` has more of them.
+ * Sends 120 messages among six users over four nodes, while some users and a node are killed and 5 % of packets are
+ * lost. The nodes record everything that they receive. Two users are careless: they use one Nym client for everything,
+ * as programs that use the library may do. The nodes can identify the contacts of those two, and of no other user.
+ * `npm run observe` runs this with more users.
  */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,14 +12,14 @@ import { scratchFolder } from '../../tools/soak/scratch.js'
 import { showFault } from '../../tools/soak/verdict.js'
 import { narrator } from '../../tools/start/narrator.js'
 
-/** Lines of a run that failed: what it did last tells most. */
+/** The number of log lines to show for a failed run. The last ones are the most informative. */
 const toldMax = 30
 const users = 6
 const messages = 120
 const careless = Array.from({ length: 2 }, (_, i) => `user-${i + 1}`)
 
-t.test('every message arrives once, and no node can name a contact of the careful', async (t) => {
-  // Unix sockets have short paths, so this is not the test's own (long) directory.
+t.test('every message arrives once, and no node can identify a contact of a careful user', async (t) => {
+  // The path of a Unix socket must be short, so this is not the test's own (long) directory.
   const directory = mkdtempSync(join(scratchFolder(), 'rookery-messages-'))
   t.teardown(() => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }))
   const told: string[] = []
@@ -42,7 +43,7 @@ t.test('every message arrives once, and no node can name a contact of the carefu
     throw error
   })
 
-  t.test('every message is exactly once wherever it should be, and its sender knows it', (t) => {
+  t.test('every message reaches each recipient exactly once, and its sender learns that', (t) => {
     const { faults } = run
     const why = faults.length > 0 ? { told: told.slice(-toldMax), warnings: run.warnings } : {}
     t.strictSame(faults.map(showFault), [], why)
@@ -51,7 +52,7 @@ t.test('every message arrives once, and no node can name a contact of the carefu
     t.end()
   })
 
-  t.test('what each node can conclude', (t) => {
+  t.test('nodes can identify only the contacts of careless users', (t) => {
     const named = nodes.flatMap((node) => [...node.named])
     t.ok(named.length > 0, 'contacts of the careless are found')
     const isOfCareless = (pair: string) => pair.split(' ').some((name) => careless.includes(name))

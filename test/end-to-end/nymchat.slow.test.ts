@@ -1,4 +1,4 @@
-/** `npm run demo:nymchat`, without npm: nymCHAT's clients over two nym-client websockets and the local mixnet. */
+/** Runs `npm run demo:nymchat` without npm: nymCHAT's clients use two nym-client websockets and the local mixnet. */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,14 +6,14 @@ import t from 'tap'
 import { matches } from '../support/matches.js'
 import { runProgram } from '../support/run-program.js'
 
-// Unix sockets have short paths, so this is not the test's own (long) directory.
+// The path of a Unix socket must be short, so this is not the test's own (long) directory.
 const temporary = mkdtempSync(join(tmpdir(), 'rookery-nymchat-'))
 t.teardown(() => rmSync(temporary, { recursive: true, force: true, maxRetries: 5 }))
 
 const demo = (...args: string[]) =>
   runProgram('dist/tools/demo/nymchat.js', args, { ...process.env, TMPDIR: temporary })
 
-t.test('nymCHAT comes along: it tells the whole story and leaves nothing behind', async (t) => {
+t.test('the nymCHAT demo runs to its end, and leaves nothing behind', async (t) => {
   const { code, stdout, stderr } = await demo('--json', '--mean-delay-ms', '0')
   t.equal(code, 0, stderr)
   const { repeated, ...told } = JSON.parse(stdout)
@@ -37,7 +37,7 @@ t.test('nymCHAT comes along: it tells the whole story and leaves nothing behind'
   t.strictSame(readdirSync(temporary), [], 'the temporary folder is gone')
 })
 
-t.test('wrong usage is said', async (t) => {
+t.test('reports an invalid option', async (t) => {
   const { code, stderr } = await demo('--mean-delay-ms', 'soon')
   t.equal(code, 1)
   t.match(stderr, /from 0 to 10000/)

@@ -1,4 +1,7 @@
-/** Clients and a node on a real mixnet whose gateway goes away for three seconds: every question is answered. */
+/**
+ * Every request is answered when a gateway of the local mixnet is down for three seconds, with real clients and a real
+ * node.
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +15,7 @@ import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
 
-t.test('the node’s gateway is stopped for three seconds under traffic', async (t) => {
+t.test('requests are answered although the node’s gateway stops for three seconds', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'rookery-outage-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
   const mixnet = await startLocalnet({ meanDelayMs: 0 })

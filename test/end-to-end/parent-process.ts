@@ -1,4 +1,4 @@
-/** Starts a mixnet and a node in the folder that it is told, says who they are, and stays. */
+/** Starts a mixnet and a node in the given folder, prints their process ids, and keeps running. */
 import { join } from 'node:path'
 import process from 'node:process'
 import { startProgram } from '../../tools/cluster/child-program.js'

@@ -1,4 +1,4 @@
-/** The main job as a newcomer runs it: `npm start -- --once --json`, without npm. */
+/** Runs the main entry point as a new user does: `npm start -- --once --json`, but without npm. */
 import { once } from 'node:events'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -11,11 +11,11 @@ const run = (file: string, ...args: string[]) =>
   startProgram(file, args, { ...process.env, TMPDIR: temporary })
 const start = (...args: string[]) => run('dist/tools/start/main.js', ...args)
 
-// Unix sockets have short paths, so this is not the test's own (long) directory.
+// The path of a Unix socket must be short, so this is not the test's own (long) directory.
 const temporary = mkdtempSync(join(tmpdir(), 'rookery-start-'))
 t.teardown(() => rmSync(temporary, { recursive: true, force: true }))
 
-t.test('--once --json tells the whole story, verifies, and leaves nothing behind', async (t) => {
+t.test('--once --json runs the whole demo, verifies it, and leaves nothing behind', async (t) => {
   const { said, ended } = start('--once', '--json', '--mean-delay-ms', '0')
   t.equal(await ended, 0, said.stderr)
   const result = JSON.parse(said.stdout.trimEnd().split('\n').at(-1) ?? '')
@@ -41,14 +41,14 @@ t.test('--once --json tells the whole story, verifies, and leaves nothing behind
   t.strictSame(readdirSync(temporary), [], 'the temporary folder is gone')
 })
 
-t.test('it stays up until interrupted, and comes back with its state', async (t) => {
+t.test('start runs until it is interrupted, and restarts with its state', async (t) => {
   const data = join(temporary, 'state')
-  // As an earlier version has left it: a federation of one, which is none of ours.
+  // Data left by an older version: a federation of one, which is not part of this cluster.
   mkdirSync(join(data, 'node'), { recursive: true })
   writeFileSync(join(data, 'node', 'names.sqlite'), '')
   const invites: string[] = []
   const pages: string[] = []
-  // As from a script or a closed terminal: the signal reaches npm's command alone.
+  // As from a script or a closed terminal, the signal reaches only the command that npm runs.
   for (const signal of ['SIGINT', 'SIGHUP'] as const) {
     const args = ['--data', data, '--json', '--mean-delay-ms', '0']
     const { child, said, ended } = run('tools/run.mjs', 'start', ...args)
@@ -77,7 +77,7 @@ t.test('it stays up until interrupted, and comes back with its state', async (t)
   t.ok(existsSync(join(data, 'log')))
 })
 
-t.test('wrong options are refused before anything starts', async (t) => {
+t.test('invalid options are rejected before anything starts', async (t) => {
   for (const args of [['--mean-delay-ms', '-1'], ['--nonsense'], ['--mean-delay-ms', 'x']]) {
     const { said, ended } = start(...args)
     t.not(await ended, 0, args.join(' '))

@@ -58,7 +58,7 @@ async function documents({ apiUrl }: Localnet) {
   }
 }
 
-t.test('the documents agree, and follow a rotation', async (t) => {
+t.test('the API documents are consistent, before and after a key rotation', async (t) => {
   const { net } = await startTestNetwork(t)
   const before = await documents(net)
   net.faults.rotateKeys()
@@ -83,7 +83,7 @@ t.test('the documents agree, and follow a rotation', async (t) => {
   t.equal(new Set([...keys(before), ...keys(after)]).size, 10, 'every node has a new key')
 })
 
-t.test('packets for the keys of the rotation before arrive for one more epoch', async (t) => {
+t.test('packets for the keys of the previous rotation are accepted for one more epoch', async (t) => {
   const network = await startTestNetwork(t)
   const [alice, bob] = [await network.join(0), await network.join(1)]
   const old = network.topology
@@ -133,7 +133,7 @@ async function exchange(
   if (!message?.equals(numberedMessage(1)) || !ack?.equals(ackMark)) throw new Error('lost')
 }
 
-t.test('what the API says about a gateway', async (t) => {
+t.test("the API reflects a gateway's rating and visibility", async (t) => {
   const { net, join } = await startTestNetwork(t)
   const { connection } = await join(0)
   const [first, second] = (await documents(net)).gateways.nodes.data
@@ -151,7 +151,7 @@ t.test('what the API says about a gateway', async (t) => {
   t.throws(() => net.faults.ratePerformance(0, 1.5), /performance must be a number from 0 to 1/)
 })
 
-t.test('nym-api goes away, and comes back', async (t) => {
+t.test('nym-api can be stopped and restarted', async (t) => {
   const { net } = await startTestNetwork(t)
   await net.faults.stopApi()
   await t.rejects(documents(net))
@@ -160,7 +160,7 @@ t.test('nym-api goes away, and comes back', async (t) => {
   await t.resolves(documents(net))
 })
 
-t.test('wss beside ws', async (t) => {
+t.test('gateways offer wss beside ws', async (t) => {
   const tls = { certificate, key: certificateKey, hostname: 'localhost' }
   const { net, url, join } = await startTestNetwork(t, { tls })
   await join(0)
@@ -189,7 +189,7 @@ t.test('wss beside ws', async (t) => {
   )
 })
 
-/** What a program would get, with any headers. */
+/** Posts to `/faults` as a program would, with arbitrary headers, and returns the response. */
 async function post(net: Localnet, body: unknown, headers: Record<string, string> = {}) {
   const { port } = new URL(net.apiUrl)
   const request = httpRequest({ port, path: '/faults', method: 'POST' })
@@ -202,7 +202,7 @@ async function post(net: Localnet, body: unknown, headers: Record<string, string
   return { status: response.statusCode, ...(JSON.parse(text) as { message?: string }) }
 }
 
-t.test('programs provoke faults', async (t) => {
+t.test('programs can inject faults over HTTP', async (t) => {
   const { net, join } = await startTestNetwork(t)
   const { connection } = await join(0)
   for (const [body, message] of [
@@ -229,7 +229,7 @@ t.test('programs provoke faults', async (t) => {
   })
 })
 
-t.test('web pages do not', async (t) => {
+t.test('requests from web pages cannot inject faults', async (t) => {
   const { net, counts } = await startTestNetwork(t)
   const fault = { fault: 'stop-gateway', gateway: 0 }
   for (const headers of [
@@ -245,7 +245,7 @@ t.test('web pages do not', async (t) => {
   t.equal(counts(0).running, true)
 })
 
-t.test('whatever a page in Chromium tries', { skip }, async (t) => {
+t.test('a page in Chromium cannot inject faults by any means', { skip }, async (t) => {
   const { net, counts } = await startTestNetwork(t)
   const page = createServer((_request, response) => {
     response.setHeader('content-type', 'text/html').end('<!doctype html><title>page</title>')
@@ -275,13 +275,13 @@ t.test('whatever a page in Chromium tries', { skip }, async (t) => {
     }, url)
   await tab.goto(`http://127.0.0.1:${(page.address() as AddressInfo).port}/`)
   t.strictSame(await tryAll(faults), ['blocked', 'opaque 0', 'opaque 0'])
-  // A page that has our own address, as after DNS rebinding.
+  // A page with the API's own origin, as after DNS rebinding.
   await tab.goto(net.countersUrl)
   t.strictSame(await tryAll(faults), ['basic 403', 'basic 403', 'basic 403'])
   t.equal(counts(0).running, true, 'nothing has happened')
 })
 
-t.test('a network whose nym-api is elsewhere answers with what that says', async (t) => {
+t.test('a network with an external nym-api forwards the responses of that API', async (t) => {
   const elsewhere = await startLocalnet()
   t.teardown(() => elsewhere.close())
   const closed = 'http://127.0.0.1:1/api'

@@ -7,7 +7,7 @@ import { repositoryFile } from '../support/vectors.js'
 
 const program = repositoryFile('dist/tools/cluster/main.js').pathname
 
-/** Runs to the end. */
+/** Runs the program to completion. */
 async function run(...args: string[]) {
   const child = spawn(process.execPath, [program, ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
   const output = { stdout: '', stderr: '' }
@@ -20,7 +20,7 @@ async function run(...args: string[]) {
   return { code, ...output }
 }
 
-/** Runs until it has printed, and then until the signal ended it. */
+/** Starts the program and waits for its first output. `stop` then ends it with the signal. */
 async function runUntilPrinted(t: Test, args: string[], signal: NodeJS.Signals) {
   const child = spawn(process.execPath, [program, ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -37,7 +37,7 @@ async function runUntilPrinted(t: Test, args: string[], signal: NodeJS.Signals) 
   }
 }
 
-t.test('help', async (t) => {
+t.test('the help lists the options', async (t) => {
   const { code, stdout } = await run('mixnet', '--help')
   t.equal(code, 0)
   for (const option of [
@@ -66,7 +66,7 @@ t.test('help', async (t) => {
   matches(t, await run('completion', 'fish'), { code: 0, stdout: /complete -c rookery-cluster/ })
 })
 
-t.test('wrong command lines say what is wrong', async (t) => {
+t.test('invalid command lines get a precise error', async (t) => {
   for (const [args, message] of [
     [[], /Missing command/],
     [['mixnut'], /Unknown argument: mixnut\. Did you mean mixnet\?/],
@@ -98,7 +98,7 @@ t.test('wrong command lines say what is wrong', async (t) => {
   }
 })
 
-t.test('a port in use', async (t) => {
+t.test('reports a port that is in use', async (t) => {
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')
   t.teardown(() => server.close())
@@ -108,7 +108,7 @@ t.test('a port in use', async (t) => {
   matches(t, stderr, containing(`the API cannot listen: port ${port} of 127.0.0.1 is in use`))
 })
 
-t.test('it runs until it is told to stop', async (t) => {
+t.test('the mixnet runs until it gets a signal', async (t) => {
   const talking = await runUntilPrinted(t, ['mixnet', '--api-port', '0'], 'SIGINT')
   t.match(talking.stdout, /nym-api {4}http:\/\/127\.0\.0\.1:\d+\/api\n/)
   t.match(talking.stdout, /preferredGateway: '[1-9A-HJ-NP-Za-km-z]{43,44}'/)
@@ -125,7 +125,7 @@ t.test('it runs until it is told to stop', async (t) => {
   t.equal(await plain.stop(), 0)
 })
 
-t.test('faults are provoked while it runs', async (t) => {
+t.test('mixnet-fault injects faults into a running mixnet', async (t) => {
   const net = await runUntilPrinted(t, ['mixnet', '--api-port', '0', '--json'], 'SIGTERM')
   const { apiUrl } = JSON.parse(net.stdout)
   const fault = (...args: string[]) => run('mixnet-fault', ...args, '--api', apiUrl)

@@ -26,7 +26,10 @@ import { loadVectors } from '../support/vectors.js'
 const { privateKey } = generateEncryptionKeyPair()
 const key = Buffer.alloc(32, 3)
 
-/** Whatever comes in, a decoder answers or throws its own error: anything else would end the process. */
+/**
+ * Whether the action returns or throws one of its own errors. A decoder must do so for any input, because any other
+ * exception would end the process.
+ */
 function throwsOnly(action: () => unknown, ...own: (new (...args: never[]) => Error)[]): boolean {
   try {
     action()
@@ -39,7 +42,7 @@ function throwsOnly(action: () => unknown, ...own: (new (...args: never[]) => Er
 const anyBytes = (maxLength: number) =>
   fc.uint8Array({ minLength: 0, maxLength }).map((bytes) => Buffer.from(bytes))
 
-t.test('decoders of bytes', async (t) => {
+t.test('binary decoders throw only their own errors on random input', async (t) => {
   const decoders: Record<string, (bytes: Buffer) => boolean> = {
     processHop: (bytes) => throwsOnly(() => processHop(privateKey, bytes), SphinxError),
     recoverPlaintext: (bytes) => throwsOnly(() => recoverPlaintext(bytes), SphinxError),
@@ -63,7 +66,7 @@ t.test('decoders of bytes', async (t) => {
   }
 })
 
-t.test('requests with fields of any kind', async (t) => {
+t.test('the request parser copes with fields of any type', async (t) => {
   const types = [
     ...['handshakePayload', 'authenticateV2', 'encryptedRequest', 'supportedProtocol'],
     ...['ecashCredential', 'upgradeModeJWT', 'claimFreeTestnetBandwidth', 'handshakeError'],
@@ -101,7 +104,7 @@ t.test('requests with fields of any kind', async (t) => {
   )
 })
 
-t.test('hosts of any kind', async (t) => {
+t.test('any Host header gives a safe address or none', async (t) => {
   const host = fc.oneof(fc.string(), fc.webAuthority(), fc.ipV6(), fc.ipV4(), fc.domain())
   t.doesNotThrow(
     () =>
@@ -116,7 +119,7 @@ t.test('hosts of any kind', async (t) => {
   )
 })
 
-t.test('a node counts the versions that it does not know', async (t) => {
+t.test('a node counts packets with unsupported Sphinx versions', async (t) => {
   const { packets } = loadVectors('sphinx') as {
     packets: { version: number; packet: string; route: { private: string }[] }[]
   }

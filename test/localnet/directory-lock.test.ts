@@ -13,7 +13,7 @@ async function directory(t: Test): Promise<string> {
   return path
 }
 
-/** What crashes and copies leave behind. */
+/** Stale lock files, as crashes and copied directories leave them. */
 const stale = [
   '',
   '{"pid":',
@@ -22,7 +22,7 @@ const stale = [
   JSON.stringify({ pid: process.pid, host: 'elsewhere.invalid', id: 'x' }),
 ]
 
-t.test('one holds it, and gives it back', async (t) => {
+t.test('the lock has one holder, and can be released', async (t) => {
   const path = await directory(t)
   const unlock = await lockDirectory(path)
   t.strictSame(await readdir(path), ['lock'])
@@ -32,7 +32,7 @@ t.test('one holds it, and gives it back', async (t) => {
   await (await lockDirectory(path))()
 })
 
-t.test('a stale lock is taken over, by one of many', async (t) => {
+t.test('a stale lock is taken over by exactly one of many contenders', async (t) => {
   const path = await directory(t)
   for (const text of stale) {
     await writeFile(join(path, 'lock'), text)
@@ -44,7 +44,7 @@ t.test('a stale lock is taken over, by one of many', async (t) => {
   }
 })
 
-t.test('a takeover that a crash cut short does not last', async (t) => {
+t.test('a takeover that was interrupted by a crash expires', async (t) => {
   const path = await directory(t)
   await writeFile(join(path, 'lock'), '')
   await writeFile(join(path, 'lock.takeover'), '')
@@ -55,7 +55,7 @@ t.test('a takeover that a crash cut short does not last', async (t) => {
   await unlock()
 })
 
-t.test('also when the many are processes', async (t) => {
+t.test('exactly one of many processes gets the lock', async (t) => {
   const path = await directory(t)
   const program = fileURLToPath(new URL('./lock-process.js', import.meta.url))
   for (const text of [undefined, ...stale.slice(0, 3)]) {

@@ -12,7 +12,10 @@ import {
 } from './protocol-client.js'
 import { startTestNetwork } from './test-network.js'
 
-/** What a stranger hears until it is out: by an end of the TCP connection, without a close frame. */
+/**
+ * Returns the errors that an unauthenticated client receives before the gateway ends the TCP connection without a close
+ * frame.
+ */
 async function lastWords(t: Test, connection: GatewayConnection): Promise<unknown[]> {
   const messages: unknown[] = []
   for (;;) {
@@ -27,7 +30,7 @@ async function lastWords(t: Test, connection: GatewayConnection): Promise<unknow
   return messages
 }
 
-t.test('a stranger may only ask for the protocol, register or authenticate', async (t) => {
+t.test('an unauthenticated client may only ask for the protocol, register or authenticate', async (t) => {
   const { url } = await startTestNetwork(t)
   const onlyThese = "Only 'Register' or 'Authenticate' requests are allowed"
   const unexpected = (type: string) =>
@@ -64,14 +67,14 @@ t.test('a stranger may only ask for the protocol, register or authenticate', asy
   }
 })
 
-t.test('a stranger that says nothing is out after a while', async (t) => {
+t.test('an unauthenticated client that sends nothing is disconnected after a timeout', async (t) => {
   const { url, counts } = await startTestNetwork(t, { limits: { strangerMsMax: 300 } })
   const connection = await openConnection(url(0))
   t.strictSame(await lastWords(t, connection), ['timed out while waiting for initial data'])
   t.equal(counts(0).dropped['handshake-timeout'], 1)
 })
 
-t.test('authentications are refused twice, for the first reason that applies', async (t) => {
+t.test('a failed authentication gets its error twice, with the first reason that applies', async (t) => {
   const { url, join, counts } = await startTestNetwork(t)
   const { keys, connection: first } = await join(0)
   first.socket.terminate()
@@ -114,7 +117,7 @@ t.test('authentications are refused twice, for the first reason that applies', a
   matches(t, counts(0), { dropped: { 'refused-authentication': 10 }, clients: { connected: 1 } })
 })
 
-t.test('the answer to an authentication', async (t) => {
+t.test('a successful authentication gets the right response for each protocol version', async (t) => {
   const { url, join, counts } = await startTestNetwork(t)
   const { keys, connection: first } = await join(0)
   first.socket.terminate()
@@ -133,7 +136,7 @@ t.test('the answer to an authentication', async (t) => {
   }
 })
 
-t.test('handshakes that fail', async (t) => {
+t.test('a failed handshake gets a precise error', async (t) => {
   const { url, counts } = await startTestNetwork(t, { limits: { handshakeMsMax: 300 } })
   const payload = (data: Buffer) => ({
     type: 'handshakePayload',
@@ -167,7 +170,7 @@ t.test('handshakes that fail', async (t) => {
   matches(t, counts(0), { dropped: { 'refused-handshake': 6 }, clients: { registered: 0 } })
 })
 
-t.test('a client that is there already', async (t) => {
+t.test('a second connection of a client is refused while the first is alive', async (t) => {
   const alreadyOpen = 'There is already an open connection to this client'
   const limits = { pongMsMax: 300_000 }
   const { url, join, counts } = await startTestNetwork(t, { limits })
@@ -200,12 +203,12 @@ t.test('a client that is there already', async (t) => {
   t.equal(counts(0).clients?.connected, 2)
 })
 
-t.test('a connection that does not answer makes way for the next one', async (t) => {
+t.test('a connection that does not answer pings is replaced by a new one', async (t) => {
   const { url, join, counts } = await startTestNetwork(t, { limits: { pongMsMax: 50 } })
   const { keys, connection: first } = await join(0)
   first.socket.pause()
   const second = await openConnection(url(0))
-  // Said in one breath: what follows an authentication waits until it is decided.
+  // Sent back to back: a request that follows an authentication waits until that is decided.
   second.sendJson(authenticationRequest(keys))
   second.sendJson({ type: 'claimFreeTestnetBandwidth' })
   matches(t, await second.nextText(), { type: 'authenticate', status: true })
@@ -215,7 +218,7 @@ t.test('a connection that does not answer makes way for the next one', async (t)
   t.equal(counts(0).clients?.connected, 1)
 })
 
-t.test('a client registers again, and keeps address and bandwidth', async (t) => {
+t.test('a client that registers again keeps its address and bandwidth', async (t) => {
   const { url, join, counts } = await startTestNetwork(t)
   const { keys, connection: first } = await join(0)
   first.socket.terminate()

@@ -14,11 +14,11 @@ import { matches } from '../support/matches.js'
 const lengths: EpochLengths = { epochMs: 1000, rotationEpochs: 3 }
 const root = encryptionKeyPair(Buffer.alloc(32, 7))
 
-/** As clients calculate it. */
+/** Computes the rotation id as clients do. */
 const rotationOf = (epochs: Epochs) =>
   (epochs.current().id - initialEpochId(epochs.origin)) / epochs.origin.rotationEpochs
 
-t.test('epochs follow the clock, and rotations the epochs', async (t) => {
+t.test('epochs follow the clock, and rotations follow the epochs', async (t) => {
   let now = 5_000_500
   const epochs = new Epochs(() => now, lengths, undefined)
   const first = epochs.current()
@@ -45,7 +45,7 @@ t.test('epochs follow the clock, and rotations the epochs', async (t) => {
   )
 })
 
-t.test('a rotation can begin earlier', async (t) => {
+t.test('a rotation can be started early', async (t) => {
   let now = 0
   const epochs = new Epochs(() => now, lengths, undefined)
   for (let rotation = 3; rotation < 1000; rotation++) {
@@ -60,7 +60,7 @@ t.test('a rotation can begin earlier', async (t) => {
   matches(t, epochs.current(), { rotationId: 999, startMs: now })
 })
 
-t.test('a network goes on counting where it was', async (t) => {
+t.test('a restarted network continues its epoch count', async (t) => {
   let now = 0
   const before = new Epochs(() => now, lengths, undefined)
   now = 4_500
@@ -77,12 +77,15 @@ t.test('a network goes on counting where it was', async (t) => {
   t.equal(rotationOf(other), 4)
 })
 
-t.test('which keys open a packet', async (t) => {
+t.test('the keys that decrypt a packet depend on its rotation flag and the epoch', async (t) => {
   let now = 0
   const epochs = new Epochs(() => now, lengths, undefined)
   const keys = new MixKeys(root, epochs)
   const known = new Map<string, number>([[root.rawPublicKey.toString('hex'), 1]])
-  /** Public keys, as the rotations whose current key they were or will be. */
+  /**
+   * Returns the public keys that are tried for a rotation flag. Each is later identified by the rotation in which it is
+   * current.
+   */
   const rotations = (keyRotation: number) =>
     keys.openers(keyRotation).map((key) => multiplyBasePoint(key).toString('hex'))
   const name = () =>
@@ -96,10 +99,11 @@ t.test('which keys open a packet', async (t) => {
   t.strictSame(
     told.map((some) => some.map((key) => known.get(key))),
     [
-      // Unknown, odd, even: in the first epoch of a rotation the key before it serves too,
+      // The columns are the flags unknown, odd and even. In the first epoch of a rotation, the previous key is also
+      // valid.
       [[2, 1], [1], [2]],
       [[2], [], [2]],
-      // and in its last epoch the next.
+      // In the last epoch of a rotation, the next key is also valid.
       [[2, 3], [3], [2]],
       [[3, 2], [3], [2]],
       [[3], [3], []],
@@ -115,7 +119,7 @@ t.test('which keys open a packet', async (t) => {
   )
 })
 
-t.test('rotations of one epoch', async (t) => {
+t.test('rotations can last a single epoch', async (t) => {
   let now = 0
   const epochs = new Epochs(() => now, { epochMs: 1000, rotationEpochs: 1 }, undefined)
   const keys = new MixKeys(root, epochs)
@@ -125,7 +129,7 @@ t.test('rotations of one epoch', async (t) => {
   t.strictSame(keys.openers(0).map(multiplyBasePoint), [keys.publicKey(epochs.current()), before])
 })
 
-t.test('epochs are those of another nym-api, unless they are kept', async (t) => {
+t.test('epochs follow an external nym-api, unless stored ones exist', async (t) => {
   const server = createServer((_request, response) => {
     const start = new Date(7_000_000).toISOString()
     response.end(

@@ -24,7 +24,7 @@ const refusal = {
   error: { out_of_bandwidth: { required: 2413, available: 0 } },
 }
 
-/** Sends a packet and returns what the gateway says. */
+/** Sends a packet and returns the gateway's response. */
 async function answerToPacket({ topology }: TestNetwork, { connection, keys, id }: TestClient) {
   const plan = { topology, toGateway: 1, to: id, message: numberedMessage(1) }
   const { firstPort, packet } = messagePacket(plan)
@@ -32,7 +32,7 @@ async function answerToPacket({ topology }: TestNetwork, { connection, keys, id 
   return connection.nextText()
 }
 
-t.test('bandwidth is claimed, used up by the length of packets, and ends', async (t) => {
+t.test('bandwidth is claimed, is consumed by packet length, and can expire', async (t) => {
   const network = await startTestNetwork(t)
   const connection = await openConnection(network.url(0))
   const keys = await register(connection)
@@ -55,12 +55,12 @@ t.test('bandwidth is claimed, used up by the length of packets, and ends', async
   matches(t, await answerToPacket(network, client), sent)
 })
 
-t.test('free bandwidth ends at midnight UTC', async (t) => {
+t.test('free bandwidth expires at midnight UTC', async (t) => {
   const network = await startTestNetwork(t)
   const { faults } = network.net
   const dayMs = 24 * 3600 * 1000
   const untilMidnightMs = dayMs - (Date.now() % dayMs)
-  // A minute each way, so that the test may take its time.
+  // A margin of a minute on each side allows for a slow test.
   faults.setClock(0, untilMidnightMs / 1000 - 60)
   const alice = await network.join(0)
   matches(t, await answerToPacket(network, alice), { type: 'send' })
@@ -71,7 +71,7 @@ t.test('free bandwidth ends at midnight UTC', async (t) => {
   matches(t, await answerToPacket(network, alice), { type: 'send' }, 'it lasts for the whole day')
 })
 
-t.test('or after the time that the network was given', async (t) => {
+t.test('free bandwidth expires after bandwidthSeconds if that is set', async (t) => {
   const network = await startTestNetwork(t, { bandwidthSeconds: 1000 })
   const alice = await network.join(0)
   matches(t, await answerToPacket(network, alice), { type: 'send' })
@@ -79,7 +79,7 @@ t.test('or after the time that the network was given', async (t) => {
   t.strictSame(await answerToPacket(network, alice), refusal)
 })
 
-t.test('a gateway that takes paid credentials only', async (t) => {
+t.test('a gateway that accepts only paid credentials refuses free bandwidth', async (t) => {
   const network = await startTestNetwork(t)
   const { connection } = await network.join(0)
   network.net.faults.charge(0, true)
@@ -92,7 +92,7 @@ t.test('a gateway that takes paid credentials only', async (t) => {
   t.equal(await claimBandwidth(connection), 128 * gibibyte, 'the connection has stayed')
 })
 
-t.test('a gateway whose clock is wrong', async (t) => {
+t.test('a gateway with a wrong clock refuses authentications', async (t) => {
   const { net, url, join, counts } = await startTestNetwork(t)
   const { keys, connection } = await join(0)
   connection.socket.terminate()
@@ -107,7 +107,7 @@ t.test('a gateway whose clock is wrong', async (t) => {
   t.throws(() => net.faults.setClock(2, 1), RangeError)
 })
 
-t.test('a gateway that lost its clients', async (t) => {
+t.test('a gateway can lose its clients', async (t) => {
   const { net, url, join, counts, send } = await startTestNetwork(t)
   const alice = await join(0)
   const bob = await join(1)
@@ -137,7 +137,7 @@ t.test('a gateway that lost its clients', async (t) => {
   t.equal(counts(0).clients?.registered, 1, 'the other gateway knows its clients')
 })
 
-t.test('a gateway that moves', async (t) => {
+t.test('a gateway can move to another port', async (t) => {
   const { net, url, join } = await startTestNetwork(t)
   const { keys, connection } = await join(0)
   const before = url(0)

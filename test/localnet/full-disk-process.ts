@@ -2,12 +2,12 @@ import { defaultLimits } from '../../tools/localnet/options.js'
 import { openLogStore } from '../../tools/localnet/store/log-store.js'
 
 /**
- * Runs under `ulimit -f`, so that the log cannot grow beyond some kilobytes, and reports as JSON what a store does
- * when the disk refuses. Started by store.test.ts.
+ * Runs under `ulimit -f`, so that the log cannot grow beyond some kilobytes, and reports as JSON how a store behaves
+ * when writes fail. Started by store.test.ts.
  */
 const [path = ''] = process.argv.slice(2)
 const client = 'aa'.repeat(32)
-// Without a handler the signal of the limit would end the process; with one, the write fails.
+// Without a handler, the signal for the size limit would end the process. With one, the write fails instead.
 process.on('SIGXFSZ', () => {})
 
 let faults = 0
@@ -22,7 +22,10 @@ const registration = await register()
 await store.close()
 process.stdout.write(JSON.stringify({ faults, durable, waited, refused, registration }))
 
-/** One message after the other, each with a registration before it. @returns why that of the last was refused */
+/**
+ * Enqueues messages, each after a registration, until a write fails.
+ * @returns The error code of the last registration.
+ */
 async function untilRefused(): Promise<string | undefined> {
   for (;;) {
     const registered = register()
@@ -34,7 +37,10 @@ async function untilRefused(): Promise<string | undefined> {
   }
 }
 
-/** @returns why it was refused */
+/**
+ * Registers a client.
+ * @returns The error code if that fails.
+ */
 function register(): Promise<string | undefined> {
   return store
     .register('bb'.repeat(32), Buffer.alloc(32, 2), () => false)

@@ -37,7 +37,7 @@ t.test('a message reaches another gateway, and its ack comes back', async (t) =>
     t.strictSame(await nextPushed(bob.connection, bob.keys), numberedMessage(version))
     t.strictSame(await nextPushed(alice.connection, alice.keys), ackMark)
 
-    // The same bytes once more are a replay at the first mix, and nobody gets anything.
+    // The same bytes sent again are a replay at the first mix, so nothing is delivered.
     alice.connection.sendBinary(packetFrame(alice.keys, firstPort, packet))
     matches(t, await alice.connection.nextText(), { type: 'send' })
     matches(t, counts(0), { dropped: {}, clients: { registered: 1, connected: 1 } })
@@ -61,7 +61,7 @@ t.test('replays are dropped at the node that sees them', async (t) => {
   )
 })
 
-t.test('a client that asks for something wrong hears an error, and stays connected', async (t) => {
+t.test('an invalid request gets an error, and the client stays connected', async (t) => {
   const { join, counts } = await startTestNetwork(t)
   const { connection, keys } = await join(0)
   const text = (value: unknown) => () => connection.sendJson(value)
@@ -131,7 +131,7 @@ function sensitive(keys: ClientKeys, request: unknown) {
   return { type: 'encryptedRequest', ciphertext: [...ciphertext], nonce: [...nonce] }
 }
 
-t.test('ForgetMe and RememberMe', async (t) => {
+t.test('handles ForgetMe and RememberMe', async (t) => {
   const { join, counts, url } = await startTestNetwork(t)
   const { connection, keys } = await join(0)
   const ask = async (request: unknown): Promise<unknown> => {
@@ -150,7 +150,7 @@ t.test('ForgetMe and RememberMe', async (t) => {
   t.equal(await authenticate(again, keys), 'the client is not registered')
 })
 
-t.test('what waited comes before the answer to the authentication', async (t) => {
+t.test('queued messages arrive before the response to the authentication', async (t) => {
   const { join, counts, url, send } = await startTestNetwork(t)
   const alice = await join(0)
   const bob = await join(1)
@@ -173,7 +173,7 @@ t.test('what waited comes before the answer to the authentication', async (t) =>
   while (numbers.size < count) numbers.add(numberOf(await nextPushed(connection, bob.keys)))
 })
 
-t.test('messages that nobody fetched are dropped when they are old', async (t) => {
+t.test('messages that are not fetched expire', async (t) => {
   const { join, counts, send, url } = await startTestNetwork(t, { limits: { messageAgeMsMax: 1 } })
   const alice = await join(0)
   const bob = await join(1)
@@ -186,7 +186,7 @@ t.test('messages that nobody fetched are dropped when they are old', async (t) =
   t.equal(await authenticate(connection, bob.keys), true)
 })
 
-t.test('a connection of the API lives on while it is used', async (t) => {
+t.test('an API connection stays open while it is in use', async (t) => {
   const { net } = await startTestNetwork(t, { limits: { strangerMsMax: 1_000 } })
   const agent = new Agent({ keepAlive: true, maxSockets: 1 })
   t.teardown(() => agent.destroy())

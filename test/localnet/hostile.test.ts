@@ -23,7 +23,7 @@ import {
 } from './protocol-client.js'
 import { startTestNetwork, type TestClient, type TestNetwork } from './test-network.js'
 
-/** Others must not notice what a bad neighbour does. */
+/** Checks that other clients are unaffected by a misbehaving one. */
 async function othersAreWell(t: Test, network: TestNetwork, number: number): Promise<void> {
   const [alice, bob] = [await network.join(0), await network.join(1)]
   network.send(alice, bob, number)
@@ -42,7 +42,7 @@ async function rawSocket(url: string): Promise<Socket> {
 const ended = (socket: Socket): Promise<unknown> =>
   socket.closed ? Promise.resolve() : once(socket, 'close')
 
-t.test('garbage on every socket', async (t) => {
+t.test('survives garbage on every socket', async (t) => {
   const network = await startTestNetwork(t)
   for (const url of [network.url(0), network.net.apiUrl]) {
     for (const garbage of [
@@ -61,7 +61,7 @@ t.test('garbage on every socket', async (t) => {
   await othersAreWell(t, network, 1)
 })
 
-t.test('requests that the API refuses', async (t) => {
+t.test('the API rejects invalid requests', async (t) => {
   const { net } = await startTestNetwork(t)
   const status = async (path: string, init: RequestInit = {}) =>
     (await fetch(new URL(path, net.apiUrl), init)).status
@@ -97,7 +97,7 @@ t.test('requests that the API refuses', async (t) => {
   })
 })
 
-t.test('half-open sockets: limited in number and time', async (t) => {
+t.test('half-open sockets are limited in number and in time', async (t) => {
   const limits = { strangersMax: 5, strangerMsMax: 1_000 }
   const network = await startTestNetwork(t, { limits })
   const sockets: Socket[] = []
@@ -109,7 +109,7 @@ t.test('half-open sockets: limited in number and time', async (t) => {
   t.ok((network.counts(0).dropped['handshake-timeout'] ?? 0) > 0, 'and the rest when time was up')
 })
 
-t.test('an authenticated client outlives the time for strangers', async (t) => {
+t.test('the timeout for unauthenticated connections does not apply after authentication', async (t) => {
   const network = await startTestNetwork(t, { limits: { strangerMsMax: 2_000 } })
   const alice = await network.join(0)
   const stranger = await rawSocket(network.url(0))
@@ -118,7 +118,7 @@ t.test('an authenticated client outlives the time for strangers', async (t) => {
   matches(t, await alice.connection.nextText(), { version: 6 })
 })
 
-t.test('an oversized frame ends its sender alone', async (t) => {
+t.test('an oversized frame disconnects only its sender', async (t) => {
   const network = await startTestNetwork(t)
   const mallory = await network.join(0)
   mallory.connection.sendBinary(Buffer.alloc(40_001))
@@ -126,7 +126,7 @@ t.test('an oversized frame ends its sender alone', async (t) => {
   await othersAreWell(t, network, 1)
 })
 
-t.test('a client that goes on sending garbage is cut off, when that is wanted', async (t) => {
+t.test('a client that keeps sending garbage is disconnected, if that limit is set', async (t) => {
   const network = await startTestNetwork(t, { limits: { clientFailuresMax: 50 } })
   const mallory = await network.join(0)
   for (let i = 0; i < 25; i++) {
@@ -139,7 +139,7 @@ t.test('a client that goes on sending garbage is cut off, when that is wanted', 
   await othersAreWell(t, network, 1)
 })
 
-t.test('flipped bits', async (t) => {
+t.test('packets with flipped bits are dropped', async (t) => {
   const network = await startTestNetwork(t)
   const { topology, counts, net } = network
   const alice = await network.join(0)
@@ -161,7 +161,7 @@ t.test('flipped bits', async (t) => {
   await othersAreWell(t, network, 2)
 })
 
-t.test('packets that lead nowhere', async (t) => {
+t.test('packets with invalid routes are dropped', async (t) => {
   const network = await startTestNetwork(t)
   const { topology, net, counts } = network
   const alice = await network.join(0)
@@ -191,14 +191,14 @@ t.test('packets that lead nowhere', async (t) => {
   await othersAreWell(t, network, 2)
 })
 
-t.test('a client that never reads costs little, and is dropped when that is wanted', async (t) => {
+t.test('a client that never reads uses bounded memory, and is dropped if that limit is set', async (t) => {
   const limits = { unconfirmedBytesMax: 100_000, confirmMsMax: 6_000 }
   const network = await startTestNetwork(t, { limits })
   const { counts } = network
   const alice = await network.join(0)
   const bob = await network.join(1)
   bob.connection.socket.pause()
-  // The kernel takes a few megabytes before anything piles up at the gateway.
+  // The kernel buffers a few megabytes before anything queues up at the gateway.
   const plan = {
     topology: network.topology,
     toGateway: 1,
@@ -222,7 +222,7 @@ function pushedTo({ connection, keys }: TestClient) {
   return nextPushed(connection, keys)
 }
 
-t.test('a client that never reads its answers is not read any more', async (t) => {
+t.test('the gateway stops reading from a client that never reads its responses', async (t) => {
   const network = await startTestNetwork(t, { limits: { bufferedBytesMax: 10_000 } })
   const payload = randomBytes(125)
   for (const ask of [
@@ -231,7 +231,7 @@ t.test('a client that never reads its answers is not read any more', async (t) =
   ]) {
     const { connection } = await network.join(0)
     connection.socket.pause()
-    // The kernel takes a few megabytes each way; what comes on top stays with the client.
+    // The kernel buffers a few megabytes in each direction. Anything beyond that stays with the client.
     while (connection.socket.bufferedAmount < 1_000_000) {
       for (let i = 0; i < 200; i++) ask(connection)
       await new Promise<void>((resolve) => setImmediate(resolve))
@@ -245,7 +245,7 @@ t.test('a client that never reads its answers is not read any more', async (t) =
   }
 })
 
-t.test('a burst is read as fast as the network works, and nothing of it is lost', async (t) => {
+t.test('a burst is read at the pace of the network, and no packet is lost', async (t) => {
   const network = await startTestNetwork(t, { limits: { transitPacketsMax: 300 } })
   const [alice, bob] = [await network.join(0), await network.join(1)]
   const count = 400
@@ -255,7 +255,7 @@ t.test('a burst is read as fast as the network works, and nothing of it is lost'
   t.notOk(network.net.counters().nodes.some(({ dropped }) => dropped.overload !== undefined))
 })
 
-t.test('what follows a registration waits until that is written down', async (t) => {
+t.test('a request that follows a registration waits until the registration is stored', async (t) => {
   const dataDirectory = await mkdtemp(join(tmpdir(), 'localnet-hostile-'))
   t.teardown(() => rm(dataDirectory, { recursive: true }))
   const network = await startTestNetwork(t, { dataDirectory })
@@ -265,7 +265,7 @@ t.test('what follows a registration waits until that is written down', async (t)
   const connection = await openConnection(network.url(0))
   const registering = register(connection)
   connection.socket.once('message', () => {
-    // Behind the second word of the handshake, which answers the same message.
+    // Send this just after the client's second handshake message, which the same event triggers.
     setImmediate(() => connection.sendJson(authenticationRequest(alice.keys)))
   })
   const mallory = await registering

@@ -1,4 +1,4 @@
-/** The public profile, and what gateways count. */
+/** Tests the profile that imitates the public network, and the traffic counters of gateways. */
 import t from 'tap'
 import { checkOptions } from '../../tools/localnet/checked-options.js'
 import { until } from '../support/until.js'
@@ -18,7 +18,7 @@ t.test('a packet is delayed by the access links and by four links between nodes'
   send(alice, bob, 1)
   const sentMs = performance.now()
   t.strictSame(await nextPushed(bob.connection, bob.keys), numberedMessage(1))
-  // A busy machine only makes it later. Each link takes at least 70 % of its mean, and a timer may fire a little early.
+  // A busy machine can only add delay. Each link takes at least 70 % of its mean, and a timer may fire a little early.
   t.ok(performance.now() - sentMs >= 50 + 4 * 24 - 10)
 })
 

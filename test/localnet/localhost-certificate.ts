@@ -1,4 +1,4 @@
-/** A self-signed certificate for `localhost` until 2126, and its key: for tests alone. */
+/** A self-signed certificate for `localhost`, valid until 2126, and its key. For tests only. */
 export const certificate = `-----BEGIN CERTIFICATE-----
 MIIBlDCCATugAwIBAgIUOUUNomhDLgKKyMNbdwYoBuuWIDkwCgYIKoZIzj0EAwIw
 FDESMBAGA1UEAwwJbG9jYWxob3N0MCAXDTI2MTIxODE3MTAzMloYDzIxMjYxMTI0

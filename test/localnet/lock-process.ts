@@ -1,4 +1,4 @@
-/** Tries to lock the directory that it is told, says how that went, and holds the lock until stdin ends. */
+/** Tries to lock the given directory, prints the outcome, and holds the lock until stdin ends. */
 import { once } from 'node:events'
 import process from 'node:process'
 import { DirectoryInUseError, lockDirectory } from '../../tools/localnet/store/directory-lock.js'

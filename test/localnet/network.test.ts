@@ -9,7 +9,7 @@ import { matches } from '../support/matches.js'
 
 const tagOf = (number: number) => createHash('sha256').update(String(number)).digest()
 
-t.test('the replay filter', async (t) => {
+t.test('the replay filter remembers two generations of tags', async (t) => {
   const seenBefore = createReplayFilter(1000)
   for (let i = 0; i < 1000; i++) if (seenBefore(tagOf(i))) t.fail(`${i} was never seen`)
   for (let i = 0; i < 1000; i++) if (!seenBefore(tagOf(i))) t.fail(`${i} was forgotten`)
@@ -23,7 +23,7 @@ t.test('the replay filter', async (t) => {
   t.ok(zeros(Buffer.alloc(32)), 'a tag of zeros is a tag')
 })
 
-t.test('counters', async (t) => {
+t.test('the counters track received, sent and dropped packets', async (t) => {
   let now = 1_000_000
   const counters = createCounters(() => now)
   for (let i = 0; i < 5; i++) counters.received()
@@ -48,7 +48,7 @@ t.test('counters', async (t) => {
   matches(t, counters.snapshot(), { receivedTotal: 7, receivedLastSecond: 1 })
 })
 
-t.test('seeded randomness', async (t) => {
+t.test('the same seed gives the same random numbers', async (t) => {
   const draw = (seed: string) => {
     const random = seededRandom(seed)
     return Array.from({ length: 2000 }, random)
@@ -73,7 +73,7 @@ const routerOptions: RouterOptions = {
 }
 const transit = (length: number) => ({ packet: Buffer.alloc(length), keyRotation: 0 })
 
-t.test('the router', async (t) => {
+t.test('the router delivers packets, and accounts for those in transit', async (t) => {
   const counters = createCounters(Date.now)
   const arrived: number[] = []
   let wake = () => {}
@@ -146,7 +146,7 @@ t.test('loss and delays repeat with the seed', async (t) => {
   t.ok(lost > 70 && lost < 130, `${lost} of 500 at 20 %`)
 })
 
-t.test('the host that the answer repeats', async (t) => {
+t.test('the advertised address is derived from the Host header', async (t) => {
   for (const [host, expected] of [
     ['127.0.0.1:8900', { ip: '127.0.0.1', hostname: null }],
     ['10.1.2.3', { ip: '10.1.2.3', hostname: null }],

@@ -115,10 +115,13 @@ function addressOf(socket: string) {
   return nodeAddress(host, Number(socket.slice(colon + 1)))
 }
 
-/** Version 8 frames: four bytes in front of the packet. Frames themselves never leave the local network. */
+/**
+ * Returns the packet in a version 8 frame, which has four bytes before it. Frames themselves never leave the local
+ * network.
+ */
 const packetOf = (frame: string) => bytes(frame).subarray(4)
 
-t.test('node addresses', async (t) => {
+t.test('node addresses match the vectors', async (t) => {
   for (const vector of vectors.node_addresses) {
     const address = addressOf(vector.socket)
     t.equal(encodeNodeAddress(address).toString('hex'), vector.bytes, vector.socket)
@@ -134,12 +137,12 @@ t.test('node addresses', async (t) => {
   t.throws(() => nodeAddress('localhost', 1), RangeError)
 })
 
-t.test('packet sizes', async (t) => {
+t.test('packet sizes match the vectors', async (t) => {
   const sphinx = vectors.params.packet_sizes.filter(({ packet_type }) => packet_type === 0)
   t.strictSame(Object.fromEntries(sphinx.map(({ name, size }) => [name, size])), packetBytes)
 })
 
-t.test('mix packets from clients', async (t) => {
+t.test('mix packets from clients match the vectors', async (t) => {
   for (const vector of vectors.mix_packets) {
     const firstHop = addressOf(vector.next_hop)
     const packet = bytes(vector.packet)
@@ -156,7 +159,7 @@ t.test('mix packets from clients', async (t) => {
   }
 })
 
-t.test('keys of nodes', async (t) => {
+t.test('node keys match the vectors', async (t) => {
   for (const node of allNodes) {
     const { rawPublicKey } = encryptionKeyPair(bytes(node.sphinx_private))
     t.equal(rawPublicKey.toString('hex'), node.sphinx_public)
@@ -166,7 +169,7 @@ t.test('keys of nodes', async (t) => {
   }
 })
 
-/** Carries a packet through the nodes that its addresses name, and compares what the vectors show. */
+/** Processes a packet at each node on its route, and compares the results with the vectors. */
 function walk(t: Test, packet: Buffer, firstHop: string, hops: readonly HopVector[]): void {
   let at = firstHop
   let current = packet
@@ -207,7 +210,7 @@ t.test('acks travel to their sender', async (t) => {
   t.throws(() => splitFinalMessage(Buffer.alloc(405), packetBytes.regular), NodeAddressError)
 })
 
-t.test('reply SURBs', async (t) => {
+t.test('reply SURBs match the vectors', async (t) => {
   for (const vector of vectors.reply_surbs) {
     const encoded = bytes(vector.bytes)
     t.equal(encoded.subarray(0, 16).toString('hex'), vector.encryption_key)
@@ -219,7 +222,7 @@ t.test('reply SURBs', async (t) => {
   }
 })
 
-t.test('whole flows, hop by hop', async (t) => {
+t.test('complete flows match the vectors, hop by hop', async (t) => {
   for (const flow of vectors.flows) {
     t.test(flow.name, async (t) => {
       for (const vector of flow.packets ?? [flow]) {

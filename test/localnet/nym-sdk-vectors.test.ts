@@ -12,7 +12,7 @@ import { openPacket, recoverPlaintext, unwrapPacket } from '../../tools/localnet
 import { encryptionKeyPair } from '../../tools/localnet/sphinx/keys.js'
 import { loadVectors } from '../support/vectors.js'
 
-/** Everything here was recorded from the real SDK. */
+/** The test vectors, all of which were recorded from the real SDK. */
 interface Vectors {
   readonly network: {
     readonly mixes: readonly {
@@ -64,7 +64,7 @@ const sphinxKeys = new Map(
   ]),
 )
 
-t.test('hops of a message and its ack', async (t) => {
+t.test('the hops of a message and its ack match the recording', async (t) => {
   for (const expected of vectors.hops) {
     const key = sphinxKeys.get(expected.at)
     if (key === undefined) throw new Error(`no key for ${expected.at}`)
@@ -85,7 +85,7 @@ t.test('hops of a message and its ack', async (t) => {
   }
 })
 
-t.test('binary frames', async (t) => {
+t.test('binary frames match the recording', async (t) => {
   for (const { shared_key, frame } of vectors.wsIn) {
     const key = bytes(shared_key)
     const { kind, plaintext } = openFrame(key, bytes(frame))
@@ -109,7 +109,7 @@ const [payload1, payload2, payload3, payload4] = vectors.transcript
   .filter(({ msg }) => msg.type === 'handshakePayload')
   .map(({ msg }) => Buffer.from(msg.data ?? []))
 
-t.test('handshake: the same answer from the same randomness', async (t) => {
+t.test('the handshake gives the recorded response from the same randomness', async (t) => {
   const init = payload1 as Buffer
   const answered = payload2 as Buffer
   const finalization = payload3 as Buffer
@@ -139,7 +139,7 @@ t.test('handshake: the same answer from the same randomness', async (t) => {
   t.throws(() => answerHandshake(lowOrder, identity, ephemeral), /request was malformed/)
 })
 
-t.test('text frames of the gateway', async (t) => {
+t.test("the gateway's text frames match the recording", async (t) => {
   const handshake = vectors.transcript
     .filter(({ dir, msg }) => dir === 'G->C' && msg.type === 'handshakePayload')
     .map(({ msg }) => msg)
@@ -147,7 +147,7 @@ t.test('text frames of the gateway', async (t) => {
     JSON.parse(responses.handshakePayload(3, payload as Buffer)),
   )
   t.strictSame(ours, handshake)
-  // As gateways of protocol 6 were heard to say it, letter for letter.
+  // These are the exact responses that were recorded from gateways of protocol 6.
   t.equal(responses.supportedProtocol(), '{"type":"supportedProtocol","version":6}')
   t.equal(
     responses.bandwidth(68719476736),
@@ -160,7 +160,7 @@ t.test('text frames of the gateway', async (t) => {
   )
 })
 
-t.test('text frames of the client', async (t) => {
+t.test("the client's recorded text frames are parsed", async (t) => {
   const parsed = vectors.transcript
     .filter(({ dir }) => dir === 'C->G')
     .map(({ msg }) => parseClientRequest(JSON.stringify(msg)))
@@ -196,7 +196,7 @@ t.test('text frames of the client', async (t) => {
   t.notOk(isSealedWith(flipped(key), request))
 })
 
-t.test('documents of nym-api', async (t) => {
+t.test('the nym-api documents match the recording', async (t) => {
   const samples = vectors.httpSamples
   const listed: ListedNode[] = [
     ...mixes.map((mix, i) => ({

@@ -24,8 +24,9 @@ const urlOf = ({ gateways }: Localnet, index: number) => gateways[index]?.url ??
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i)
 
 /**
- * Connects until it stays, and sends again what has not arrived, or was not acknowledged: a gateway acknowledges
- * messages that die with a client's connection, so that acks alone prove nothing, and acks can die like that, too.
+ * Exchanges messages, reconnecting whenever a connection drops, and resends those that have not arrived or were not
+ * acknowledged. Acks alone prove nothing, because a gateway acknowledges messages that are then lost with a client's
+ * connection. Acks can be lost that way too.
  */
 async function stubbornExchange(net: Localnet, topology: Topology, count: number) {
   const missing = new Set(upTo(count))
@@ -107,7 +108,7 @@ async function stubbornExchange(net: Localnet, topology: Topology, count: number
   }
 }
 
-t.test('a gateway is away for three seconds under traffic', async (t) => {
+t.test('traffic resumes after a gateway outage of three seconds', async (t) => {
   const dataDirectory = await mkdtemp(join(tmpdir(), 'localnet-'))
   t.teardown(() => rm(dataDirectory, { recursive: true }))
   const net = await startLocalnet({ dataDirectory })

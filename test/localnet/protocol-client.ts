@@ -18,16 +18,16 @@ import { packetBytes } from '../../tools/localnet/sphinx/constants.js'
 import { generateEncryptionKeyPair, sharedSecret } from '../../tools/localnet/sphinx/keys.js'
 
 /**
- * A client of the gateway protocol written by hand, so that tests can also do what no SDK does. It knows the
- * protocol from docs/protocol/nym.md, as the client's side of it.
+ * A hand-written client of the gateway protocol, so that tests can also do what no SDK does. It implements the client
+ * side of docs/protocol/nym.md.
  */
 export interface GatewayConnection {
   readonly socket: WebSocket
   sendJson(value: unknown): void
   sendBinary(bytes: Uint8Array): void
-  /** The next text frame; `undefined` when the socket closed first. */
+  /** Resolves with the next text frame, or with undefined if the socket closes first. */
   nextText(): Promise<Record<string, unknown> | undefined>
-  /** The next text frame that is not the answer to a packet. */
+  /** Resolves with the next text frame that is not the response to a packet. */
   nextAnswer(): Promise<Record<string, unknown> | undefined>
   nextBinary(): Promise<Buffer | undefined>
   closed(): Promise<number>
@@ -93,13 +93,16 @@ function createInbox<T>() {
   }
 }
 
-/** A client's keys: who it is, and what it shares with its gateway. */
+/** A client's keys: its identity, and the key that it shares with its gateway. */
 export interface ClientKeys {
   readonly identity: SigningKeyPair
   readonly sharedKey: Buffer
 }
 
-/** Registers a client, a new one or again, and leaves the socket open: the client is in, without bandwidth. */
+/**
+ * Registers a new or existing client, and leaves the socket open. The client is then authenticated, but has claimed no
+ * bandwidth.
+ */
 export async function register(
   connection: GatewayConnection,
   identity = generateSigningKeyPair(),
@@ -129,7 +132,10 @@ export async function register(
   return { identity, sharedKey }
 }
 
-/** @returns the bytes that the client has then */
+/**
+ * Claims free bandwidth.
+ * @returns The number of bytes that the client then has available.
+ */
 export async function claimBandwidth(connection: GatewayConnection): Promise<unknown> {
   connection.sendJson({ type: 'claimFreeTestnetBandwidth' })
   return (await connection.nextAnswer())?.available_total
@@ -138,7 +144,10 @@ export async function claimBandwidth(connection: GatewayConnection): Promise<unk
 const nowSeconds = () => Math.floor(Date.now() / 1000)
 const lastSeconds = new WeakMap<SigningKeyPair, number>()
 
-/** Gateways take each second once. A test does not wait for the next one: they allow clocks that are ahead. */
+/**
+ * Returns an unused timestamp, because gateways accept each second only once. They allow clocks that are ahead, so a
+ * test need not wait for the next second.
+ */
 function freshSeconds(identity: SigningKeyPair): number {
   const seconds = Math.max(nowSeconds(), (lastSeconds.get(identity) ?? 0) + 1)
   lastSeconds.set(identity, seconds)
@@ -167,7 +176,10 @@ export function authenticationRequest(
   }
 }
 
-/** @returns true, or why the client is refused */
+/**
+ * Authenticates a client.
+ * @returns True, or the reason why the client is refused.
+ */
 export async function authenticate(
   connection: GatewayConnection,
   keys: ClientKeys,
@@ -209,25 +221,25 @@ export async function fetchTopology({ apiUrl }: Pick<Localnet, 'apiUrl'>): Promi
 
 export interface MessagePlan {
   readonly topology: Topology
-  /** Index into the topology's gateways. */
+  /** The index of the recipient's gateway in the topology. */
   readonly toGateway: number
   readonly to: Uint8Array
   readonly message: Uint8Array
-  /** Where the ack goes; without it, to a made-up client of the same gateway. */
+  /** The recipient of the ack. By default it is an invented client of the same gateway. */
   readonly ackTo?: { readonly gateway: number; readonly client: Uint8Array }
-  /** 21 bytes that come back. */
+  /** The 21 bytes that the ack carries back. */
   readonly ackContent?: Buffer
   readonly version?: number
   readonly delayNs?: bigint
-  /** Of the whole packet; that of regular ones. */
+  /** The size of the whole packet in bytes. By default it is that of a regular packet. */
   readonly size?: number
 }
 
-/** 21 bytes that the sender finds in its acks. */
+/** The default content of an ack, 21 bytes long. */
 export const ackMark = Buffer.from('this-was-acknowledged')
 
 /**
- * A data packet as clients make it: ack in front, then the message. docs/protocol/nym.md, "What a data packet
+ * Builds a data packet as clients do, with the ack before the message. See docs/protocol/nym.md, "What a data packet
  * carries".
  */
 export function messagePacket(plan: MessagePlan): { readonly firstPort: number; packet: Buffer } {
@@ -247,7 +259,7 @@ function routeTo({ layers, gateways }: Topology, gateway: number): ApiNode[] {
   return [...layers.map((layer) => layer[0] as ApiNode), gateways[gateway] as ApiNode]
 }
 
-/** A packet along any route, sensible or not. */
+/** Builds a packet for any route, valid or not. */
 export function packetAlong(
   route: readonly ApiNode[],
   to: Uint8Array,
@@ -271,7 +283,7 @@ export function packetAlong(
   return buildPacket(plan, plaintext, size - 348)
 }
 
-/** @param keyRotation 1 for odd rotations, 2 for even ones; 0 does not say */
+/** @param keyRotation 1 for odd rotations, 2 for even ones, and 0 for unknown. */
 export function packetFrame(
   keys: ClientKeys,
   firstPort: number,
@@ -282,7 +294,7 @@ export function packetFrame(
   return sealFrame(keys.sharedKey, 2, encodeMixPacket(2, { firstHop, keyRotation, packet }))
 }
 
-/** A message of the size that regular packets carry, filled with noise from its number. */
+/** Returns a message of the size that regular packets carry, filled with pseudorandom bytes derived from its number. */
 export function numberedMessage(number: number): Buffer {
   const key = Buffer.alloc(16)
   key.writeUInt32BE(number)
@@ -291,13 +303,16 @@ export function numberedMessage(number: number): Buffer {
   return noise
 }
 
-/** @throws when the socket closed before a message came */
+/**
+ * Returns the number of a message from `numberedMessage`.
+ * @throws Error If the socket closed before a message arrived.
+ */
 export function numberOf(message: Buffer | undefined): number {
   if (message === undefined) throw new Error('the socket closed')
   return message.readUInt32BE(0)
 }
 
-/** What was pushed to a client, opened. */
+/** Resolves with the next message that is pushed to a client, decrypted. */
 export async function nextPushed(
   connection: GatewayConnection,
   keys: ClientKeys,

@@ -56,7 +56,7 @@ async function enter(net: Localnet, gateway: number) {
   return { connection, keys }
 }
 
-/** Registers two clients and leaves messages for the second, which is away; returns when all are acknowledged. */
+/** Registers two clients, and sends messages to the second while it is offline. Resolves when all are acknowledged. */
 async function leaveMessages(
   net: Pick<Localnet, 'gateways' | 'apiUrl'>,
   count: number,
@@ -87,7 +87,7 @@ async function leaveMessages(
   return receiving
 }
 
-/** Fetches what waits. */
+/** Fetches the queued messages of a client, and returns their numbers in order. */
 async function fetchMessages(net: Pick<Localnet, 'gateways'>, keys: ClientKeys, count: number) {
   const connection = await openConnection(urlOf(net, 1))
   if ((await authenticate(connection, keys)) !== true) throw new Error('not authenticated')
@@ -98,7 +98,7 @@ async function fetchMessages(net: Pick<Localnet, 'gateways'>, keys: ClientKeys, 
 
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i)
 
-t.test('keys, ports, clients and messages outlive the network', async (t) => {
+t.test('keys, ports, clients and messages survive a restart of the network', async (t) => {
   const dataDirectory = await directory(t)
   const before = await start(t, { dataDirectory })
   const keys = await leaveMessages(before, 10)
@@ -151,7 +151,7 @@ t.test('a gateway remembers bandwidth and the last authentication of a client', 
   matches(t, await again.nextText(), { status: true, bandwidth_remaining: total })
 })
 
-t.test('a directory of an earlier version, which had one key for ever', async (t) => {
+t.test('opens the directory of an older version, which had no key rotation', async (t) => {
   const dataDirectory = await directory(t)
   const file = join(dataDirectory, 'network.json')
   const made = await start(t, { dataDirectory })
@@ -181,12 +181,12 @@ t.test('a directory of an earlier version, which had one key for ever', async (t
     to: bob.keys.identity.rawPublicKey,
     message: numberedMessage(7),
   })
-  // Clients were told that this was rotation 1.
+  // The older version announced this key to clients as rotation 1.
   alice.connection.sendBinary(packetFrame(alice.keys, firstPort, packet, 1))
   t.equal(numberOf(await nextPushed(bob.connection, bob.keys)), 7, 'packets under way arrive')
 })
 
-t.test('a rotation goes on after a restart', async (t) => {
+t.test('the current rotation survives a restart', async (t) => {
   const dataDirectory = await directory(t)
   const keysOf = async (net: Localnet) =>
     (await fetchTopology(net)).gateways.map((node) => node.x25519_sphinx_pubkey)
@@ -200,7 +200,7 @@ t.test('a rotation goes on after a restart', async (t) => {
   t.strictSame(await keysOf(after), second)
 })
 
-t.test('a network grows, but does not shrink', async (t) => {
+t.test('a stored network can grow, but not shrink', async (t) => {
   const dataDirectory = await directory(t)
   const small = await start(t, { dataDirectory, gateways: 1, mixesPerLayer: 1 })
   await small.close()
@@ -220,7 +220,7 @@ t.test('a network grows, but does not shrink', async (t) => {
   t.equal(again.gateways.length, 3, 'refused starts leave the directory free')
 })
 
-t.test('a directory that cannot be used', async (t) => {
+t.test('rejects an unusable directory', async (t) => {
   const dataDirectory = await directory(t)
   const file = join(dataDirectory, 'network.json')
   const net = await start(t, { dataDirectory })
@@ -243,7 +243,7 @@ t.test('a directory that cannot be used', async (t) => {
   await start(t, { dataDirectory })
 })
 
-t.test('options that cannot be', async (t) => {
+t.test('rejects invalid options', async (t) => {
   for (const [options, message] of [
     [{ loss: 1 }, /loss must be a number from 0/],
     [{ loss: -0.1 }, /loss/],
@@ -296,7 +296,7 @@ async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<number 
   return child.exitCode
 }
 
-t.test('kill -9: what was acknowledged is still there', async (t) => {
+t.test('acknowledged messages survive kill -9', async (t) => {
   const data = await directory(t)
   const first = await startProgram(t, ['--data', data])
   const keys = await leaveMessages(first.net, 50)
@@ -307,7 +307,7 @@ t.test('kill -9: what was acknowledged is still there', async (t) => {
   t.equal(await end(second.child, 'SIGTERM'), 0, 'SIGTERM ends it cleanly')
 })
 
-t.test('kept ports that another program uses now', async (t) => {
+t.test('if a stored port is in use, the API moves and a gateway reports an error', async (t) => {
   const dataDirectory = await directory(t)
   const before = await start(t, { dataDirectory })
   await before.close()

@@ -2,10 +2,10 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import type { Report } from './sdk-process.js'
 
-/** A process with SDK clients in it. */
+/** A child process that hosts SDK clients. */
 export interface SdkProcess {
   connect(options: SdkOptions): Promise<SdkClient>
-  /** Ends the process at once, as `kill -9` does. */
+  /** Ends the process immediately, as `kill -9` does. */
   kill(): Promise<void>
 }
 
@@ -13,7 +13,7 @@ export interface SdkOptions {
   readonly apiUrl: string
   readonly clientId: string
   readonly gateway: string
-  /** Groups of the SDK's settings; without it there is no cover traffic and no delay. */
+  /** Overrides for groups of the SDK's settings. By default there is no cover traffic and no delay. */
   readonly clientOverride?: object
 }
 
@@ -23,7 +23,7 @@ export interface SdkClient {
   send(to: string, text: string): Promise<void>
   sendAnonymous(to: string, text: string, surbs: number): Promise<void>
   reply(tag: string, text: string): Promise<void>
-  /** The first message with this text, also when it came before. */
+  /** Resolves with the first message that has this text, even if it arrived earlier. */
   waitFor(text: string): Promise<Received>
 }
 
@@ -32,7 +32,7 @@ export interface Received {
   readonly tag: string | undefined
 }
 
-/** No cover traffic and no delays, so that tests take no longer than they need. */
+/** SDK settings without cover traffic and delays, which keep tests fast. */
 export const quick = {
   traffic: {
     averagePacketDelayMs: 0,

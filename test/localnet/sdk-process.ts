@@ -4,9 +4,9 @@ import 'fake-indexeddb/auto'
 import WebSocket from 'ws'
 
 /**
- * A process around the unmodified WASM SDK, whose timers never end and whose socket never heals. Runs as a child
- * of sdk-client.ts, takes orders over IPC, and works around the SDK's traps (docs/protocol/nym.md, "Nym's client
- * programs").
+ * Hosts the unmodified WASM SDK in its own process, because the SDK's timers never end and its socket never reconnects.
+ * It runs as a child of sdk-client.ts, takes commands over IPC, and works around the SDK's pitfalls
+ * (docs/protocol/nym.md, "Nym's client programs").
  */
 
 export type Order =
@@ -58,7 +58,7 @@ interface WasmModule {
 
 type Listener = (event: unknown) => void
 
-/** Trap T1: the SDK frees the listeners of its first socket, and ws still calls one. */
+/** Works around an SDK pitfall: the SDK frees the listeners of its first socket, and ws still calls one of them. */
 class TolerantWebSocket extends WebSocket {
   override addEventListener(type: string, listener: unknown, options?: object): void {
     const call = (listener as { handleEvent?: Listener }).handleEvent?.bind(listener)
@@ -98,7 +98,7 @@ async function obey(order: Order & { readonly base64?: string }): Promise<string
   return ''
 }
 
-/** Trap T2: the tag is opaque; its 16 bytes lie in the module's memory. */
+/** Works around an SDK pitfall: a sender tag is opaque, so its 16 bytes are read from the module's memory. */
 function readTag(tag: WasmTag): string {
   const at = tag.__wbg_ptr + 4
   const text = base58.encode(new Uint8Array(sdk.__wasm.memory.buffer.slice(at, at + 16)))

@@ -6,7 +6,7 @@ import { startLocalnet } from '../../tools/localnet/index.js'
 import { until } from '../support/until.js'
 import { quick, startSdkProcess } from './sdk-client.js'
 
-t.test('two unmodified SDK clients on different gateways', async (t) => {
+t.test('two unmodified SDK clients on different gateways exchange messages', async (t) => {
   const net = await startLocalnet()
   t.teardown(() => net.close())
   const sdk = startSdkProcess()
@@ -25,7 +25,7 @@ t.test('two unmodified SDK clients on different gateways', async (t) => {
   await alice.sendAnonymous(bob.address, 'who am I?', 5)
   const asked = await bob.waitFor('who am I?')
   t.type(asked.tag, 'string')
-  // More answers than reply blocks came along: the SDK fetches the others itself.
+  // There are more replies than reply blocks were attached, so the SDK requests more by itself.
   for (let i = 0; i < 20; i++) await bob.reply(asked.tag ?? '', `answer ${i}`)
   for (let i = 0; i < 20; i++) await alice.waitFor(`answer ${i}`)
   const large = 'x'.repeat(100_000)
@@ -40,7 +40,7 @@ t.test('two unmodified SDK clients on different gateways', async (t) => {
 })
 
 t.test(
-  'SDK clients outlive midnight, and the keys that they know serve on for an epoch',
+  'SDK clients keep working past midnight, and their known mix keys work for one more epoch',
   async (t) => {
     const net = await startLocalnet()
     t.teardown(() => net.close())
@@ -80,7 +80,7 @@ t.test('with 5 % loss on every link everything still arrives', async (t) => {
   t.equal(bob.received.length, texts.length, 'and nothing came twice')
 })
 
-t.test('delays of the SDK, and cover traffic', async (t) => {
+t.test("works with the SDK's default delays and cover traffic", async (t) => {
   const net = await startLocalnet({ seed: 'usual' })
   t.teardown(() => net.close())
   const sdk = startSdkProcess()
@@ -97,7 +97,7 @@ t.test('delays of the SDK, and cover traffic', async (t) => {
   )
 })
 
-t.test('the largest packets', async (t) => {
+t.test('carries the largest packet size', async (t) => {
   const net = await startLocalnet()
   t.teardown(() => net.close())
   const sdk = startSdkProcess()
@@ -117,7 +117,7 @@ t.test('the largest packets', async (t) => {
   t.ok(arrived < 30, `${arrived} packets and acks are less than regular ones would have been`)
 })
 
-t.test('whatever name the network is reached by', async (t) => {
+t.test('works whichever host name the network is reached by', async (t) => {
   const net = await startLocalnet()
   t.teardown(() => net.close())
   const sdk = startSdkProcess()
@@ -130,7 +130,7 @@ t.test('whatever name the network is reached by', async (t) => {
   await t.resolves(bob.waitFor('hello'), 'localhost and 127.0.0.1 share one network')
 })
 
-t.test('over IPv6', async (t) => {
+t.test('works over IPv6', async (t) => {
   const net = await startLocalnet({ host: '::1' })
   t.teardown(() => net.close())
   const sdk = startSdkProcess()
@@ -143,7 +143,7 @@ t.test('over IPv6', async (t) => {
 })
 
 t.test(
-  'a client keeps its address over a restart of the network, and gets what waited',
+  'a client keeps its address across a restart of the network, and gets its queued messages',
   async (t) => {
     const dataDirectory = await mkdtemp(join(tmpdir(), 'localnet-sdk-'))
     t.teardown(() => rm(dataDirectory, { recursive: true }))
@@ -164,7 +164,7 @@ t.test(
     await until(waits)
     await before.close()
 
-    // Gateways take one authentication a second.
+    // Gateways accept one authentication per second.
     await until(() => Math.floor(Date.now() / 1000) > connectedSeconds)
     const after = await startLocalnet({ dataDirectory })
     t.teardown(() => after.close())

@@ -174,7 +174,7 @@ function kindOf(action: () => unknown): string | undefined {
   }
 }
 
-t.test('packets: built and processed byte for byte', async (t) => {
+t.test('packets are built and processed byte for byte as in the vectors', async (t) => {
   for (const vector of vectors.packets.filter(isSupported)) {
     t.test(vector.name, async (t) => {
       const packet = buildPacket(planOf(vector), bytes(vector.message), vector.payload_size)
@@ -192,7 +192,7 @@ t.test('versions that the crate does not know are processed like 259', async (t)
   }
 })
 
-t.test('versions 1 and 257 are refused as such', async (t) => {
+t.test('versions 1 and 257 are rejected as unsupported', async (t) => {
   const key = (vector: PlanVector) => importPrivateKey(bytes(vector.route[0]?.private ?? ''))
   for (const vector of skipped) {
     t.equal(
@@ -207,7 +207,7 @@ t.test('versions 1 and 257 are refused as such', async (t) => {
   }
 })
 
-t.test('SURBs: built, parsed and used byte for byte', async (t) => {
+t.test('SURBs are built, parsed and used byte for byte as in the vectors', async (t) => {
   for (const vector of vectors.surbs.filter(isSupported)) {
     t.test(vector.name, async (t) => {
       const built = buildSurb(planOf(vector))
@@ -224,12 +224,12 @@ t.test('SURBs: built, parsed and used byte for byte', async (t) => {
   }
 })
 
-t.test('bad packets are refused with the kind of the crate', async (t) => {
+t.test('invalid packets are rejected with the same error kind as in the crate', async (t) => {
   for (const { name, private: key, packet, expect } of vectors.negative_packets) {
     t.test(name, async (t) => {
       const privateKey = importPrivateKey(bytes(key))
       if (name.includes('alpha-zero')) {
-        // Stricter than the crate: OpenSSL refuses low-order points.
+        // This is stricter than the crate, because OpenSSL rejects low-order points.
         t.equal(
           kindOf(() => processHop(privateKey, bytes(packet))),
           'InvalidHeader',
@@ -266,7 +266,7 @@ function checkOutcome(t: Test, hop: Hop, expect: Expectation): void {
   )
 }
 
-t.test('bad SURBs', async (t) => {
+t.test('invalid SURBs are rejected', async (t) => {
   for (const { name, surb, message, payload_size, expect } of vectors.negative_surbs) {
     const kind = kindOf(() => {
       const parsed = parseSurb(bytes(surb))
@@ -276,7 +276,7 @@ t.test('bad SURBs', async (t) => {
   }
 })
 
-t.test('builds that cannot be', async (t) => {
+t.test('impossible packets cannot be built', async (t) => {
   const model = vectors.packets.find((vector) => vector.name.startsWith('v259')) as PlanVector
   for (const vector of vectors.negative_build) {
     const message = Buffer.alloc(vector.message_len, 7)
@@ -295,7 +295,7 @@ t.test('builds that cannot be', async (t) => {
   t.throws(() => buildSurb({ ...plan, destination: Buffer.alloc(31) }), RangeError)
 })
 
-t.test('payloads: wrapped and recovered', async (t) => {
+t.test('payloads are wrapped and recovered as in the vectors', async (t) => {
   for (const vector of vectors.payload_wrap as readonly {
     readonly name: string
     readonly keys: readonly string[]
@@ -335,7 +335,7 @@ t.test('the fast keyed hash agrees with noble', async (t) => {
   t.strictSame(lionessDecrypt(key, lionessEncrypt(key, block)), block)
 })
 
-t.test('public keys follow from private ones', async (t) => {
+t.test('public keys are derived from the private keys as in the vectors', async (t) => {
   for (const { route } of vectors.packets) {
     for (const node of route) {
       const key = multiplyBasePoint(importPrivateKey(bytes(node.private)))

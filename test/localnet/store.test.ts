@@ -46,10 +46,10 @@ function enqueue(store: GatewayStore, client: string, message: Buffer): Promise<
 const texts = (store: GatewayStore, client: string, max = 100) =>
   store.peek(client, max).map(({ message }) => message.toString())
 
-/** What every store does, whatever it is made of. */
+/** Returns the tests that every implementation of the store must pass. */
 function conformance(open: (t: Test, clock: () => number) => Promise<GatewayStore>) {
   return async (t: Test) => {
-    t.test('registrations', async (t) => {
+    t.test('stores registrations', async (t) => {
       const store = await open(t, () => 0)
       const keyOf = (client: string) => store.registration(client)?.key
       t.equal(keyOf(alice), undefined)
@@ -89,7 +89,7 @@ function conformance(open: (t: Test, clock: () => number) => Promise<GatewayStor
       await store.close()
     })
 
-    t.test('a queue keeps its order, and what is taken leaves', async (t) => {
+    t.test('a queue keeps its order, and removed messages are gone', async (t) => {
       const store = await open(t, () => 0)
       for (const text of ['one', 'two', 'three']) await enqueue(store, alice, Buffer.from(text))
       await enqueue(store, bob, Buffer.from('for bob'))
@@ -104,7 +104,7 @@ function conformance(open: (t: Test, clock: () => number) => Promise<GatewayStor
       await store.close()
     })
 
-    t.test('bounds by count and bytes refuse, and change nothing', async (t) => {
+    t.test('a message beyond the limits on count or bytes is refused, and changes nothing', async (t) => {
       const store = await open(t, () => 0)
       for (let i = 0; i < 5; i++) t.ok(enqueue(store, alice, Buffer.from(`m${i}`)))
       t.notOk(enqueue(store, alice, Buffer.from('m5')), 'too many messages')
@@ -115,7 +115,7 @@ function conformance(open: (t: Test, clock: () => number) => Promise<GatewayStor
       await store.close()
     })
 
-    t.test('age', async (t) => {
+    t.test('messages expire by age', async (t) => {
       let now = 0
       const store = await open(t, () => now)
       await enqueue(store, alice, Buffer.from('old'))
@@ -131,17 +131,17 @@ function conformance(open: (t: Test, clock: () => number) => Promise<GatewayStor
 }
 
 t.test(
-  'the store in memory',
+  'the in-memory store',
   conformance(async (_t, clock) => createMemoryStore(limits, clock)),
 )
 t.test(
-  'the store on disk',
+  'the on-disk store',
   conformance(async (t, clock) =>
     openLogStore(join(await directory(t), 'log'), limits, clock, noFault),
   ),
 )
 
-t.test('a log gives everything back after its process ended', async (t) => {
+t.test('a log restores everything after its process has ended', async (t) => {
   const path = join(await directory(t), 'log')
   const open = () => openLogStore(path, limits, () => 5, noFault)
   const before = await open()
@@ -154,7 +154,7 @@ t.test('a log gives everything back after its process ended', async (t) => {
   before.setBandwidth(alice, { bytes: 2 ** 36 - 2413, endsAtMs: 9 })
   before.setBandwidth(alice, { bytes: 2 ** 36 - 4826, endsAtMs: 9 })
   await before.setAuthenticated(alice, 6)
-  // Not closed: what was answered as durable is in the file, as after kill -9.
+  // The store is not closed, as after kill -9. Everything that was reported as durable is in the file.
   await enqueue(before, alice, Buffer.from('four'))
   t.equal((await stat(path)).mode & 0o777, 0o600)
 
@@ -173,7 +173,7 @@ t.test('a log gives everything back after its process ended', async (t) => {
   await after.close()
 })
 
-t.test('a torn or damaged end is cut off, and what is before stays', async (t) => {
+t.test('a torn or damaged tail is cut off, and the entries before it remain', async (t) => {
   const path = join(await directory(t), 'log')
   const open = () => openLogStore(path, limits, () => 5, noFault)
   const store = await open()
@@ -212,7 +212,7 @@ function flipLast(bytes: Buffer): Buffer {
   return changed
 }
 
-t.test('a log is rewritten when little of it is still true', async (t) => {
+t.test('a log is compacted when most of it is obsolete', async (t) => {
   const path = join(await directory(t), 'log')
   const roomy = {
     ...limits,
@@ -244,7 +244,7 @@ t.test('a log is rewritten when little of it is still true', async (t) => {
   await again.close()
 })
 
-t.test('a disk that refuses stops the store, not the process', async (t) => {
+t.test('a full disk stops the store, but not the process', async (t) => {
   const path = join(await directory(t), 'log')
   const program = fileURLToPath(new URL('./full-disk-process.js', import.meta.url))
   const command = 'ulimit -f 40; exec "$0" "$1" "$2"'

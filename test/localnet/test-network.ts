@@ -21,7 +21,7 @@ import {
 export interface TestClient {
   readonly connection: GatewayConnection
   readonly keys: ClientKeys
-  /** Identity key: what packets name as destination. */
+  /** The identity key, which packets name as their destination. */
   readonly id: Buffer
 }
 
@@ -29,15 +29,15 @@ export interface TestNetwork {
   readonly net: Localnet
   readonly topology: Topology
   url(gateway: number): string
-  /** Counters of the n-th gateway. */
+  /** Returns the counters of the gateway with this index. */
   counts(gateway: number): NodeReport
-  /** A new client, with bandwidth. */
+  /** Registers a new client, and claims bandwidth for it. */
   join(gateway: number): Promise<TestClient>
-  /** Sends a numbered message of one client at gateway 0 to one at gateway 1. */
+  /** Sends a numbered message from a client at gateway 0 to a client at gateway 1. */
   send(from: TestClient, to: TestClient, number: number): void
 }
 
-/** A small network that ends with the test. */
+/** Starts a small network that closes with the test. */
 export async function startTestNetwork(
   t: Test,
   options: LocalnetOptions = {},

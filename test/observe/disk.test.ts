@@ -1,4 +1,7 @@
-/** What stands beside a name on a node's disk: the observer must see what earlier versions told there. */
+/**
+ * Tests the check of what is stored beside a name on a node's disk. The observer must detect what older versions leaked
+ * there.
+ */
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -13,7 +16,7 @@ import { repositoryFile } from '../support/vectors.js'
 
 const names = new Set(['ada'])
 
-t.test('counts and exact times by name are seen in the tables of before', (t) => {
+t.test('detects counts and exact times per name in the old tables', (t) => {
   const path = join(temporaryDirectory(t), 'messages.sqlite')
   copyFileSync(fileURLToPath(repositoryFile('test/fixtures/messages-2cf1d87.sqlite')), path)
   const sql = openSqlite(path)
@@ -33,7 +36,7 @@ t.test('counts and exact times by name are seen in the tables of before', (t) =>
   t.end()
 })
 
-t.test('a column that nobody thought of is seen', (t) => {
+t.test('detects a leak in an unexpected column', (t) => {
   const row = (value: number) => exactIn('chats', [{ name: 'ada', value }], names)
   t.strictSame(row(3), ['chats.value'])
   t.strictSame(row(startMs + 1), ['chats.value'])

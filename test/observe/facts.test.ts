@@ -1,4 +1,7 @@
-/** What a node sees of files: it must notice them, and whoever takes one under a name. */
+/**
+ * Tests what a node observes of files. The observer must notice each file, and each user who downloads one under a
+ * name.
+ */
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { encodeRequest, type RequestBody } from '../../proto/requests/requests.js'
@@ -27,7 +30,7 @@ function seen(...said: readonly (readonly [atMs: number, tag: string, body: Requ
   return reader
 }
 
-t.test('a file is seen once, and so is each who takes it', async (t) => {
+t.test('each file is recorded once, and so is each downloader', async (t) => {
   const { files, takes, facts } = seen(
     [10, 'a', left(0)],
     [20, 'a', left(1)],
@@ -43,7 +46,7 @@ t.test('a file is seen once, and so is each who takes it', async (t) => {
   t.equal(conclude(facts).named.size, 0, 'nobody says who that is')
 })
 
-t.test('who takes a file where she is logged in is a contact of its owner', async (t) => {
+t.test('a user who downloads a file under the sender tag of a login is linked to its owner', async (t) => {
   const leaves: RequestBody = {
     kind: 'logout',
     name: 'ann',

@@ -1,4 +1,4 @@
-/** The curious gateway finds planted leaks, and none in equal minutes. */
+/** The observing gateway detects planted leaks, and reports none for equal minutes. */
 import { x25519 } from '@noble/curves/ed25519.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import t from 'tap'
@@ -11,7 +11,7 @@ import {
 
 const hashOf = (n: number) => sha256(Uint8Array.of(n))
 
-/** Returns the features that leak when eight of sixteen minutes get these frames in addition. */
+/** Returns the features that leak when eight of sixteen minutes also contain these frames. */
 function leaksOf(more: readonly Sighting[]): string[] {
   const minutes = Array.from({ length: 16 }, (_, minute) => {
     const sent = Array.from(
@@ -29,7 +29,7 @@ function leaksOf(more: readonly Sighting[]): string[] {
   return leaks(compareMinutes(minutes)).map(({ feature }) => feature)
 }
 
-t.test('each kind of leak is found', async (t) => {
+t.test('each kind of leak is detected', async (t) => {
   t.strictSame(leaksOf([]), [])
   t.strictSame(
     leaksOf([{ atMs: 0, kind: 'ack', form: '21 259' }]),
@@ -49,7 +49,7 @@ t.test('each kind of leak is found', async (t) => {
   t.strictSame(leaksOf(late), ['packets sent', 'unevenness of the gaps', 'longest gap, ms'])
 })
 
-t.test('keys pass the test for points, and most hashes do not', async (t) => {
+t.test('public keys pass the curve point test, and most hashes do not', async (t) => {
   const hashes = Array.from({ length: 100 }, (_, n) => hashOf(n))
   t.ok(hashes.every((hash) => isCurvePoint(x25519.getPublicKey(hash))))
   const passing = hashes.filter(isCurvePoint).length

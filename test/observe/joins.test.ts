@@ -1,4 +1,4 @@
-/** What a node can conclude: an observer who finds nothing must have been able to find something. */
+/** Tests which names a node can link. An observer that finds nothing is only convincing if it can find real links. */
 import t from 'tap'
 import { conclude, type Fact, pairOf } from '../../tools/observe/joins.js'
 
@@ -6,24 +6,24 @@ const login = (tag: string, own: string): Fact => ({ marks: [`tag ${tag}`, `devi
 const asks = (tag: string, ...asked: string[]): Fact => ({ marks: [`tag ${tag}`], asked })
 const named = (facts: readonly Fact[]) => [...conclude(facts).named].sort()
 
-t.test('who asks where he logs in names his contact', async (t) => {
+t.test('a lookup under the sender tag of a login reveals a contact', async (t) => {
   const { named, crowdedMarks } = conclude([login('1', 'ann'), asks('1', 'ann'), asks('1', 'ben')])
   t.strictSame([...named], [pairOf('ben', 'ann')])
   t.strictSame(crowdedMarks, ['tag 1'])
 })
 
-t.test('a tag for each name says nothing', async (t) => {
+t.test('a separate sender tag for each name reveals nothing', async (t) => {
   const facts = [login('1', 'ann'), asks('2', 'ben'), asks('3', 'carl'), login('4', 'ben')]
   const { named, nameless, crowdedMarks } = conclude(facts)
   t.strictSame([[...named], [...nameless], crowdedMarks], [[], [], []])
 })
 
-t.test('whoever asks for two names without a name shows that they belong together', async (t) => {
+t.test('two lookups under one anonymous sender tag link the two names', async (t) => {
   const { named, nameless } = conclude([asks('1', 'ben'), asks('1', 'carl'), login('2', 'ann')])
   t.strictSame([[...named], [...nameless]], [[], ['ben carl']])
 })
 
-t.test('people are known again by a device, a message, a name, and a group', async (t) => {
+t.test('users are recognised by a device, a message, a name or a group', async (t) => {
   const ofMessage = (tag: string, asked: string): Fact => ({
     ...asks(tag, asked),
     marks: [`tag ${tag}`, 'message 5'],
@@ -37,7 +37,7 @@ t.test('people are known again by a device, a message, a name, and a group', asy
   t.strictSame(named([inGroup('1', 'ann'), inGroup('2', 'ben'), login('3', 'carl')]), ['ann ben'])
 })
 
-t.test('what comes without a sender belongs to nobody', async (t) => {
+t.test('requests without a sender tag are not linked to any user', async (t) => {
   const letter = (id: string, to: string): Fact => ({ marks: [`message ${id}`], asked: [to] })
   const facts = [login('1', 'ann'), letter('1', 'ben'), letter('2', 'carl'), { marks: [] }]
   t.strictSame(named(facts), [])

@@ -1,4 +1,4 @@
-/** What can be guessed from times: the observer must find what is there to be found, and nothing where nothing is. */
+/** Tests the timing attacks. The observer must find real correlations, and none where there are none. */
 import t from 'tap'
 import { some, tooMany } from '../../tools/observe/coalitions.js'
 import { factOfRow } from '../../tools/observe/disk.js'
@@ -9,7 +9,7 @@ import { drawFrom } from '../../tools/soak/plan.js'
 import { matches } from '../support/matches.js'
 
 const names = Array.from({ length: 12 }, (_, i) => `user-${i + 1}`)
-/** Six pairs who know nobody else. */
+/** Six pairs of users who have no other contacts. */
 const truth = new Set([0, 2, 4, 6, 8, 10].map((i) => pairOf(names[i] ?? '', names[i + 1] ?? '')))
 const hourMs = 3_600_000
 
@@ -21,7 +21,10 @@ function friendOf(name: string): string {
 const nothing = { copies: [], logins: [], readings: [], questions: [], files: [], takes: [] }
 const kinds = ['copies', 'logins', 'readings', 'questions', 'files', 'takes'] as const
 
-/** @param beside what each writer shows, and how long after the letter */
+/**
+ * Simulates hours of observations.
+ * @param beside Returns what a node observes of each sender around the time of an envelope.
+ */
 function hours(
   beside: (writer: string, atMs: number, draw: (below: number) => number) => Partial<TimesSeen>,
 ): TimesSeen {
@@ -98,7 +101,7 @@ const shown: [play: string, (writer: string, atMs: number) => Partial<TimesSeen>
   ['letters before files are taken', (name, atMs) => ({ takes: [{ atMs: atMs + 40_000, name }] })],
 ]
 
-t.test('each play names everybody who shows what it looks for', async (t) => {
+t.test('each attack identifies the users who show the pattern that it looks for', async (t) => {
   t.strictSame(shown.map(([name]) => name).sort(), plays.map(({ name }) => name).sort())
   for (const [name, beside] of shown) {
     const { right, wrong, pairs, chance } = guess(playOf(name), hours(beside), names, truth)
@@ -108,7 +111,7 @@ t.test('each play names everybody who shows what it looks for', async (t) => {
   }
 })
 
-t.test('who shows nothing is not named', async (t) => {
+t.test('users without a timing pattern are not identified', async (t) => {
   const seen = hours((name, _atMs, draw) => {
     const any = [{ atMs: draw(8 * hourMs), name }]
     return Object.fromEntries(kinds.map((kind) => [kind, any]))
@@ -119,7 +122,7 @@ t.test('who shows nothing is not named', async (t) => {
   }
 })
 
-t.test('too many are those whom programs show, not those whom chance names', (t) => {
+t.test('the limit is exceeded by real leaks, but not by chance guesses', (t) => {
   const found = (habit: 'devices' | 'groups', play: string, right: number) => {
     const pairs = habit === 'groups' ? 30 : 20
     const three = { pairs, right, wrong: pairs - right, chance: 2 }
@@ -140,13 +143,13 @@ t.test('too many are those whom programs show, not those whom chance names', (t)
   t.end()
 })
 
-t.test('nothing is guessed where nothing was seen', async (t) => {
+t.test('nothing is guessed without observations', async (t) => {
   const none = { ...nothing, letters: new Map() }
   for (const play of plays) matches(t, guess(play, none, names, truth), { right: 0, wrong: 0 })
 })
 
 t.test(
-  'nodes that work together have each letter once, when the first of them saw it',
+  'colluding nodes count each envelope once, at the time the first of them saw it',
   async (t) => {
     const seen = (atMs: number): TimesSeen => ({
       ...nothing,
@@ -164,7 +167,7 @@ t.test(
   },
 )
 
-t.test('a row on disk ties together what stands in it', async (t) => {
+t.test('a row on disk links the names and ids that it contains', async (t) => {
   const people = new Set(['ann', 'ben'])
   const id = new Uint8Array(16).fill(1)
   const [letter] = factOfRow([7, 'ben', id, 'stored'], people)

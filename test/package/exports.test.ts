@@ -1,4 +1,6 @@
-/** Who imports the package finds each export explained, and a name for each type that the calls take and give. */
+/**
+ * Every export of the package is documented, and every type that its functions take or return can be imported by name.
+ */
 import t from 'tap'
 import ts from 'typescript-5'
 import { isOurs, packageTypes } from '../support/package-types.js'
@@ -15,7 +17,7 @@ t.test('every export has a comment', async (t) => {
   }
 })
 
-/** Types that a declaration mentions, without those that it extends. */
+/** Returns the types that a declaration mentions, except those that it extends. */
 function mentionedBy(symbol: ts.Symbol): ReadonlySet<ts.Symbol> {
   const found = new Set<ts.Symbol>()
   const look = (node: ts.Node) => {
@@ -31,7 +33,7 @@ function mentionedBy(symbol: ts.Symbol): ReadonlySet<ts.Symbol> {
   return found
 }
 
-t.test('what the calls of the library take and give can be imported', async (t) => {
+t.test('the parameter and result types of the library can be imported', async (t) => {
   const isOfLibrary = (symbol: ts.Symbol) =>
     symbol.declarations?.some((one) =>
       /dist\/client\/(library|messaging\/talk)\//.test(one.getSourceFile().fileName),

@@ -1,4 +1,4 @@
-/** Packages may run programs while they are installed, and report who installs them: each one that does has a reason here. */
+/** Install scripts can run programs and report the installation, so each package that has one needs a reason here. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
@@ -20,7 +20,7 @@ interface Manifest {
 
 const root = fileURLToPath(repositoryFile('.'))
 
-t.test('no package runs anything unknown when it is installed', async (t) => {
+t.test('no package has an install script that is not listed here', async (t) => {
   const found = new Set<string>()
   let count = 0
   const look = (folder: string) => {
@@ -28,7 +28,7 @@ t.test('no package runs anything unknown when it is installed', async (t) => {
     if (existsSync(file)) {
       count += 1
       const { name = folder, scripts = {} } = JSON.parse(readFileSync(file, 'utf8')) as Manifest
-      // npm compiles what has a binding.gyp, whether or not the package says so.
+      // npm compiles any package with a binding.gyp, whether or not it declares a script.
       const runs =
         existsSync(`${folder}/binding.gyp`) || whileInstalling.some((one) => scripts[one])
       if (runs) found.add(name)

@@ -1,4 +1,4 @@
-/** The package as others install it: packed, and put into an empty folder. */
+/** Packs the package and installs it into an empty folder, as users do. */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -16,14 +16,14 @@ interface Test {
   teardown(run: () => unknown): void
 }
 
-/** A folder outside the repository, whose own packages would hide what is missing. */
+/** Creates a folder outside the repository, whose own packages would hide missing dependencies. */
 export function emptyFolder(t: Test): string {
   const folder = mkdtempSync(join(tmpdir(), 'rookery-package-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
   return folder
 }
 
-/** Runs npm on a Node.js: the npm that runs these tests, or else the one on the PATH. */
+/** Runs npm on the given Node.js. It uses the npm that runs these tests, or else the one on the PATH. */
 export function npm(args: readonly string[], cwd: string, node = process.execPath) {
   const script = process.env.npm_execpath
   const [command, first] = script ? [node, [script]] : ['npm', []]
@@ -35,19 +35,22 @@ export const { version }: { version: string } = JSON.parse(
   readFileSync(join(root, 'package.json'), 'utf8'),
 )
 
-/** Makes a release of what is here, but for its images. @returns the package in it */
+/**
+ * Builds a release of the working tree, without its container images.
+ * @returns The path of the packed package.
+ */
 export async function release(folder: string): Promise<string> {
   const options = ['--draft', '--image', 'none', '--out', folder]
   await run(process.execPath, ['dist/tools/release/main.js', version, ...options], { cwd: root })
   return join(folder, `rookery-${version}.tgz`)
 }
 
-/** What git has of this repository, for npm: it clones and builds that. */
+/** The git URL of this repository. npm clones and builds its committed state. */
 export const gitAddress = `git+file://${root}`
 
 /**
- * Makes a folder with a program's package.json, and installs there.
- * @param source a packed file or a git address
+ * Creates a folder with an application's package.json, and installs the package there.
+ * @param source A packed file or a git URL.
  */
 export async function install(source: string, app: string, node?: string): Promise<void> {
   mkdirSync(app)
@@ -55,7 +58,10 @@ export async function install(source: string, app: string, node?: string): Promi
   await npm(['install', source], app, node)
 }
 
-/** Of the installed files. A release leaves out of package.json what only builders need. */
+/**
+ * Returns the checksums of the installed files. package.json is skipped, because a release removes the fields that only
+ * a build needs.
+ */
 export function sumsOf(app: string): readonly string[] {
   const place = join(app, 'node_modules/rookery')
   const files = readdirSync(place, { recursive: true, withFileTypes: true })
@@ -67,7 +73,10 @@ export function sumsOf(app: string): readonly string[] {
   })
 }
 
-/** Writes a program whose users talk on a cluster of its own. It prints what arrived: {@link talked}. */
+/**
+ * Writes a program whose users exchange a message on their own cluster. It prints the received message, which should
+ * equal {@link expectedChatOutput}.
+ */
 export function writeTalk(app: string): void {
   writeFileSync(
     join(app, 'talk.js'),

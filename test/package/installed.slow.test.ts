@@ -1,4 +1,4 @@
-/** The package as others install it is whole: for its programs, for programs that import it, and for their types. */
+/** The installed package is complete: its programs run, it can be imported, and its types work. */
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
@@ -35,13 +35,13 @@ const installingFromGit = canFetchNode
 installingFromGit?.catch(() => undefined)
 const file = await release(released)
 
-/** Programs and libraries that only tests, measurements or builds use. */
+/** Matches the programs and libraries that only tests, benchmarks or builds use. */
 const needless =
   /^(test|dist\/test|dist\/client\/web\/page|dist\/node\/http\/page|dist\/tools\/(bench|simulator|soak|fuzz|demo|release|test-runner))\/|\.map$/
 
 const nginx = '/usr/sbin/nginx'
 
-t.test('a release is whole', async (t) => {
+t.test('a release is complete, and matches its checksums', async (t) => {
   const sums = readFileSync(join(released, 'SHA256SUMS'), 'utf8')
   const lines = sums.trimEnd().split('\n')
   t.ok(lines.length >= 5, sums)
@@ -59,7 +59,7 @@ t.test('its chat page is ready for a web host', async (t) => {
   const read = (path: string) => readFileSync(join(site, path), 'utf8')
   t.strictSame(JSON.parse(read('configuration.json')), { mixnet: { kind: 'nym' } })
   t.match(read('LICENSES.txt'), /^preact [\d.]+ \(MIT\)$/m)
-  if (!existsSync(nginx)) return void t.test('served', { skip: `no ${nginx}` }, () => {})
+  if (!existsSync(nginx)) return void t.test('served by nginx', { skip: `no ${nginx}` }, () => {})
   const ask = await serveByNginx(t, site)
   const policies = [...read('_headers').matchAll(/^\/(\S*)\n {2}content-security-policy: (.+)$/gm)]
   t.ok(policies.length > 10)
@@ -71,7 +71,7 @@ t.test('its chat page is ready for a web host', async (t) => {
   }
 })
 
-/** A server of one's own, as docs/web-chat.md sets it up. */
+/** Serves the site with nginx, configured as in docs/web-chat.md. */
 async function serveByNginx(t: Test, site: string) {
   const socketPath = join(folder, 'nginx.sock')
   const configuration = join(folder, 'nginx.conf')
@@ -98,7 +98,7 @@ async function serveByNginx(t: Test, site: string) {
   }
 }
 
-t.test('an empty folder takes it, with the crypto that is tested here', async (t) => {
+t.test('it installs into an empty folder, with the tested versions of the crypto libraries', async (t) => {
   await install(file, app, canFetchNode ? await fetchNode(oldestNode) : undefined)
   const { stdout } = await npm(['ls', '--json', '@noble/curves', '@noble/ciphers'], app)
   const versions = [...stdout.matchAll(/"@noble\/(\w+)": \{\s*"version": "([\d.]+)"/g)]
@@ -127,7 +127,7 @@ t.test('it has the systemd and Grafana files that its manual names', async (t) =
   }
 })
 
-t.test('it holds what runs', async (t) => {
+t.test('it contains the runtime files, and no development files or source maps', async (t) => {
   const place = join(app, 'node_modules/rookery')
   const paths = readdirSync(place, { recursive: true }).map(String)
   t.strictSame(
@@ -142,7 +142,7 @@ t.test('it holds what runs', async (t) => {
   }
 })
 
-t.test('its programs run there, and say which version they are', async (t) => {
+t.test('its programs run, and print their version', async (t) => {
   for (const program of ['rookery', 'rookery-node', 'rookery-cluster']) {
     const { stdout } = await run(join(app, 'node_modules/.bin', program), ['--version'], {
       cwd: app,
@@ -151,7 +151,7 @@ t.test('its programs run there, and say which version they are', async (t) => {
   }
 })
 
-t.test('the chat page comes with it', async (t) => {
+t.test('it includes the chat page', async (t) => {
   const rookery = join(app, 'node_modules/.bin/rookery')
   const env = { ...process.env, ROOKERY_HOME: join(folder, 'home') }
   await run(rookery, ['web', '--export', 'site'], { cwd: app, env })
@@ -160,8 +160,8 @@ t.test('the chat page comes with it', async (t) => {
   }
 })
 
-t.test('a program there starts a cluster, and its users talk', async (t) => {
-  // pnpm lets packages find only what they ask for.
+t.test('a program that imports it starts a cluster, and its users exchange a message', async (t) => {
+  // pnpm lets a package resolve only the dependencies that it declares.
   const strict = join(folder, 'strict')
   mkdirSync(strict)
   writeFileSync(join(strict, 'package.json'), '{ "private": true, "type": "module" }')
@@ -200,7 +200,7 @@ t.test('every import path that a released manual names still works', async (t) =
   t.equal(stdout, 'ERR_PACKAGE_PATH_NOT_EXPORTED\n', 'other files are not exported')
 })
 
-t.test('its types hold in strict programs', async (t) => {
+t.test('its types compile in strict programs', async (t) => {
   writeFileSync(
     join(app, 'program.ts'),
     `import { type Rookery, openRookery } from 'rookery'
@@ -212,7 +212,7 @@ t.test('its types hold in strict programs', async (t) => {
     export const sent = opened.then((rookery) => rookery.send('hello'))
     export const all = [openInPage, openNode, startCluster]`,
   )
-  // A program for Node.js has these.
+  // A program for Node.js would have these type packages.
   for (const types of ['@types/node', 'undici-types']) {
     const path = join('node_modules', types)
     cpSync(join(root, path), join(app, path), { recursive: true })
@@ -241,7 +241,7 @@ const portabilityTests = [
   'localnet/sphinx-vectors',
 ]
 
-/** Checks that users of the installed package can talk, and that the portability tests pass. */
+/** Checks that users of the installed package can exchange a message, and that the portability tests pass. */
 async function expectWorksOn(t: Test, nodeVersion: string, installedIn: string): Promise<void> {
   const node = await fetchNode(nodeVersion)
   t.equal((await run(node, ['--version'])).stdout, `v${nodeVersion}\n`)
@@ -252,7 +252,7 @@ async function expectWorksOn(t: Test, nodeVersion: string, installedIn: string):
   t.match((await run(node, runner, { cwd: root })).stdout, /^\d+ passed, 0 failed$/m)
 }
 
-t.test('Node.js 22.14, the oldest that runs everything itself', { skip }, async (t) => {
+t.test('works on Node.js 22.14, the oldest version that runs everything itself', { skip }, async (t) => {
   await expectWorksOn(t, '22.14.0', app)
   const node = await fetchNode('22.14.0')
   const args = ['tools/run.mjs', 'start', '--once', '--json', '--mean-delay-ms', '0']
@@ -264,7 +264,7 @@ t.test('Node.js 24 installs the same files from git', { skip }, async (t) => {
   await installingFromGit
   await expectWorksOn(t, '24.18.1', fromGit)
   const { stdout } = await run('git', ['status', '--porcelain'], { cwd: root })
-  t.test('byte for byte', { skip: stdout !== '' && 'there are uncommitted changes' }, async (t) => {
+  t.test('the files are identical byte for byte', { skip: stdout !== '' && 'there are uncommitted changes' }, async (t) => {
     t.ok(sumsOf(app).length > 1_000)
     t.strictSame(sumsOf(fromGit), sumsOf(app))
   })

@@ -5,7 +5,7 @@ import t from 'tap'
 import { readSite } from '../../client/web/site-files.js'
 import { repositoryFile } from '../support/vectors.js'
 
-/** Returns the title of each entry, and whether the entry has the grant of a license. */
+/** Returns the title of each entry, and whether the entry contains the grant of a license. */
 function entriesOf(text: string): Map<string, boolean> {
   const grant = /Permission is hereby granted|Grant of Copyright License/
   const entries = text.split('\n----\n\n')

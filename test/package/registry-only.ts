@@ -1,4 +1,7 @@
-/** A way to the network for npm and what it starts, which lets them reach one registry, and notes each host that they ask for. */
+/**
+ * An HTTP proxy for npm and its child processes, which lets them reach only one registry and records each host that
+ * they request.
+ */
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http'
 import { request as requestTls } from 'node:https'
 import { type AddressInfo, connect } from 'node:net'
@@ -6,9 +9,9 @@ import type { Duplex } from 'node:stream'
 
 export interface RegistryProxy {
   readonly url: string
-  /** As `host:port`. */
+  /** The requested hosts, as `host:port`. */
   readonly asked: ReadonlySet<string>
-  /** What went wrong on the way to the registry. */
+  /** The errors that occurred while connecting to the registry. */
   readonly faults: readonly string[]
   close(): void
 }
@@ -26,7 +29,7 @@ export async function openRegistryProxy(registry: URL): Promise<RegistryProxy> {
     return host === hostOf(registry)
   }
 
-  /** Of plain HTTP, which names the whole address. */
+  /** Handles a plain HTTP request, which names the full URL. */
   function pass(from: IncomingMessage, to: ServerResponse): void {
     const url = URL.parse(from.url ?? '')
     if (url === null || !isRegistry(hostOf(url))) {
@@ -46,7 +49,7 @@ export async function openRegistryProxy(registry: URL): Promise<RegistryProxy> {
     from.pipe(onward)
   }
 
-  /** Of TLS: nobody reads what is said. */
+  /** Handles a CONNECT request for TLS. The tunnelled data is not read. */
   function tunnel(from: IncomingMessage, client: Duplex, head: Buffer): void {
     sockets.add(client)
     client.on('error', () => client.destroy())

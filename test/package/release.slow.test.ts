@@ -1,4 +1,4 @@
-/** What `npm run release` refuses, and what it takes from the changelog. */
+/** Tests what `npm run release` rejects, and what it takes from the changelog. */
 import { createHash } from 'node:crypto'
 import { mkdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -19,7 +19,7 @@ import { root, run } from './install.js'
 
 const version = '1.2.3'
 
-t.test('what is not that version, or not committed, is refused with a sentence', async (t) => {
+t.test('sources with another version or uncommitted changes are rejected with a reason', async (t) => {
   const root = temporaryDirectory(t)
   const git = (...args: string[]) =>
     run('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: root })
@@ -53,7 +53,7 @@ t.test('what is not that version, or not committed, is refused with a sentence',
   await refuses(/is not empty/, { isDraft: true })
 })
 
-t.test('it is made of the files that git knows', async (t) => {
+t.test('a release is built from the files that git does not ignore', async (t) => {
   const root = temporaryDirectory(t)
   for (const name of ['kept', 'left', '.gitignore']) writeFileSync(join(root, name), 'left\n')
   await run('git', ['init', '--quiet'], { cwd: root })
@@ -62,7 +62,7 @@ t.test('it is made of the files that git knows', async (t) => {
   t.strictSame((await run('ls', ['-A', copy])).stdout, '.gitignore\nkept\n')
 })
 
-t.test('archives and lists of packages are the same whenever they are made', async (t) => {
+t.test('archives and bills of materials are reproducible', async (t) => {
   const folder = temporaryDirectory(t)
   const file = join(folder, 'page')
   const made = []
@@ -81,7 +81,7 @@ t.test('archives and lists of packages are the same whenever they are made', asy
   t.notOk(names.includes('typescript'))
 })
 
-t.test('the changes are those of the version', async (t) => {
+t.test('the release notes are the changelog section of the version', async (t) => {
   const changelog =
     '# Changelog\n\n## 1.2.3\n\nNew.\n\n### Fixed\n\n- a\n\n## 1.2.2\n\n## 1.2\n\nold\n'
   t.equal(changesOf(changelog, '1.2.3'), 'New.\n\n### Fixed\n\n- a\n')
@@ -90,7 +90,7 @@ t.test('the changes are those of the version', async (t) => {
 })
 
 t.test(
-  'what is published has another name if wanted, and nothing for whoever builds it',
+  'the published package.json can be renamed, and has no development fields',
   async (t) => {
     const sources = { name: 'rookery', private: true, scripts: {}, devDependencies: {}, bin: {} }
     const publishConfig = { access: 'public' }
@@ -98,7 +98,7 @@ t.test(
   },
 )
 
-/** What `docker save` writes of an image with one layer, built at some time. */
+/** Writes the output of `docker save` for an image with one layer, built at the given time. */
 async function savedImage(file: string, builtAt: Date): Promise<void> {
   const layer = tar.pack()
   const packed = buffer(layer)
@@ -125,7 +125,7 @@ async function savedImage(file: string, builtAt: Date): Promise<void> {
   writeFileSync(file, await written)
 }
 
-t.test('an image is the same whenever it was built', async (t) => {
+t.test('an image is identical whenever it was built', async (t) => {
   const file = join(temporaryDirectory(t), 'saved.tar')
   const images = []
   for (const day of [10, 11]) {

@@ -1,4 +1,4 @@
-/** Whoever installs the program tells that to the registry which npm is configured with, and to nobody else. */
+/** Installing the program contacts only the registry that npm is configured with. */
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
@@ -26,7 +26,10 @@ const ownEnv = Object.fromEntries(
 )
 const env = { ...ownEnv, PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}` }
 
-/** A host that is nobody's. Only the proxy hears of it: whatever an install script asks for must be seen here. */
+/**
+ * A host that does not exist. The request for it reaches only the proxy, which shows that the proxy sees what install
+ * scripts request.
+ */
 const elsewhere = 'elsewhere.test:80'
 const asksElsewhere = `
 const http = require('node:http')
@@ -36,10 +39,10 @@ http.get({ hostname, port, agent, path: 'http://elsewhere.test/' }, ({ statusCod
   process.exit(statusCode === 403 ? 0 : 1)
 })`
 
-/** Scarf reports an installation only on behalf of a package that depends on it. */
+/** A package that depends on Scarf, which reports an installation only on behalf of such a package. */
 const scarfUser = 'swagger-ui-dist'
 
-/** Those that run something while they are installed, and what they need. */
+/** Returns the packages that have install scripts, and their dependencies. */
 function withScripts(packages: Packages, allowed: readonly string[]): Packages {
   const chosen = new Map<string, Locked>()
   const add = (place: string) => {
@@ -60,7 +63,7 @@ function withScripts(packages: Packages, allowed: readonly string[]): Packages {
   return Object.fromEntries(chosen)
 }
 
-t.test('npm ci asks the registry, and install scripts ask nobody', async (t) => {
+t.test('npm ci contacts only the registry, and install scripts contact no host', async (t) => {
   const skip = (reason: string): void => void t.test('not tested', { skip: reason }, () => {})
   const root = fileURLToPath(repositoryFile('.'))
   const configured = async (name: string) =>
@@ -103,7 +106,7 @@ t.test('npm ci asks the registry, and install scripts ask nobody', async (t) => 
       HTTPS_PROXY: proxy.url,
       http_proxy: proxy.url,
       https_proxy: proxy.url,
-      // Scripts on Node.js 24 and later follow the same way, whatever they ask with.
+      // This makes scripts on Node.js 24 and later use the proxy too, whichever HTTP client they use.
       NODE_USE_ENV_PROXY: '1',
       npm_config_noproxy: '',
       npm_config_cache: join(folder, 'cache'),

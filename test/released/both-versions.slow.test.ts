@@ -24,7 +24,10 @@ import { untilReceived } from './texts.js'
 
 const earlier = await earlierVersion('f24a687')
 
-/** Serves the chat page of a version with that version's server. @returns its URL */
+/**
+ * Serves the chat page of a version with that version's server.
+ * @returns Its URL.
+ */
 async function servePage(t: Test, version: Version, configuration: siteFiles.SiteConfiguration) {
   const { readSite } = await importFrom<typeof siteFiles>(version, 'client/web/site-files.js')
   const { serveSite } = await importFrom<typeof siteServer>(version, 'client/web/serve-site.js')
@@ -34,7 +37,7 @@ async function servePage(t: Test, version: Version, configuration: siteFiles.Sit
 }
 
 t.test('a federation upgrades from f24a687', async (t) => {
-  // The test opens this home four times, so its passphrase is made cheap to check.
+  // The test opens this data directory four times, so its passphrase is made cheap to check.
   const home = {
     home: join(t.testdir(), 'home'),
     name: 'ann',
@@ -61,11 +64,11 @@ t.test('a federation upgrades from f24a687', async (t) => {
     }),
   )
 
-  await t.test('a poll that began during the upgrade goes on', (t) =>
+  await t.test('a poll that began during the upgrade continues', (t) =>
     voteAfterUpgrade(t, federation, polls),
   )
 
-  await t.test('a home is upgraded, downgraded and upgraded again', async (t) => {
+  await t.test('a data directory is upgraded, downgraded and upgraded again', async (t) => {
     await ann.close()
     await downgradeHome(t, federation, earlier, home, 'cleo')
   })
@@ -74,7 +77,7 @@ t.test('a federation upgrades from f24a687', async (t) => {
     downgradeNode(t, federation, earlier),
   )
 
-  await t.test('a reaction reaches the earlier client', async (t) => {
+  await t.test('a reaction reaches the older client', async (t) => {
     const { key, id } = await ben.send('dan', 'react to this')
     await untilReceived(dan, '@ben', 'react to this')
     const received = (await dan.history('@ben')).find((message) => message.id === id)
@@ -84,7 +87,7 @@ t.test('a federation upgrades from f24a687', async (t) => {
   })
 })
 
-t.test('chat pages of both versions on a local mixnet', { skip: noBrowser }, async (t) => {
+t.test('the chat pages of both versions work together on a local mixnet', { skip: noBrowser }, async (t) => {
   const { node, apiUrl, close } = await startLocalFederation(1)
   t.teardown(close)
   const configuration = { invite: node.invite, mixnet: { kind: 'local', apiUrl } } as const
@@ -125,4 +128,4 @@ t.test('a client of f24a687 needs an invitation, and can use one', async (t) => 
   t.equal((await invited.register('eve')).changed, true)
 })
 
-t.test('f24a687 and the current build share a home', (t) => shareHomes(t, earlier))
+t.test('f24a687 and the current build share a data directory', (t) => shareHomes(t, earlier))

@@ -1,4 +1,6 @@
-/** A client of an earlier version on a local mixnet, in a current federation that registers names by invitation only. */
+/**
+ * Runs a client of an older version on a local mixnet, in a current federation that registers names by invitation only.
+ */
 import type { Test } from 'tap'
 import type { Rookery } from '../../client/library/index.js'
 import { askOperatorJson } from '../../node/operator/client.js'
@@ -7,8 +9,8 @@ import { startLocalFederation } from '../client/local-federation.js'
 import type { Version } from './earlier-version.js'
 
 /**
- * Checks what works for every version: existing users keep their names, and a newcomer can look names up.
- * @returns a client without a name that was opened with an invitation link, and the client of an existing user
+ * Checks what works for every version: existing users keep their names, and a new user can look names up.
+ * @returns A client without a name that was opened with an invitation link, and the client of an existing user.
  */
 export async function requireInvitations(
   t: Test,

@@ -1,4 +1,7 @@
-/** Every command and option that a released version of `rookery-cluster` offered still exists. Each needs a process. */
+/**
+ * Every command and option that a released version of `rookery-cluster` offered still exists. This is slow because each
+ * command needs a process.
+ */
 import t from 'tap'
 import { runProgram } from '../support/run-program.js'
 import { checkHelp, releasedCommands } from './released-commands.js'

@@ -5,7 +5,7 @@ import { currentVersion } from './earlier-version.js'
 import { runNodeCommand } from './node-command.js'
 import { checkHelp, releasedCommands } from './released-commands.js'
 
-/** yargs prints the help of `rookery` with console.log. */
+/** Returns the help of `rookery`, which yargs prints with console.log. */
 async function clientHelp(args: readonly string[]) {
   const { log } = console
   const lines: string[] = []

@@ -13,7 +13,7 @@ export { importFrom }
 export interface Version {
   /** The folder of its package, which contains `dist`. */
   readonly folder: string
-  /** The result of `import 'rookery'`. It has the current types, although an earlier version may offer less. */
+  /** The result of `import 'rookery'`. It has the current types, although an older version may offer less. */
   readonly library: typeof library
 }
 

@@ -28,7 +28,10 @@ export async function downgradeNode(
   t.strictSame(decidedAt(node.directory), before, 'it still has all of them')
 }
 
-/** Opens a home, sends a message and closes the home. @returns the texts of the chat with the recipient */
+/**
+ * Opens a data directory, sends a message and closes the directory.
+ * @returns The message texts of the chat with the recipient.
+ */
 export async function sendFromHome(
   t: Test,
   open: () => ReturnType<MixedFederation['open']>,
@@ -45,7 +48,7 @@ export async function sendFromHome(
   }
 }
 
-/** @param home a closed home that the earlier version has written, and that has a chat with `contact` */
+/** @param home A closed data directory that the older version has written, and that has a chat with `contact`. */
 export async function downgradeHome(
   t: Test,
   federation: MixedFederation,
@@ -62,10 +65,10 @@ export async function downgradeHome(
 }
 
 /**
- * Moves the browser storage of a user to the earlier page and back. stored-data.slow.test.ts covers storage that the earlier
- * page has created.
- * @param user on the current page, which is closed here
- * @returns the same user on a new current page
+ * Moves the browser storage of a user to the older page and back. stored-data.slow.test.ts covers storage that the
+ * older page has created.
+ * @param user A user on the current page, which this function closes.
+ * @returns The same user on a new current page.
  */
 export async function downgradePage(
   t: Test,
@@ -95,7 +98,7 @@ export async function downgradePage(
   return upgraded
 }
 
-/** The page loads the messages after it has opened the chat, so this waits for them too. */
+/** Opens a chat and waits for its messages, which the page loads afterwards. */
 async function openChat(user: ChatUser, chat: string): Promise<void> {
   await user.open(chat)
   await user.page.locator('.message').first().waitFor()

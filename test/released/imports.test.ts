@@ -8,10 +8,10 @@ import ts from 'typescript-5'
 import { isOurs, packageTypes } from '../support/package-types.js'
 import { repositoryFile } from '../support/vectors.js'
 
-/** The compiler numbers symbols as it meets them. */
+/** Returns the name of a symbol without the number that the compiler assigns in order of discovery. */
 const nameOf = ({ name }: ts.Symbol): string => name.replace(/^__@(\w+)@\d+$/, '[$1]')
 
-/** @returns `. openRookery(home)`, `. Rookery.send` and so on */
+/** Returns everything that the package offers, as lines such as `. openRookery(home)` and `. Rookery.send`. */
 function offered(): ReadonlySet<string> {
   const { checker, entries, exportsOf } = packageTypes()
   const found = new Set<string>()
@@ -37,7 +37,7 @@ function offered(): ReadonlySet<string> {
   return found
 }
 
-t.test('imports of f24a687', async (t) => {
+t.test('everything that f24a687 exported can still be imported', async (t) => {
   const list = readFileSync(repositoryFile('test/fixtures/imports-f24a687.txt'), 'utf8')
   const before = list.trim().split('\n')
   const now = offered()

@@ -1,6 +1,6 @@
 /**
- * A mixnet in memory that every version can use, because it offers the WebSocket of the native nym-client. It avoids the
- * WASM client and the Sphinx packets, which take most of the processor time of a test on a local mixnet.
+ * An in-memory mixnet that every version can use, because it offers the WebSocket of the native nym-client. It avoids
+ * the WASM client and the Sphinx packets, which take most of the processor time of a test on a local mixnet.
  */
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
@@ -16,7 +16,7 @@ export interface MemoryMixnet {
   addClient(): Promise<{ readonly kind: 'nym-client'; readonly url: string }>
 }
 
-/** The mixnet is closed at the end of the test, after everything that was started later. */
+/** Starts the mixnet. It is closed at the end of the test, after everything that was started later. */
 export function startMemoryMixnet(t: Test): MemoryMixnet {
   const network = createMemoryNetwork({ startTurn: setImmediate, replenishSurbs: true })
   const closers: (() => Promise<void>)[] = []
@@ -27,7 +27,8 @@ export function startMemoryMixnet(t: Test): MemoryMixnet {
     const server = new WebSocketServer({ host: '127.0.0.1', port: 0 })
     let previousLeft: Promise<unknown> = Promise.resolve()
     server.on('connection', (socket) => {
-      // The postbox has one reader at a time, so a program that reconnects waits until its old connection has closed.
+      // The incoming queue has one reader at a time, so a program that reconnects waits until its old connection has
+      // closed.
       socket.pause()
       previousLeft = previousLeft.then(() => {
         const { left } = createApplication(socket, carrier, postbox)

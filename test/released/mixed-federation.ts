@@ -1,6 +1,6 @@
 /**
- * A federation of four members that an earlier version has founded, and whose nodes can each run any version. The nodes run
- * in this process. They reach each other over TCP, and clients reach them through a mixnet in memory.
+ * A federation of four members that an older version has founded, and whose nodes can each run any version. The nodes
+ * run in this process. They reach each other over TCP, and clients reach them through an in-memory mixnet.
  */
 import { join } from 'node:path'
 import process from 'node:process'
@@ -23,11 +23,14 @@ import { runNodeCommand } from './node-command.js'
 export interface FederationNode {
   readonly name: string
   /**
-   * Its data directory. Do not open the databases in it while an earlier version runs there: that version has its own copy
-   * of SQLite, and file locks do not separate two copies in one process.
+   * The node's data directory. Do not open the databases in it while an older version runs there: that version has its
+   * own copy of SQLite, and file locks do not separate two copies in one process.
    */
   readonly directory: string
-  /** Resolves with an invite when the node is ready. @throws Error with the node's output, if it does not start */
+  /**
+   * Starts the node, and resolves with an invite when it is ready.
+   * @throws Error With the node's output, if it does not start.
+   */
   start(version: Version): Promise<string>
   stop(): Promise<void>
 }
@@ -36,9 +39,9 @@ export interface MixedFederation {
   readonly nodes: readonly [FederationNode, ...FederationNode[]]
   /** Returns the running node that has this key. */
   nodeWithKey(key: Uint8Array): Promise<FederationNode>
-  /** Opens a client, in memory unless `options` has a home. It is closed at the end of the test. */
+  /** Opens a client, in memory unless `options` names a data directory. It is closed at the end of the test. */
   open(version: Version, options?: RookeryOptions): Promise<Rookery>
-  /** Opens a client that can vote, which one behind a nym-client cannot. It is closed at the end of the test. */
+  /** Opens a client that can vote, which a client behind a nym-client cannot. It is closed at the end of the test. */
   openVoter(version: Version): Promise<Rookery>
   /** Resolves when every node is healthy and all have the same names. */
   untilSynchronised(): Promise<void>

@@ -10,7 +10,7 @@ export interface CommandResult {
 }
 
 export interface NodeCommandOptions {
-  /** Stands in for SIGTERM. */
+  /** A promise whose resolution has the effect of SIGTERM. */
   readonly stopRequested?: Promise<string>
   /** Called for each line on stdout. */
   readonly onOutput?: (line: string) => void

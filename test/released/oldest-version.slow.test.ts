@@ -1,6 +1,6 @@
 /**
- * Clients and nodes of 2cf1d87, the oldest version that the current build still talks to, and the fallbacks for features
- * that it lacks. both-versions.slow.test.ts has the full scenario, with the last release.
+ * Tests clients and nodes of 2cf1d87, the oldest version that the current build still works with, and the fallbacks for
+ * features that it lacks. both-versions.slow.test.ts has the full scenario, with the last release.
  */
 import { join } from 'node:path'
 import t from 'tap'
@@ -38,7 +38,7 @@ t.test('a federation with three nodes of 2cf1d87 and a current one', async (t) =
   await cleo.register('cleo')
 
   await t.test(
-    'the old client gets texts for a picture and an edit, but no reaction',
+    'the old client gets fallback messages for a picture and an edit, but no reaction',
     async (t) => {
       await ann.send('cleo', 'hello cleo')
       await untilReceived(cleo, '@ann', 'hello cleo')
@@ -83,7 +83,7 @@ t.test('a federation with three nodes of 2cf1d87 and a current one', async (t) =
     )
   })
 
-  await t.test('the old client refuses an upgraded home and leaves it intact', async (t) => {
+  await t.test('the old client refuses an upgraded data directory and leaves it intact', async (t) => {
     const before = await textsIn(ann, '@cleo')
     await ann.close()
     const send = (text: string) =>
@@ -110,7 +110,7 @@ t.test('a federation with three nodes of 2cf1d87 and a current one', async (t) =
   )
 })
 
-t.test('2cf1d87 refuses an upgraded home in a browser and leaves it intact', async (t) => {
+t.test('2cf1d87 refuses upgraded browser storage and leaves it intact', async (t) => {
   useFakeBrowser(t)
   const old = await importFrom<typeof pageHome>(oldest, 'client/library/page/home.js')
   const options = { name: 'chat', passphrase: 'correct horse', scryptCost: secretScryptCost }
@@ -135,5 +135,6 @@ t.test('a client of 2cf1d87 is told that invitations need an update', async (t) 
   })
 })
 
-// Unlike later versions, 2cf1d87 sends each whole command to the process that holds the home, and lends it its terminal.
-t.test('2cf1d87 and the current build share a home', (t) => shareHomes(t, oldest))
+// Unlike later versions, 2cf1d87 sends each whole command to the process that has the data directory open, and lets
+// that process use its terminal.
+t.test('2cf1d87 and the current build share a data directory', (t) => shareHomes(t, oldest))

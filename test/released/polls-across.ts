@@ -6,8 +6,9 @@ import { currentVersion, type Version } from './earlier-version.js'
 import type { MixedFederation } from './mixed-federation.js'
 
 /**
- * Creates one poll with each version, and votes in it with the other. With two nodes of each version, a quorum needs both.
- * @returns the links of the polls
+ * Creates one poll with each version, and votes in it with the other. With two nodes of each version, a quorum needs
+ * both.
+ * @returns The links of the polls.
  */
 export async function voteAcross(
   t: Test,
@@ -25,7 +26,7 @@ export async function voteAcross(
   return links
 }
 
-/** The upgraded nodes must sign with the keys that their earlier version made. */
+/** Votes in an existing poll. The upgraded nodes must sign with the keys that their older version created. */
 export async function voteAfterUpgrade(
   t: Test,
   federation: MixedFederation,

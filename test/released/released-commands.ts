@@ -7,12 +7,15 @@ import type { Test } from 'tap'
 import { repositoryFile } from '../support/vectors.js'
 
 export interface ReleasedCommand {
-  /** For example `['contacts', 'show']`. Empty for the program itself. */
+  /** The words of the command, such as `['contacts', 'show']`. Empty for the program itself. */
   readonly args: readonly string[]
   readonly options: readonly string[]
 }
 
-/** @param program the first word of its lines in the list, such as `node/main.js` */
+/**
+ * Returns the released commands of a program.
+ * @param program The first word of its lines in the list, such as `node/main.js`.
+ */
 export function releasedCommands(program: string): ReleasedCommand[] {
   const list = readFileSync(repositoryFile('test/fixtures/commands-f24a687.txt'), 'utf8')
   const commands = new Map<string, string[]>()

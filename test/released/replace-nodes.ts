@@ -9,8 +9,8 @@ import { currentVersion } from './earlier-version.js'
 import type { MixedFederation } from './mixed-federation.js'
 
 /**
- * @param users four clients, each with a registered name
- * @param halfway runs while two nodes of each version are up
+ * @param users Four clients, each with a registered name.
+ * @param halfway Runs while two nodes of each version are up.
  */
 export async function replaceNodes(
   t: Test,

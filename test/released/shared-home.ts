@@ -1,4 +1,4 @@
-/** One version keeps a home open while commands of the other version use it, as happens during an upgrade. */
+/** One version keeps a data directory open while commands of the other version use it, as happens during an upgrade. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
@@ -34,7 +34,8 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
   await bob.register('bob')
 
   async function share(t: Test, name: string, holder: Version, guest: Version): Promise<void> {
-    // The holder creates the home, because an earlier version may refuse a home of a later one.
+    // The version that keeps the data directory open also creates it, because an older version may refuse one from a
+    // newer version.
     const home = join(folder.path, name)
     const mixnet = await addClient()
     const owner = await holder.library.openRookery({ home, passphrase, invite, mixnet })
@@ -74,7 +75,7 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
       exitCode: 0,
       stdout: /owner keys +1/,
     })
-    await t.test('the chat runs in the terminal of the guest', { skip: noTerminal }, async (t) => {
+    await t.test('the chat runs in the terminal of the calling command', { skip: noTerminal }, async (t) => {
       const steps = [
         { when: 'Write here', type: 'typed here\r' },
         { when: 'typed here  stored', type: '/quit\r' },
@@ -95,6 +96,6 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
     })
   }
 
-  await t.test('the current version holds it', (t) => share(t, 'ann', currentVersion, earlier))
-  await t.test('the earlier version holds it', (t) => share(t, 'ada', earlier, currentVersion))
+  await t.test('the current version has the data directory open', (t) => share(t, 'ann', currentVersion, earlier))
+  await t.test('the older version has the data directory open', (t) => share(t, 'ada', earlier, currentVersion))
 }

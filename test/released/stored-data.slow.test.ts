@@ -1,6 +1,6 @@
 /**
- * The clusters that released versions have stored start with the current build, and their users continue to chat, from homes
- * on disk and in a browser. stored-data.test.ts and stored-pages.test.ts check everything that needs no network.
+ * The clusters that released versions have stored start with the current build, and their users continue to chat, from
+ * data on disk and in a browser. stored-data.test.ts and stored-pages.test.ts check everything that needs no network.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
@@ -64,7 +64,8 @@ async function startCluster(t: Test, data: StoredData): Promise<ClusterOverview>
 }
 
 async function checkHomes(t: Test, version: StoredVersion, data: StoredData, apiUrl: string) {
-  // A home knows the nym-api by its port. It needs another address only if some program has taken that port.
+  // A data directory stores the URL of nym-api with its port. It needs another URL only if some program has taken that
+  // port.
   const hasMoved = apiUrl !== data.text('api.txt')
   const open = async (name: string): Promise<Rookery> => {
     const rookery = await openRookery({
@@ -171,7 +172,10 @@ async function checkPages(t: Test, version: StoredVersion, data: StoredData, url
   t.strictSame([...paula.faults, ...karl.faults], [], 'no page reported an error')
 }
 
-/** Scrolls the open chat to its beginning, which loads the earlier messages. @returns its numbered texts, sorted */
+/**
+ * Scrolls the open chat to its beginning, which loads the earlier messages.
+ * @returns The texts of its numbered messages, sorted.
+ */
 async function numberedTexts(t: Test, user: ChatUser): Promise<string[]> {
   const earlier = user.page.getByRole('button', { name: 'Earlier messages' })
   const beginning = user.page.getByText('This is the beginning')
@@ -193,12 +197,12 @@ async function numberedTexts(t: Test, user: ChatUser): Promise<string[]> {
 }
 
 for (const version of storedVersions) {
-  t.test(`the cluster of ${version}`, async (t) => {
+  t.test(`the stored cluster of ${version} starts with the current build`, async (t) => {
     const data = unpack(t, version)
     const { mixnet, web = '' } = await startCluster(t, data)
-    await t.test('homes on disk', (t) => checkHomes(t, version, data, mixnet.apiUrl))
+    await t.test('users with data on disk continue to chat', (t) => checkHomes(t, version, data, mixnet.apiUrl))
     if (version === 'cc96a1a') return
-    await t.test('homes in a browser', { skip: noBrowser }, (t) =>
+    await t.test('users with data in a browser continue to chat', { skip: noBrowser }, (t) =>
       checkPages(t, version, data, web),
     )
   })

@@ -1,6 +1,6 @@
 /**
- * The current build reads the homes, name stores and backups that released versions have written. Nothing here needs a
- * network; stored-data.slow.test.ts starts the stored clusters.
+ * The current build reads the data directories, name stores and backups that released versions have written. Nothing
+ * here needs a network; stored-data.slow.test.ts starts the stored clusters.
  */
 import { createReadStream, readFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
@@ -14,7 +14,10 @@ import { textsIn } from './texts.js'
 
 const cheapScrypt = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
-/** The texts in the home of alice, by contact name or group title. Her backup was made before the last direct message. */
+/**
+ * The message texts in alice's backup, by contact name or group title. The backup was made before the last direct
+ * message.
+ */
 const backedUpChats = {
   cc96a1a: { '@bob': ['Hello Bob, grüße ✓', 'Hello Alice'], Walks: ['To the lake?'] },
   '2cf1d87': { '@bob': ['Hello Bob, grüße ✓', 'Hello Alice.'], Lake: ['To the lake?'] },
@@ -36,7 +39,7 @@ async function chatsOf(rookery: Rookery): Promise<Record<string, string[]>> {
   return chats
 }
 
-/** Checks what f24a687 was the first release to store in a home. */
+/** Checks the kinds of data that f24a687 was the first release to store in a data directory. */
 async function checkNewerContent(t: Test, data: StoredData, alice: Rookery): Promise<void> {
   const conversations = await alice.conversations()
   const pinned = conversations.filter(({ isPinned }) => isPinned).map(({ key }) => key)
@@ -62,18 +65,18 @@ async function checkNewerContent(t: Test, data: StoredData, alice: Rookery): Pro
 }
 
 for (const version of storedVersions) {
-  t.test(`data of ${version}`, async (t) => {
+  t.test(`reads the data of ${version}`, async (t) => {
     const data = unpack(t, version)
     const chats = backedUpChats[version]
 
-    await t.test('a home', async (t) => {
+    await t.test('opens a data directory', async (t) => {
       const alice = await openOffline(t, data, 'home-alice', 'alice')
       const direct = [...chats['@bob'], 'This one waits for you.']
       t.strictSame(await chatsOf(alice), { ...chats, '@bob': direct })
       if (version === 'f24a687') await checkNewerContent(t, data, alice)
     })
 
-    await t.test('a backup of a home', async (t) => {
+    await t.test('restores the backup of a data directory', async (t) => {
       const passphrase = data.text('pass.txt')
       const { devices } = await restoreHome(
         { home: data.path('home-new'), passphrase, scryptCost: cheapScrypt },
@@ -87,7 +90,7 @@ for (const version of storedVersions) {
       t.strictSame(await chatsOf(await openOffline(t, data, 'home-new', 'alice')), chats)
     })
 
-    await t.test('the certificates of every node', async (t) => {
+    await t.test('verifies the certificates of every node', async (t) => {
       for (const node of ['node-1', 'node-2', 'node-3', 'node-4', 'mirror-1']) {
         const args = ['verify', '--json', '--data', data.path('fed', node)]
         const { exitCode, stdout, stderr } = await runNodeCommand(currentVersion, args)
@@ -97,7 +100,7 @@ for (const version of storedVersions) {
     })
 
     if (version === 'cc96a1a') return
-    await t.test('a backup of a node', async (t) => {
+    await t.test('restores the backup of a node', async (t) => {
       const { exitCode, stderr } = await runNodeCommand(currentVersion, [
         ...['restore', data.path('backup-node-2.rookery'), '--data', data.path('restored')],
         ...['--passphrase-file', data.path('pass.txt')],

@@ -17,7 +17,10 @@ export interface StoredData {
   text(file: string): string
 }
 
-/** The copy is removed at the end of the test. Its path is short enough for Unix sockets, unlike that of `t.testdir`. */
+/**
+ * Unpacks a copy that is removed at the end of the test. Its path is short enough for Unix sockets, unlike that of
+ * `t.testdir`.
+ */
 export function unpack(t: Test, version: StoredVersion): StoredData {
   const folder = temporaryFolder('rookery-released-')
   t.teardown(folder.remove)

@@ -21,7 +21,7 @@ import {
 import { numbered, orderGroup } from '../node/support/numbered-messages.js'
 import { repositoryFile } from '../support/vectors.js'
 
-t.test('messages.sqlite of f24a687', async (t) => {
+t.test('a node reads messages.sqlite of f24a687', async (t) => {
   const path = join(temporaryDirectory(t), 'messages.sqlite')
   copyFileSync(repositoryFile('test/fixtures/messages-f24a687.sqlite'), path)
   const box = openTestMailboxes(t, { path })

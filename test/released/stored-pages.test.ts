@@ -19,7 +19,10 @@ import { useFakeBrowser } from './fake-browser.js'
 import { longChat, type StoredData, unpack } from './stored-data.js'
 import { textsIn } from './texts.js'
 
-/** Fills a fake browser with the storage of a user. @returns the name of the home in it */
+/**
+ * Fills a fake browser with the storage of a user.
+ * @returns The name under which the user's data is stored there.
+ */
 async function loadBrowser(t: Test, data: StoredData, name: string): Promise<string> {
   useFakeBrowser(t)
   const storage = readPageStorage(data.path(`page-${name}.json.gz`))
@@ -29,7 +32,7 @@ async function loadBrowser(t: Test, data: StoredData, name: string): Promise<str
   return currentHome(bytesToHex(federationId).slice(0, 16))
 }
 
-/** Opens a home as the page does while it is offline. */
+/** Opens a user's stored data as the page does while it is offline. */
 async function openOffline(t: Test, home: string, passphrase = '') {
   const secret = await unlockedSecret(home, passphrase)
   const place = await openPageHome({ name: home, passphrase: secret })
@@ -44,7 +47,10 @@ async function searchIndexRows(): Promise<unknown[]> {
   return stores.filter(({ name }) => name === 'texts').flatMap(({ rows }) => rows)
 }
 
-/** Reads a conversation through the search index. @returns its texts, oldest first */
+/**
+ * Reads a conversation through the search index.
+ * @returns Its message texts, oldest first.
+ */
 async function indexedTexts(rookery: Rookery, conversation: string): Promise<string[]> {
   const all: { readonly place: number; readonly text: string }[] = []
   for (let before = Number.MAX_SAFE_INTEGER; before > 0; ) {
@@ -77,7 +83,7 @@ async function checkSharedChats(t: Test, rookery: Rookery, contact: string): Pro
   t.strictSame(await textsIn(rookery, groups[0]?.key ?? ''), ['Who has the keys?', 'I have them.'])
 }
 
-t.test('a browser without a passphrase', async (t) => {
+t.test('reads browser storage without a passphrase', async (t) => {
   const home = await loadBrowser(t, unpack(t, 'f24a687'), 'paula')
   const storedIndex = await searchIndexRows()
   t.equal(await isLocked(home), false)
@@ -106,11 +112,11 @@ t.test('a browser without a passphrase', async (t) => {
 
   t.ok(storedIndex.length > 0, 'the browser has a search index')
   t.strictSame(await indexedTexts(rookery, '@carol'), longHistory)
-  // A block that cannot be read is rebuilt silently, and would then be sealed with a new nonce.
+  // A block that cannot be read is rebuilt silently, and would then be encrypted with a new nonce.
   t.strictSame(await searchIndexRows(), storedIndex, 'the stored index was used')
 })
 
-t.test('a browser with a passphrase', async (t) => {
+t.test('reads browser storage with a passphrase', async (t) => {
   const data = unpack(t, 'f24a687')
   const home = await loadBrowser(t, data, 'karl')
   t.equal(await isLocked(home), true)

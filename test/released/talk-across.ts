@@ -10,7 +10,7 @@ export interface Participants {
   readonly current: { readonly page: ChatUser; readonly client: Rookery }
 }
 
-/** Registers paul on the earlier page and petra on the current one, and lets everybody talk. */
+/** Registers paul on the older page and petra on the current one, and lets all participants exchange messages. */
 export async function talkAcross(t: Test, { earlier, current }: Participants): Promise<void> {
   const [paul, petra] = [earlier.page, current.page]
   await Promise.all([paul.register('paul'), petra.register('petra')])
@@ -27,7 +27,7 @@ export async function talkAcross(t: Test, { earlier, current }: Participants): P
     t.strictSame(await petra.texts(), ['hello petra', 'hello paul'])
   })
 
-  await t.test('the earlier page shows a picture and an edit', async (t) => {
+  await t.test('the older page shows a picture and an edit', async (t) => {
     const { page } = petra
     const buffer = await drawnPicture(page, 400, 300)
     await page

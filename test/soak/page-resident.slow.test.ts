@@ -1,4 +1,7 @@
-/** A soak's user on the chat page says her texts, takes what comes, and reports both as they were said. */
+/**
+ * A simulated user of the soak test sends its planned messages on the chat page, receives others, and reports both
+ * accurately.
+ */
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { serveSite } from '../../client/web/serve-site.js'
@@ -10,14 +13,14 @@ import { skip } from '../support/chromium.js'
 
 const texts: readonly PlannedText[] = [
   { to: 'bob', kind: 'pair', text: '0 by user-1: la la' },
-  // The page folds it.
+  // The page collapses a message this long.
   { to: 'bob', kind: 'pair', text: '1 by user-1:'.padEnd(3_000, ' la') },
   { to: 'group-1', kind: 'group', text: '2 by user-1: la' },
 ]
 const group = { title: 'group-1', members: ['bob', 'user-1'] }
 const patienceMs = 240_000
 
-t.test('a user on the page', { skip }, async (t) => {
+t.test('a simulated user on the page sends, receives and reports messages', { skip }, async (t) => {
   const cluster = await startCluster({ users: ['bob'] })
   t.teardown(() => cluster.close())
   const { invite, mixnet, users } = cluster
@@ -42,7 +45,10 @@ t.test('a user on the page', { skip }, async (t) => {
   t.strictSame(resident.warnings, [])
 })
 
-/** @throws Error with all that her page shows */
+/**
+ * Polls until the condition holds.
+ * @throws Error On timeout, with everything that the user's page shows.
+ */
 async function until(resident: PageResident, what: string, isSo: () => boolean): Promise<void> {
   const endMs = Date.now() + patienceMs
   while (!isSo()) {

@@ -1,4 +1,7 @@
-/** A soak that finds nothing must have been able to find something: plans are what they claim, faults are seen. */
+/**
+ * A soak test that finds nothing is only convincing if it can find faults. These tests check its plans and its fault
+ * detection.
+ */
 import t from 'tap'
 import { makePlan, type SoakPlan, textsFor } from '../../tools/soak/plan.js'
 import { faultsOf, showFault, type UserReport } from '../../tools/soak/verdict.js'
@@ -6,7 +9,7 @@ import { containing, matches } from '../support/matches.js'
 
 const wishes = { users: 10, messages: 400, seed: 'a', nodes: 4 }
 
-t.test('a plan is drawn from its seed alone, and every text is another one', async (t) => {
+t.test('a plan depends only on its seed, and all its messages are distinct', async (t) => {
   const plan = makePlan(wishes)
   t.strictSame(makePlan(wishes), plan)
   t.notSame(makePlan({ ...wishes, seed: 'b' }), plan)
@@ -30,7 +33,7 @@ t.test('a plan is drawn from its seed alone, and every text is another one', asy
   t.strictSame(homes.slice(0, 5), [[0], [1, 2], [2], [3, 0], [0]])
 })
 
-t.test('people who send pictures say the same texts', async (t) => {
+t.test('adding pictures does not change the planned texts', async (t) => {
   const textsOf = (plan: SoakPlan) => plan.users.flatMap((user) => user.texts)
   const all = textsOf(makePlan({ ...wishes, hasPictures: true }))
   const pictures = all.filter(({ hasPicture }) => hasPicture)
@@ -41,7 +44,7 @@ t.test('people who send pictures say the same texts', async (t) => {
   )
 })
 
-/** As it is when all went well. */
+/** Returns the reports of a run without faults. */
 function perfect(plan: SoakPlan): UserReport[] {
   return plan.users.map(({ name, texts }) => ({
     name,
@@ -50,7 +53,7 @@ function perfect(plan: SoakPlan): UserReport[] {
   }))
 }
 
-t.test('a text of a group is due to all other members, of a pair to the other', async (t) => {
+t.test('a message is expected at all other members of its group or direct conversation', async (t) => {
   const plan = makePlan(wishes)
   const due = plan.users.reduce((sum, { name }) => sum + textsFor(plan, name).size, 0)
   const inGroups = plan.users.flatMap(({ texts }) => texts).filter(({ kind }) => kind === 'group')
@@ -77,7 +80,7 @@ const spoilt: [kind: string, spoil: Spoil][] = [
 ]
 
 for (const [kind, spoil] of spoilt) {
-  t.test(`${kind}: seen once, at its user`, async (t) => {
+  t.test(`the fault ${kind} is reported once, for the affected user`, async (t) => {
     const plan = makePlan(wishes)
     const [first, ...others] = perfect(plan)
     if (first === undefined) throw new Error('A user.')
@@ -91,7 +94,7 @@ for (const [kind, spoil] of spoilt) {
   })
 }
 
-t.test('whoever reports nothing misses everything', async (t) => {
+t.test('a user without a report counts as missing every message', async (t) => {
   const plan = makePlan(wishes)
   const [, ...others] = perfect(plan)
   const faults = faultsOf(plan, others)

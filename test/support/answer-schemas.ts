@@ -1,4 +1,4 @@
-/** Makes client/rpc/server/answer-schemas.ts: the types of all answers of `rookery serve`, as JSON Schema. */
+/** Generates client/rpc/server/answer-schemas.ts, which holds the result types of `rookery serve` as JSON Schema. */
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript-5'
 import { repositoryFile } from './vectors.js'
@@ -12,7 +12,7 @@ interface Schema {
 
 const nothing: Schema = { not: {} }
 
-/** The source of the module. */
+/** Returns the source of the generated module. */
 export function makeAnswerSchemas(): string {
   const program = ts.createProgram([typesFile], {
     module: ts.ModuleKind.NodeNext,
@@ -30,7 +30,7 @@ export function makeAnswerSchemas(): string {
   if (module === undefined) throw new Error(`${typesFile} exports nothing`)
   const types = checker.getExportsOfModule(module)
   const schemas = createSchemas(checker)
-  /** Of each property of a type that the module exports. */
+  /** Returns the name and type of each property of a type that the module exports. */
   const schemasOf = (name: string) => {
     const type = types.find((one) => one.name === name)
     if (type === undefined) throw new Error(`There is no type ${name}`)
@@ -65,7 +65,7 @@ export function makeAnswerSchemas(): string {
 function createSchemas(checker: ts.TypeChecker) {
   const names = new Map<string, string>()
 
-  /** @param where for who has to find a type that is no JSON */
+  /** @param where The location of the type, for the error about a type that JSON cannot represent. */
   function of(type: ts.Type, where: string): Schema {
     const schema = plainSchema(type, where)
     const name = names.get(JSON.stringify(schema))
@@ -97,7 +97,7 @@ function createSchemas(checker: ts.TypeChecker) {
 
   function unionSchema(types: readonly ts.Type[], where: string): Schema {
     const there = types.filter(({ flags }) => !(flags & ts.TypeFlags.Undefined))
-    // An empty list is a list of whatever it is elsewhere.
+    // Drop the type of an empty list, which the other list types of the union already cover.
     const schemas = there.map((one) => of(one, where)).filter(({ items }) => items !== nothing)
     const distinct = [...new Map(schemas.map((one) => [JSON.stringify(one), one])).values()]
     const values = distinct.map((one) => one.enum)
@@ -107,7 +107,7 @@ function createSchemas(checker: ts.TypeChecker) {
     }
     if (isEnum) return { enum: values.flat().sort() }
     const texts = distinct.map((one) => JSON.stringify(one)).sort()
-    // The compiler orders them by what it has seen first.
+    // The variants are sorted, because the compiler orders them by which it has seen first.
     return texts.length === 1 ? { ...distinct[0] } : { anyOf: texts.map((one) => JSON.parse(one)) }
   }
 
@@ -136,7 +136,7 @@ function createSchemas(checker: ts.TypeChecker) {
 
   return {
     of,
-    /** Wherever the same comes from now on, its name stands. */
+    /** Names a schema, so that all later occurrences of it become references. */
     name(name: string, type: ts.Type): Schema {
       const schema = plainSchema(type, name)
       names.set(JSON.stringify(schema), name)
@@ -149,7 +149,7 @@ function isUndefined({ flags }: ts.Type): boolean {
   return (flags & ts.TypeFlags.Undefined) !== 0
 }
 
-/** Bytes, dates and maps are objects that JSON has not. */
+/** Whether a type is a platform object that JSON cannot represent, such as bytes, a date or a map. */
 function isOfPlatform(type: ts.Type): boolean {
   return (type.getSymbol()?.declarations ?? []).some(
     (one) =>

@@ -1,4 +1,4 @@
-/** `rookery-cluster up`, of any version, as a child of a test: it ends when the test does, however that comes about. */
+/** Runs `rookery-cluster up` of any version as a child process, which ends with the test, however the test ends. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import process from 'node:process'
@@ -11,13 +11,13 @@ interface Test {
 }
 
 /**
- * Resolves when it is ready.
- * @param program path of `dist/tools/cluster/main.js`
- * @throws Error with what it said, when it ends before
+ * Starts the cluster, and resolves when it is ready.
+ * @param program The path of `dist/tools/cluster/main.js`.
+ * @throws Error With its output, if it exits before it is ready.
  */
 export async function clusterUp(t: Test, program: string, args: readonly string[]): Promise<void> {
   const words = [`--import=${withParent}`, program, 'up', '--json', ...args]
-  // Nothing is written to its stdin, whose end tells it that we are gone.
+  // Nothing is written to the child's stdin. When that pipe closes, the child knows that the test has ended.
   const child = spawn(process.execPath, words, { stdio: ['pipe', 'pipe', 'pipe'] })
   const ended = once(child, 'close')
   let said = ''

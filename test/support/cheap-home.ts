@@ -1,10 +1,13 @@
-/** Homes for tests that are not about the cost of scrypt. At the default cost, each unlocking takes half a second. */
+/**
+ * Data directories for tests that are not about the cost of scrypt. At the default cost, each unlock takes half a
+ * second.
+ */
 import type { ScryptCost } from '../../client/store/cipher.js'
 import { openHome } from '../../client/store/home.js'
 
 export const scryptCost: ScryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
-/** Creates a home that is cheap to unlock, whichever program opens it later. */
+/** Creates a data directory that is cheap to unlock, whichever program opens it later. */
 export async function createCheapHome(
   folder: string,
   passphrase: string,
@@ -13,7 +16,7 @@ export async function createCheapHome(
   const home = openHome({ folder, create: true, passphrase: async () => passphrase, scryptCost })
   try {
     home.saveSettings(settings)
-    // A home stores the cost when it is first unlocked, not when it is created.
+    // A data directory stores the cost when it is first unlocked, not when it is created.
     await home.keys.unlock()
   } finally {
     home.close()

@@ -1,10 +1,10 @@
-/** Whether there is a browser for tests. */
+/** Detects whether a browser is available for tests. */
 import { existsSync } from 'node:fs'
 import { browserPath } from '../../tools/bench/chromium.js'
 
 export { browserOptions } from '../../tools/bench/chromium.js'
 
-/** For `t.test`: why a test that needs it is skipped, or false. */
+/** The `skip` option of `t.test` for tests that need Chromium: the reason to skip them, or false. */
 export const skip = existsSync(browserPath)
   ? false
   : `no Chromium at ${browserPath} (set ROOKERY_CHROMIUM)`

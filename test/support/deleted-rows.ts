@@ -6,7 +6,10 @@ import type Database from 'better-sqlite3'
 const rows = 4_000
 const prefix = 'row-'
 
-/** Adds about 6 MB of rows in scattered order, and deletes every other one. @returns the keys of the deleted rows */
+/**
+ * Adds about 6 MB of rows in scattered order, and deletes every other one.
+ * @returns The keys of the deleted rows.
+ */
 export function deleteSome(database: Database.Database): ReadonlySet<string> {
   database.exec(`CREATE TABLE IF NOT EXISTS samples (
     key TEXT PRIMARY KEY, flag INTEGER, content BLOB) WITHOUT ROWID`)
@@ -27,7 +30,7 @@ export function deleteSome(database: Database.Database): ReadonlySet<string> {
   return deleted
 }
 
-/** Returns how many of the rows have a piece in the file. */
+/** Returns how many of these rows have left a trace in the file. */
 export function countTraces(path: string, keys: ReadonlySet<string>): number {
   const found = readFileSync(path, 'latin1').match(new RegExp(`${prefix}[0-9a-f]{16}`, 'g'))
   return [...new Set(found)].filter((key) => keys.has(key)).length

@@ -1,6 +1,6 @@
 /**
- * Federations for tests: every key comes from a label, so runs repeat byte for byte. Signs with the
- * portable implementation, whose P-256 signatures are deterministic (RFC 6979).
+ * Federations for tests. Every key is derived from a label, so runs repeat byte for byte. Signing uses the portable
+ * implementation, whose P-256 signatures are deterministic (RFC 6979).
  */
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
@@ -34,7 +34,7 @@ import {
 } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 
-/** Bytes of a label: 32, or up to 64. */
+/** Derives bytes from a label: 32 by default, and at most 64. */
 export function labelBytes(label: string, length = 32): Uint8Array {
   if (length > 64) throw new RangeError('A label gives at most 64 bytes')
   return sha512(asciiBytes(label)).slice(0, length)
@@ -44,7 +44,7 @@ export function testSigner(label: string): Signer {
   return ed25519Signer(sha256(asciiBytes(label)))
 }
 
-/** The secret scalar behind `testOwner`. */
+/** Returns the private scalar of `testOwner`. */
 export function testOwnerKey(label: string): Uint8Array {
   return p256PrivateKey(labelBytes(label, 48))
 }
@@ -66,7 +66,7 @@ export const testTimeMs = 1_795_228_759_123
 export interface TestMember {
   readonly label: string
   readonly node: Signer
-  /** One key per epoch. */
+  /** Returns the member's voting key for an epoch. */
   voting(epoch: number): Signer
 }
 
@@ -81,7 +81,7 @@ export function testMember(label: string): TestMember {
 export interface TestFederation {
   readonly federationId: Uint8Array
   readonly chain: ManifestChain
-  /** Of the newest epoch, in the manifest's order. */
+  /** The members of the newest epoch, in the order of the manifest. */
   readonly members: readonly TestMember[]
 }
 
@@ -93,7 +93,7 @@ function memberOf(member: TestMember, epoch: number) {
   }
 }
 
-/** A federation of n members in epoch 0. */
+/** Creates a federation of `memberCount` members in epoch 0. */
 export function testFederation(
   memberCount: number,
   policy: Policy = testPolicy,
@@ -113,7 +113,7 @@ export function testFederation(
   return { federationId, chain: openGenesis(genesis, federationId, portableSignatures), members }
 }
 
-/** Proofs that the first q members (or those given) of an epoch cast this vote, each in a batch of its own. */
+/** Returns proofs that the members in `voters` have cast this vote, each in a batch of its own. */
 export function testProofs(
   vote: Vote,
   members: readonly TestMember[],
@@ -132,12 +132,12 @@ export function testProofs(
   })
 }
 
-/** 0 to q-1 of the newest epoch. */
+/** Returns the member indexes 0 to q-1 of the newest epoch, which form a quorum. */
 export function testVoters(chain: ManifestChain): number[] {
   return Array.from({ length: newestOf(chain).manifest.quorum }, (_, i) => i)
 }
 
-/** Approves and decides the next epoch's manifest; of its content only what is given differs. */
+/** Returns the approved and decided manifest of the next epoch. `content` overrides its defaults. */
 export function nextManifest(
   { federationId, chain, members }: TestFederation,
   nextMembers: readonly TestMember[],
@@ -174,7 +174,7 @@ function manifestVote(newest: Manifest, next: Manifest): Vote {
   }
 }
 
-/** The federation one epoch later. */
+/** Returns the federation one epoch later. */
 export function extendFederation(
   federation: TestFederation,
   nextMembers: readonly TestMember[] = federation.members,
@@ -184,7 +184,7 @@ export function extendFederation(
   return { ...federation, chain, members: nextMembers }
 }
 
-/** A first claim of a name; of its content only what is given differs. */
+/** Returns the content of a first claim of a name. `content` overrides its defaults. */
 export function claimContent(
   { federationId, chain, members }: TestFederation,
   name: string,
@@ -206,7 +206,7 @@ export function claimContent(
   }
 }
 
-/** Signed by `testOwner('owner of <name>')`. */
+/** Returns a claim of a name, signed by `testOwner('owner of <name>')`. */
 export function claimName(
   federation: TestFederation,
   name: string,
@@ -215,7 +215,7 @@ export function claimName(
   return signRegistration(claimContent(federation, name, content), testOwner(`owner of ${name}`), 0)
 }
 
-/** Decided in round 0 of the newest epoch by its first q members. */
+/** Certifies a registration by the first q members of the newest epoch, by default in round 0. */
 export function certify(
   { chain, members }: TestFederation,
   registration: Registration,

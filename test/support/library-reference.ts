@@ -1,4 +1,4 @@
-/** Makes docs/library-reference.md: what programs can import, with the comments that stand beside it in the source. */
+/** Generates docs/library-reference.md from the exports of the library and their comments in the source. */
 import ts from 'typescript-5'
 import { isOurs, type PackageTypes, packageTypes } from './package-types.js'
 import { repositoryFile } from './vectors.js'
@@ -42,7 +42,7 @@ export function makeLibraryReference(types: PackageTypes = packageTypes()): stri
   return `${[head, ...texts].join('\n\n')}\n`
 }
 
-/** What everybody begins with, what can be called, and then the types. */
+/** Orders the exports: the main entry points first, then other values, and then types. */
 function byKindAndName(one: Export, other: Export): number {
   const rank = ({ name, symbol }: Export) => {
     if (['openRookery', 'Rookery'].includes(name)) return 0
@@ -60,7 +60,10 @@ function exportText({ name, symbol }: Export, checker: ts.TypeChecker): string {
   return [`### ${name}`, text, ...said].filter((one) => one !== '').join('\n\n')
 }
 
-/** Undefined: it has none, and is shown as it is written. */
+/**
+ * Returns the public members of an interface or class. Undefined for any other declaration, which is shown as it is
+ * written.
+ */
 function membersOf(declaration: ts.Declaration): readonly ts.Declaration[] | undefined {
   if (!ts.isInterfaceDeclaration(declaration) && !ts.isClassDeclaration(declaration))
     return undefined
@@ -91,7 +94,7 @@ function memberLines(members: readonly ts.Declaration[], checker: ts.TypeChecker
   return lines.length === 0 ? [] : [lines.join('\n')]
 }
 
-/** In one line, without the words that say nothing to its users. */
+/** Returns a declaration on one line, without comments and without modifiers that do not matter to its users. */
 function signature(declaration: ts.Declaration): string {
   return declaration
     .getText()
@@ -107,7 +110,7 @@ function codeBlock(declaration: ts.Declaration): string {
   return `\`\`\`ts\n${text}\n\`\`\``
 }
 
-/** As one paragraph. */
+/** Returns the doc comment of a symbol, with its tags, as one paragraph. */
 function commentText(symbol: ts.Symbol, checker: ts.TypeChecker): string {
   const tags = symbol.getJsDocTags(checker).map(({ name, text }) => {
     const said = ts.displayPartsToString(text)

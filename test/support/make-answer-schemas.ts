@@ -1,4 +1,4 @@
-/** Writes client/rpc/server/answer-schemas.ts. Run it when `rookery serve` answers something else than before. */
+/** Writes client/rpc/server/answer-schemas.ts. Run it when a result type of `rookery serve` changes. */
 import { writeFileSync } from 'node:fs'
 import { makeAnswerSchemas, schemasFile } from './answer-schemas.js'
 

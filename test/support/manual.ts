@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { repositoryFile } from './vectors.js'
 
-/** The JavaScript example of a page that has these words. @throws Error when there is none */
+/**
+ * Returns the JavaScript example on a page of the manual that contains the given text.
+ * @throws Error If there is none.
+ */
 export function exampleOf(page: string, words: string): string {
   const text = readFileSync(repositoryFile(page), 'utf8')
   const examples = [...text.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = '']) => code)

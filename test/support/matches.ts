@@ -30,7 +30,7 @@ export function containing(text: string): RegExp {
   return new RegExp(text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'))
 }
 
-/** Describes each place at which a value does not match a pattern. */
+/** Describes each mismatch between a value and a pattern, with its path. */
 export function mismatches(actual: unknown, pattern: unknown, path = 'value'): string[] {
   const differs = () => [`${path} is ${show(actual)}, expected ${show(pattern)}`]
   if (Array.isArray(pattern)) {

@@ -16,11 +16,14 @@ export interface MemoryFederation {
   readonly node: RunningNode
   /** The transports of the in-memory mixnet. */
   readonly ways: Ways
-  /** The settings of a home that has joined. A program that opens it without `ways` reaches no mixnet. */
+  /**
+   * The settings of a data directory that has joined this federation. A program that opens it without `ways` reaches no
+   * mixnet.
+   */
   readonly settings: Readonly<Record<string, string>>
   /** Opens a device, by default a new one that stores nothing on disk. It is closed when the test ends. */
   open(place?: Place, options?: CommonOptions): Promise<Rookery>
-  /** Opens a device whose home is this folder, which is created if it does not exist. */
+  /** Opens a device with this folder as its data directory, which is created if it does not exist. */
   openFolder(folder: string, passphrase: string, options?: CommonOptions): Promise<Rookery>
   /** Opens a new device and registers the name on it. */
   register(name: string): Promise<Rookery>

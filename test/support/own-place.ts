@@ -1,4 +1,4 @@
-/** A Rookery whose place a test has at hand, as the library does not give it. */
+/** Opens a Rookery on storage that the test holds itself, because the library does not expose its storage. */
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import type { Place } from '../../client/library/homes/storage-location.js'
 import type { Rookery } from '../../client/library/rookery.js'
@@ -6,7 +6,7 @@ import { openCarrier, openSeparateCarrier } from '../../client/mixnet/open-carri
 import { parseInvite } from '../../proto/invites/invite.js'
 import type { TestCluster } from '../../tools/testing/index.js'
 
-/** The place outlives it. */
+/** Opens a Rookery on the given storage, which stays open when the Rookery is closed. */
 export function openIn(
   place: Place,
   { invite, mixnet: { kind, apiUrl } }: Pick<TestCluster, 'invite' | 'mixnet'>,

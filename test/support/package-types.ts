@@ -1,4 +1,4 @@
-/** What programs can import from the package, as its types say it. */
+/** Reads from the type declarations what programs can import from the package. */
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript-5'
@@ -8,9 +8,9 @@ const pathOf = (path: string) => fileURLToPath(repositoryFile(path))
 
 export interface PackageTypes {
   readonly checker: ts.TypeChecker
-  /** By the entry of package.json that leads to them: `.`, `./browser` and so on. */
+  /** The declaration file of each entry in the `exports` of package.json: `.`, `./browser` and so on. */
   readonly entries: readonly { readonly entry: string; readonly source: ts.SourceFile }[]
-  /** Everything that an entry exports, by its name there. */
+  /** Returns everything that an entry exports, with the exported names. */
   exportsOf(source: ts.SourceFile): readonly { readonly name: string; readonly symbol: ts.Symbol }[]
 }
 
@@ -51,7 +51,7 @@ export function packageTypes(): PackageTypes {
   }
 }
 
-/** Declared in this project: everybody has the members of a string. */
+/** Whether a symbol is declared in this project, unlike built-in members such as those of a string. */
 export function isOurs(symbol: ts.Symbol): boolean {
   return (symbol.declarations ?? []).some((one) => {
     const { fileName } = one.getSourceFile()

@@ -1,6 +1,7 @@
 /**
- * What a page keeps in its browser, as a value: IndexedDB and localStorage. It can be read from one browser and written
- * to another, or to fake-indexeddb. Files of it are JSON in gzip, with bytes as client/store/bytes-json.ts writes them.
+ * Represents a page's browser storage (IndexedDB and localStorage) as a value. It can be read from one browser and
+ * written to another, or to fake-indexeddb. It is saved as gzipped JSON, with bytes encoded as in
+ * client/store/bytes-json.ts.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { gunzipSync, gzipSync } from 'node:zlib'
@@ -24,7 +25,7 @@ export interface PageStorage {
   readonly localStorage: Readonly<Record<string, string>>
 }
 
-/** Uses nothing of this file, so that a page can run it. */
+/** Reads all IndexedDB databases. It uses nothing else in this file, so that a page can run it. */
 export async function readDatabases(): Promise<StoredDatabase[]> {
   const settled = <T>(request: IDBRequest<T>) =>
     new Promise<T>((resolve, reject) => {
@@ -54,7 +55,10 @@ export async function readDatabases(): Promise<StoredDatabase[]> {
   return databases
 }
 
-/** Uses nothing of this file, either. None of the databases may be there. */
+/**
+ * Creates the given databases, none of which may exist yet. It uses nothing else in this file, so that a page can run
+ * it.
+ */
 export async function writeDatabases(databases: readonly StoredDatabase[]): Promise<void> {
   for (const { name, version, stores } of databases) {
     await new Promise<void>((resolve, reject) => {
@@ -78,17 +82,20 @@ export async function writeDatabases(databases: readonly StoredDatabase[]): Prom
   }
 }
 
-/** A file of the chat page that runs no program: what the page keeps stands still meanwhile. */
+/** A file of the chat site that runs no script, so the storage does not change while it is open. */
 const stillFile = 'icon.svg'
 
-/** Opens a tab that has the storage of the chat page at `url`, and runs nothing of it. */
+/** Opens a tab that has access to the storage of the chat page at `url`, without running that page. */
 async function stillPage(context: BrowserContext, url: string): Promise<Page> {
   const page = await context.newPage()
   await page.goto(new URL(stillFile, url).href)
   return page
 }
 
-/** @param context has no chat page open any more */
+/**
+ * Reads the storage of the chat page at `url`.
+ * @param context A browser context in which no chat page is open any more.
+ */
 export async function storageOf(context: BrowserContext, url: string): Promise<PageStorage> {
   const page = await stillPage(context, url)
   const databases = await page.evaluate(readDatabases)
@@ -97,14 +104,17 @@ export async function storageOf(context: BrowserContext, url: string): Promise<P
   return { databases, localStorage: Object.fromEntries(entries) }
 }
 
-/** @param context has never opened the chat page */
+/**
+ * Fills the storage of the chat page at `url`.
+ * @param context A browser context that has never opened the chat page.
+ */
 export async function fillStorage(
   context: BrowserContext,
   url: string,
   { databases, localStorage }: PageStorage,
 ): Promise<void> {
   const page = await stillPage(context, url)
-  // Its exact type is too deep for the compiler.
+  // The casts are needed because the exact type is too deep for the compiler.
   await page.evaluate(writeDatabases as (content: unknown) => Promise<void>, databases as unknown)
   await page.evaluate((entries) => {
     for (const [key, value] of entries) globalThis.localStorage.setItem(key, value)

@@ -1,4 +1,4 @@
-/** A poll of a test federation, with tickets and ballots for it, all made of labels. */
+/** Creates a poll of a test federation, with tickets and ballots for it. All keys are derived from labels. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import {
@@ -33,7 +33,7 @@ import { labelBytes, type TestFederation, testOwner } from './federation.js'
 
 export interface TestPoll {
   readonly file: PollFile
-  /** By member, then by day. */
+  /** The blind signers, indexed by member and then by day. */
   readonly signers: readonly (readonly BlindSigner[])[]
   readonly quorum: number
 }
@@ -42,7 +42,10 @@ export function manifestOf({ chain }: TestFederation): Manifest {
   return (chain.at(-1) ?? chain[0]).manifest
 }
 
-/** @param content what differs from a vote on a lake */
+/**
+ * Creates a poll, by default a vote about a lake.
+ * @param content Overrides for the default poll head.
+ */
 export function testPoll(
   federation: TestFederation,
   content: Partial<PollHeadContent> = {},
@@ -86,7 +89,10 @@ export function testPoll(
   }
 }
 
-/** @param by the members that sign it: a quorum, if it is to hold */
+/**
+ * Creates a ticket.
+ * @param by The members that sign it. They must form a quorum for the ticket to be valid.
+ */
 export function testTicket(poll: TestPoll, label: string, by?: readonly number[], day = 0): Ticket {
   const { file, signers, quorum } = poll
   const members = by ?? Array.from({ length: quorum }, (_, i) => i)
@@ -113,7 +119,10 @@ export function testBallot(
   return makeBallot(poll.file, testTicket(poll, label, by), choice, ticketSigner(label))
 }
 
-/** @param held by member */
+/**
+ * Creates the result file of a poll.
+ * @param held For each member, the ballots that it signs as holding.
+ */
 export function testResult(
   { members, chain }: TestFederation,
   poll: TestPoll,

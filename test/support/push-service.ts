@@ -1,23 +1,26 @@
-/** A push service as a browser's maker has one, on this machine: it notes who rings whom, and answers as it is told. */
+/**
+ * A local imitation of a browser's push service. It records each push request with its signer, and responds with the
+ * status that the test sets.
+ */
 import { createPublicKey, verify } from 'node:crypto'
 import { createServer, type IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
 export interface Push {
-  /** Below the origin. */
+  /** The path of the request, without the origin. */
   readonly path: string
   readonly headers: IncomingMessage['headers']
   readonly bodyBytes: number
-  /** P-256, SEC1 uncompressed, in base64url: who has signed that it may ring. */
+  /** The public key that signed the VAPID token: P-256, SEC1 uncompressed, in base64url. */
   readonly signer: string
-  /** What was signed. */
+  /** The signed claims of the VAPID token. */
   readonly claims: { readonly aud: string; readonly sub: string; readonly exp: number }
 }
 
 export interface PushServiceHere {
   readonly origin: string
   readonly pushes: readonly Push[]
-  /** What it answers from now on: 201 at first. */
+  /** The HTTP status of all further responses. It is 201 at first. */
   status: number
 }
 
@@ -33,7 +36,7 @@ export async function pushServiceHere(t: Test): Promise<PushServiceHere> {
     for await (const part of request) bodyBytes += part.length
     const { url: path = '', headers } = request
     pushes.push({ path, headers, bodyBytes, ...signed(headers.authorization ?? '') })
-    // Where it leads nobody may follow.
+    // The response names a redirect target, which a push relay must never follow.
     response
       .writeHead(service.status, { location: `${service.origin}/elsewhere` })
       .end('x'.repeat(99))
@@ -47,7 +50,10 @@ export async function pushServiceHere(t: Test): Promise<PushServiceHere> {
   return service
 }
 
-/** RFC 8292: a token that is signed by the key beside it. @throws Error for any other */
+/**
+ * Verifies a VAPID header (RFC 8292), whose token must be signed by the key beside it.
+ * @throws Error If the header is invalid.
+ */
 function signed(authorization: string): Pick<Push, 'signer' | 'claims'> {
   const [, header = '', claims = '', signature = '', signer = ''] =
     /^vapid t=([\w-]+)\.([\w-]+)\.([\w-]+), ?k=([\w-]+)$/.exec(authorization) ?? []

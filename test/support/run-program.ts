@@ -1,20 +1,20 @@
-/** Programs of this repository as their users run them: each is a process of its own. */
+/** Runs the programs of this repository as users do, each in its own process. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { repositoryFile } from './vectors.js'
 
 export interface Ended {
-  /** Null after a signal that ended it. */
+  /** The exit code, or null if a signal ended the process. */
   readonly code: number | null
   readonly stdout: string
   readonly stderr: string
 }
 
 /**
- * Starts a program and collects what it prints.
- * @param file of the repository, such as `dist/node/main.js`
- * @param nodeOptions of Node.js, before the program
+ * Starts a program and collects its output.
+ * @param file A path in the repository, such as `dist/node/main.js`.
+ * @param nodeOptions Options for Node.js, which go before the program.
  */
 export function startProgram(
   file: string,
@@ -37,7 +37,7 @@ export function startProgram(
   return { child, said, ended }
 }
 
-/** Runs a program to its end. */
+/** Runs a program to completion. */
 export async function runProgram(
   file: string,
   args: readonly string[],

@@ -1,6 +1,6 @@
 import type { Terminal } from '../../client/cli/terminal.js'
 
-/** For the command line of `rookery` in the process of a test: nobody reads or types there. */
+/** A terminal without input or output, for running the `rookery` command line in the process of a test. */
 export const silentTerminal: Terminal = {
   folder: '.',
   write: () => {},

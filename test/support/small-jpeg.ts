@@ -1,4 +1,4 @@
-/** A JPEG of one colour, as programs write it. */
+/** Returns a valid JPEG of one colour. */
 import jpeg from 'jpeg-js'
 
 export function smallJpeg(colour = 0x80, side = 64): Uint8Array {

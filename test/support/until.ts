@@ -1,11 +1,11 @@
 import { setTimeout } from 'node:timers/promises'
 
-/** This limit only turns a hang into a failure that names its place. It is far above what a busy machine needs. */
+/** This limit only turns a hang into a failure that names its condition. It is far above what a busy machine needs. */
 const limitMs = 120_000
 
 /**
  * Polls until the condition holds.
- * @throws Error if it does not hold within two minutes
+ * @throws Error If it does not hold within two minutes.
  */
 export async function until(
   condition: () => boolean | Promise<boolean>,

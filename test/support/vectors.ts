@@ -5,7 +5,9 @@ export function loadVectors(name: string): unknown {
   return JSON.parse(readFileSync(repositoryFile(`test/vectors/${name}.json`), 'utf8'))
 }
 
-/** A file of the repository, whether the caller runs as TypeScript source or compiled below dist/. */
+/**
+ * Returns the URL of a file in the repository, whether the caller runs as TypeScript source or compiled below dist/.
+ */
 export function repositoryFile(path: string): URL {
   const compiled = import.meta.url.includes('/dist/test/')
   return new URL(`${compiled ? '../../../' : '../../'}${path}`, import.meta.url)

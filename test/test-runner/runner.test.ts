@@ -65,7 +65,7 @@ t.test('a file fails if it leaves a handle open', async (t) => {
   matches(t, result, { counts: { pass: 1, fail: 1 }, lines: [/left a timer or a handle open/] })
 })
 
-t.test('a tier and paths select files', async (t) => {
+t.test('files are selected by tier and by path', async (t) => {
   const [fast, slow] = ['node/a.test.js', 'node/b.slow.test.js']
   const compiled = [fast, slow, 'node/a.test.js.map', 'node/helper.js']
   t.strictSame(selectFiles(compiled, 'fast', []).files, [fast])

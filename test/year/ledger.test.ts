@@ -1,4 +1,4 @@
-/** Whether a year would find a text that breaks its promise. */
+/** Tests that the ledger of the year simulation detects messages that break a guarantee. */
 import t from 'tap'
 import type { Conversation } from '../../client/messaging/events.js'
 import { undeliveredReasons } from '../../client/messaging/mail/undelivered-reasons.js'
@@ -32,7 +32,7 @@ const at = (days: number, ...devices: readonly string[]) => ({
   devices,
 })
 
-t.test('what is wrong with a text', (t) => {
+t.test('detects lost messages and false delivery states', (t) => {
   const cases: readonly [string, Parameters<typeof faultOf>, RegExp | undefined][] = [
     ['all is well', [{ shown: shownOn('a'), told: told('delivered') }, at(2, 'a'), 0], undefined],
     ['it is on its way', [{ shown: shownOn(), told: told('stored') }, at(1), 0], undefined],
@@ -133,7 +133,7 @@ t.test('what is wrong with a text', (t) => {
   t.end()
 })
 
-t.test('states never go back, but for a word of the home node', (t) => {
+t.test('delivery states never go back, unless only the home node reported them', (t) => {
   t.ok(mayFollow(told('waiting'), told('stored')))
   t.ok(mayFollow(told('delivered', 'its home node says so'), told('held')))
   t.ok(mayFollow(told('held'), told('delivered')))
@@ -143,7 +143,7 @@ t.test('states never go back, but for a word of the home node', (t) => {
   t.end()
 })
 
-t.test('what grows without need', (t) => {
+t.test('detects unnecessary growth of rows, timers and work', (t) => {
   const rows = { conversations: 5, states: 20, outbox: 20, history: 90_000 }
   t.equal(needlessRows(rows), undefined)
   t.equal(needlessRows({ ...rows, outbox: 21, states: 21 }), '21 rows in outbox, 21 rows in states')
@@ -164,7 +164,7 @@ t.test('what grows without need', (t) => {
   t.end()
 })
 
-t.test('a device that was away is asked when it is back', (t) => {
+t.test('a device that was offline is checked when it is back', (t) => {
   const faults: Fault[] = []
   const ledger = new Ledger((fault) => faults.push(fault))
   const written = { device: 'alice-1', conversation: '@bob', atMs: 0 }
@@ -191,7 +191,7 @@ t.test('a device that was away is asked when it is back', (t) => {
   t.end()
 })
 
-t.test('a ledger tells each fault once, also of what was settled long ago', (t) => {
+t.test('the ledger reports each fault once, even for messages that were settled long ago', (t) => {
   const faults: Fault[] = []
   const ledger = new Ledger((fault) => faults.push(fault))
   const written = { from: 'alice', device: 'alice-1', conversation: '@bob', atMs: 0 }
@@ -219,7 +219,7 @@ t.test('a ledger tells each fault once, also of what was settled long ago', (t) 
   t.end()
 })
 
-t.test('devices that show a text differently are named', async (t) => {
+t.test('devices that show a message differently are named', async (t) => {
   t.equal(
     differenceOf(
       new Map([
@@ -317,7 +317,7 @@ t.test('a message must not be shown to a non-member', async (t) => {
   ])
 })
 
-t.test('a former member may only send marked texts, for 15 minutes', async (t) => {
+t.test('a former member may only send marked messages, for 15 minutes', async (t) => {
   const accepts = (laterMs: number, row: Partial<HistoryRow>, notices = [removalNote]) => {
     const { rights, kinds } = afterRemoval()
     const subject = rights.memberSubject('walks', 'carol')
@@ -339,7 +339,7 @@ t.test('a former member may only send marked texts, for 15 minutes', async (t) =
   t.equal(accepts(noticeMs + 1, {}, []), false, 'he must have')
 })
 
-t.test('every change without the right is a fault, once on each device', async (t) => {
+t.test('every unauthorised change is a fault, once on each device', async (t) => {
   const door = { id: Uint8Array.of(7), setAtMs: 0, former: [], knocks: [] }
   const cases: readonly [string, Change][] = [
     [
@@ -366,7 +366,7 @@ t.test('every change without the right is a fault, once on each device', async (
   }
 })
 
-t.test('an unconfirmed change must be made or refused in the end', async (t) => {
+t.test('an unconfirmed change must eventually be applied or refused', async (t) => {
   const faults: Fault[] = []
   const changes = new GroupChanges((fault) => faults.push(fault))
   const isMade = ({ members }: Conversation) => members.includes('dave')

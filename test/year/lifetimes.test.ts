@@ -1,4 +1,4 @@
-/** Whether a year notices texts that disappear too early, or never. */
+/** Tests that the year simulation detects messages that disappear too early, or never. */
 import t from 'tap'
 import { messageOf } from '../../client/messaging/conversations/history.js'
 import type { HistoryRow } from '../../client/messaging/store/message-store.js'
@@ -21,7 +21,7 @@ const row: HistoryRow = {
 }
 const removed = { kind: 'message-removed', conversation: '@bob', key: row.key, id: '' } as const
 
-/** Alice has written a text that is to go after a day. */
+/** Sets up a message from Alice that is due to disappear, by default after a day. */
 async function written(lifetimeMs = dayMs) {
   const faults: string[] = []
   const time = { elapsedMs: 0 }
@@ -40,7 +40,7 @@ async function written(lifetimeMs = dayMs) {
   return { faults, time, device, lifetimes }
 }
 
-t.test('a text that goes in its time is no fault', async (t) => {
+t.test('a message that disappears on time is not a fault', async (t) => {
   const { faults, time, device, lifetimes } = await written()
   time.elapsedMs = dayMs
   lifetimes.remove(device, removed)
@@ -49,7 +49,7 @@ t.test('a text that goes in its time is no fault', async (t) => {
   t.strictSame([faults, lifetimes.gone], [[], 1])
 })
 
-t.test('one that goes hours before, or should have stayed, is', async (t) => {
+t.test('a message that disappears hours early, or should have stayed, is a fault', async (t) => {
   for (const lifetimeMs of [dayMs, 0]) {
     const { faults, time, device, lifetimes } = await written(lifetimeMs)
     time.elapsedMs = dayMs / 2
@@ -58,7 +58,7 @@ t.test('one that goes hours before, or should have stayed, is', async (t) => {
   }
 })
 
-t.test('and one that is still there long after', async (t) => {
+t.test('a message that still exists long after its expiry is a fault', async (t) => {
   const { faults, time, lifetimes } = await written()
   time.elapsedMs = 2 * dayMs
   await lifetimes.check()
@@ -69,7 +69,7 @@ t.test('and one that is still there long after', async (t) => {
 })
 
 t.test(
-  'what somebody answered elsewhere counts as read, also on a device that was away',
+  'a message answered on another device counts as read, also on a device that was offline',
   async (t) => {
     const { faults, time, device, lifetimes } = await written()
     const [laptop, drawer] = ['bob-2', 'bob-3'].map(

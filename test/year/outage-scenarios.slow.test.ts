@@ -1,4 +1,4 @@
-/** Scenarios of `npm run year` in which people or nodes are away. */
+/** Scenarios of `npm run year` in which users or nodes are offline. */
 import t from 'tap'
 import { testScenarios } from './year-program.js'
 

@@ -4,8 +4,8 @@ import { year } from './year-program.js'
 
 const attacks = ['thief', 'former-member', 'hostile-member', 'blocked-stranger']
 
-t.test('days in which much happens', async (t) => {
-  // Floods of messages take most of the time, and the scenarios have them.
+t.test('two eventful weeks produce no faults', async (t) => {
+  // Message floods would take most of the time, and the scenario tests cover them.
   const without = ['bot', 'full-mailbox', 'stranger', ...attacks].join(' ')
   const { status, said } = await year(
     `--days 15 --seed 11 --often 3 --people 4 --texts 5 --without ${without}`,
@@ -16,7 +16,7 @@ t.test('days in which much happens', async (t) => {
   t.equal(status, 0, said)
 })
 
-t.test('days of attacks', async (t) => {
+t.test('four days of attacks produce no faults', async (t) => {
   const only = ['group', ...attacks].join(' ')
   const { status, said } = await year(
     `--days 4 --seed 1 --often 30 --people 4 --texts 3 --only ${only}`,

@@ -19,7 +19,7 @@ export function year(options: string): Promise<{ status: number | null; said: st
 /** Adds a test for each scenario, which runs it on both stores. */
 export function testScenarios(t: Test, scenarios: readonly string[]): void {
   for (const scenario of scenarios) {
-    t.test(`the scenario ${scenario}`, async (t) => {
+    t.test(`the scenario ${scenario} passes on both stores`, async (t) => {
       const { status, said } = await year(`--scenario ${scenario}`)
       for (const store of ['sqlite', 'page']) {
         t.match(said, new RegExp(`^${scenario} holds on ${store}$`, 'm'))
