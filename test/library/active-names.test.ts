@@ -1,4 +1,4 @@
-/** Several names that speak in one place: each by one messenger, whoever asks for it. */
+/** Tests several active names in one storage. Each name has a single messenger, however many callers request it. */
 import t from 'tap'
 import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
 import { activeNamesIn } from '../../client/library/messenger/active-names.js'
@@ -6,7 +6,7 @@ import { fourMembers } from '../client/four-members.js'
 import { hasty } from '../client/rig.js'
 import { matches } from '../support/matches.js'
 
-t.test('they share place and client, and close only what is their own', async (t) => {
+t.test('active names share the storage and the client, and closing one leaves the others open', async (t) => {
   const federation = await fourMembers(t)
   const place = forgetfulPlace()
   const { keys, memory } = place

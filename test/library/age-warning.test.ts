@@ -1,4 +1,4 @@
-/** The warning that the creator of a poll gets about its minimum age. */
+/** Tests the warning that the creator of a poll gets if their own name is below the poll's minimum age. */
 import t from 'tap'
 import { ageWarningFor } from '../../client/library/polls/age-warning.js'
 import { matches } from '../support/matches.js'
@@ -6,7 +6,7 @@ import { matches } from '../support/matches.js'
 const nowMs = Date.parse('2027-01-20T15:00Z')
 const firstTooNewMs = Date.parse('2027-01-13T00:00Z')
 
-t.test('a name must have the minimum age when the first day begins', async (t) => {
+t.test('warns unless the name has reached the minimum age when the first day of the poll begins', async (t) => {
   t.equal(ageWarningFor({ sequence: 0, issuedAtMs: firstTooNewMs - 1 }, 7, nowMs), undefined)
   matches(t, ageWarningFor({ sequence: 0, issuedAtMs: firstTooNewMs }, 7, nowMs), {
     code: 'too-young',
@@ -15,13 +15,13 @@ t.test('a name must have the minimum age when the first day begins', async (t) =
   })
 })
 
-t.test('a recent change of the name leaves its age unknown', async (t) => {
+t.test('warns that the age is unknown if the registration was updated recently', async (t) => {
   matches(t, ageWarningFor({ sequence: 1, issuedAtMs: nowMs }, 7, nowMs), {
     code: 'maybe-too-young',
     sentence: /yours may be newer/,
   })
 })
 
-t.test('a poll without a minimum age gets no warning', async (t) => {
+t.test('does not warn if the poll has no minimum age', async (t) => {
   t.equal(ageWarningFor({ sequence: 0, issuedAtMs: nowMs }, 0, nowMs), undefined)
 })

@@ -1,4 +1,4 @@
-/** Programs that write to each other through the in-memory mixnet and one real node. */
+/** Tests conversations between library users over the in-memory mixnet and one real node. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -24,7 +24,7 @@ await alice.send('bob', 'hello')
 await (await heardBy(bob)).reply('hello alice')
 await heardBy(alice)
 
-/** Gives the answers to lookups to whoever asked last first, once there are so many. */
+/** Holds back the results of lookups until `count` are waiting, then delivers them in reverse order. */
 function turnRound({ client }: Rookery, count: number): void {
   if (client === undefined) throw new Error('It is online.')
   const { lookup } = client
@@ -47,7 +47,7 @@ function turnRound({ client }: Rookery, count: number): void {
   })
 }
 
-t.test('a program that shows the history says what was read', async (t) => {
+t.test('markRead() lowers the unread count, and messages() skips the read message', async (t) => {
   await alice.send('bob', 'one')
   await alice.send('bob', 'two')
   await until(async () => (await bob.unread('@Alice')) >= 2)
@@ -57,13 +57,13 @@ t.test('a program that shows the history says what was read', async (t) => {
   matches(t, await heardBy(bob), { text: 'two' })
 })
 
-t.test('a reaction, an edit and a deletion', async (t) => {
+t.test('reacts to, edits and deletes a message', async (t) => {
   const { key } = await alice.send('bob', 'three')
   const heard = await heardBy(bob)
   const lastOf = async (rookery: Rookery, conversation: string) =>
     (await rookery.history(conversation, { limit: 1 }))[0]
   matches(t, await bob.react(heard.key, '🎉'), { reactions: [{ name: 'bob', emoji: '🎉' }] })
-  // It would wait like a receipt.
+  // Flush the queue, because reactions are otherwise delayed like receipts.
   await (await bob.messenger()).hurry()
   await until(async () => (await lastOf(alice, '@bob'))?.reactions !== undefined)
   await alice.edit(key, 'four')
@@ -78,7 +78,7 @@ t.test('a reaction, an edit and a deletion', async (t) => {
   await t.rejects(unchecked.react(key), { code: 'invalid-input' })
 })
 
-t.test('why a text does not arrive', async (t) => {
+t.test('send() reports why a message cannot be delivered', async (t) => {
   await t.rejects(alice.send('nobody', 'hello'), { code: 'unknown-name' })
   await t.rejects(alice.send('no body', 'hello'), { code: 'invalid-name' })
   await t.rejects(alice.send('bob', ''), { code: 'invalid-input' })
@@ -101,7 +101,7 @@ t.test('why a text does not arrive', async (t) => {
   await dave.close()
 })
 
-t.test('texts that are sent at once keep their order, whatever each waits for', async (t) => {
+t.test('concurrent sends keep their order, whichever state each one waits for', async (t) => {
   const newcomer = await federation.open()
   await newcomer.register('mia')
   turnRound(newcomer, 4)
@@ -109,7 +109,8 @@ t.test('texts that are sent at once keep their order, whatever each waits for', 
   const sent = [
     ...['1', '2', '3'].map((text) => newcomer.send('Bob', text)),
     newcomer.send('bob', '4', { wait: 'written' }),
-    // It is told who holds this name before the first text to bob may leave, and does not wait for that.
+    // The lookup of carol is answered before the first message to bob can be sent. This message does not wait for that
+    // one.
     newcomer.send('carol', 'hello'),
   ]
   await t.rejects(refused, { code: 'aborted' })
@@ -120,7 +121,7 @@ t.test('texts that are sent at once keep their order, whatever each waits for', 
   await newcomer.close()
 })
 
-t.test('who is who', async (t) => {
+t.test('looks up names, checks contacts and computes safety numbers', async (t) => {
   matches(t, await alice.lookup('bob'), { status: 'held', name: 'bob' })
   matches(t, await alice.lookup('nobody', { assurance: 'quorum' }), { status: 'absent' })
   matches(t, await alice.contacts.check('bob'), { name: 'bob', state: 'known' })
@@ -130,7 +131,7 @@ t.test('who is who', async (t) => {
   await t.rejects(alice.contacts.dismiss('bob'), { code: 'unknown-name' })
 })
 
-t.test('a group', async (t) => {
+t.test('creates a group, sends to it and changes its members', async (t) => {
   const walks = await alice.groups.create('Walks', ['bob'])
   matches(t, walks, { title: 'Walks', members: ['bob'], standing: 'open' })
   matches(t, await alice.groups.send(walks.key, 'To the lake?'), { state: 'stored' })
@@ -153,7 +154,7 @@ t.test('a group', async (t) => {
   matches(t, await bob.groups.list(), [{ key: walks.key }])
 })
 
-t.test('people come into a group by its link, also from a command line', async (t) => {
+t.test('users join a group through its link, also from the command line', async (t) => {
   const { key } = await alice.groups.create('Swimmers', ['bob'])
   t.equal(await alice.groups.link(key), undefined)
   const link = (await alice.groups.changeLink(key, { entry: 'by-hand' })) ?? ''
@@ -208,7 +209,7 @@ t.test('people come into a group by its link, also from a command line', async (
   matches(t, ended, { exitCode: 0, stdout: /has no link/ })
 })
 
-t.test('several names in one home: one speaks', async (t) => {
+t.test('a data directory holds several names, of which one is active', async (t) => {
   const home = join(folder.path, 'family')
   const open = (options?: CommonOptions) => federation.openFolder(home, passphrase, options)
   const first = await open()
@@ -236,7 +237,7 @@ t.test('several names in one home: one speaks', async (t) => {
   await stranger.close()
 })
 
-t.test('a second device of a name: asked for, added, and removed', async (t) => {
+t.test('requests, adds and removes a second device', async (t) => {
   const desk = await federation.open()
   await desk.register('kim')
   await alice.send('kim', 'to the desk')
@@ -267,7 +268,7 @@ t.test('a second device of a name: asked for, added, and removed', async (t) => 
   await bob.send('kim', 'to both')
   matches(t, await heardBy(desk), { text: 'to both' })
   matches(t, await heardBy(phone), { text: 'to both' })
-  // The desk lets it into what it had begun before.
+  // The first device adds the new one to its existing conversations.
   await until(async () => (await phone.conversations()).some(({ key }) => key === '@alice'))
   await phone.send('alice', 'from the phone')
   matches(t, await heardBy(alice), { sender: 'kim', text: 'from the phone' })
@@ -284,7 +285,7 @@ t.test('a second device of a name: asked for, added, and removed', async (t) => 
   await desk.close()
 })
 
-t.test('offline: reads, and keeps what is written until it is online again', async (t) => {
+t.test('reads the history offline, and queues new messages until it is online again', async (t) => {
   const home = join(folder.path, 'ivy')
   const online = await federation.openFolder(home, passphrase)
   await online.register('ivy')
@@ -302,7 +303,7 @@ t.test('offline: reads, and keeps what is written until it is online again', asy
   await again.close()
 })
 
-t.test('a conversation is archived, keeps its texts for a while, and is deleted', async (t) => {
+t.test('archives a conversation, sets its message lifetime and deletes it', async (t) => {
   await alice.send('carol', 'one')
   await heardBy(carol)
   await t.rejects(carol.setLifetime('@alice', 3_600_000), { code: 'refused' })
@@ -316,7 +317,7 @@ t.test('a conversation is archived, keeps its texts for a while, and is deleted'
   const conversation = async (rookery: Rookery, name: string) =>
     (await rookery.conversations()).find(({ key }) => key === `@${name}`)
   matches(t, await conversation(carol, 'alice'), { isArchived: false })
-  // She hears of it when carol's word has come.
+  // Alice sees the new lifetime once carol's announcement has arrived.
   await until(async () => (await conversation(alice, 'carol'))?.lifetimeMs === 3_600_000)
   await t.rejects(carol.setLifetime('@alice', 5), { code: 'invalid-input' })
   await carol.deleteConversation('@alice')

@@ -12,7 +12,7 @@ import {
   testOwnerKey,
 } from '../support/federation.js'
 
-t.test('the device of the backup is forgotten only once it has been dropped', async (t) => {
+t.test('forgets the backed-up device only after it has been removed from the registration', async (t) => {
   const place = forgetfulPlace()
   t.teardown(() => place.close())
   const lost = testOwner('lost phone').publicKey

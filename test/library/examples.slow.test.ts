@@ -1,4 +1,4 @@
-/** The programs in docs/examples, as a reader runs them, on a cluster of one node. */
+/** Runs the programs in docs/examples as a reader of the manual would, against a cluster of one node. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
@@ -16,7 +16,7 @@ const { alice } = cluster.users
 interface Example {
   readonly process: ChildProcess
   readonly said: () => string
-  /** Resolves when this text has come. */
+  /** Resolves when the process has printed `text`. */
   says(text: string): Promise<void>
   readonly exitCode: Promise<number | null>
 }
@@ -63,7 +63,7 @@ t.test('names.mjs claims a name and looks up others', async (t) => {
   t.match(taken.said(), /^taken: /)
 })
 
-t.test('bot.mjs answers, also after a restart, and each text once', async (t) => {
+t.test('bot.mjs answers each message once, also after a restart', async (t) => {
   const env = { BOT_HOME: `${t.testdir()}/home`, PASSPHRASE: 'horse' }
   const answers = alice.messages()
   for (const text of ['one', 'two']) {
@@ -78,7 +78,7 @@ t.test('bot.mjs answers, also after a restart, and each text once', async (t) =>
   }
 })
 
-t.test('door.mjs lets a member in once a day, also after a restart', async (t) => {
+t.test('door.mjs admits a pass holder once a day, also after a restart', async (t) => {
   const service = await alice.passes.create('Wifi', { days: 2, ageDays: 0 })
   const pass = await alice.passes.draw(service)
   const file = join(t.testdir(), 'wifi.json')

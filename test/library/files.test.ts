@@ -1,4 +1,4 @@
-/** Pictures and files between people, through a real node with a shelf and a network in memory. */
+/** Tests sending pictures and files through a real node with a blob store, over an in-memory network. */
 import { randomBytes } from 'node:crypto'
 import { createReadStream, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -31,7 +31,10 @@ interface Person {
   readonly events: RookeryEvent[]
 }
 
-/** Each opens Nym clients as a program does: one of its own, and others that say nothing of it. */
+/**
+ * Opens a user and registers `name`. As in a real program, the user has one main transport, and separate ones that
+ * cannot be linked to it.
+ */
 async function enter(
   { network, node }: { readonly network: MemoryNetwork; readonly node: RunningNode },
   name: string,
@@ -82,13 +85,13 @@ async function nextOf({ rookery }: Person) {
 
 const progressOf = ({ events }: Person) => events.filter((event) => event.kind === 'file-progress')
 
-/** How much had left when it was last told. */
+/** Returns the number of bytes transferred according to the latest progress event. */
 const lastBytes = (person: Person) => progressOf(person).at(-1)?.doneBytes ?? 0
 
 const picture = (length: number) =>
   Buffer.concat([Buffer.from('\xff\xd8\xff', 'latin1'), randomBytes(length - 3)])
 
-t.test('a picture is on its way before it is there, and stays', async (t) => {
+t.test('transfers a picture, which both sides can then read offline', async (t) => {
   const network = createMemoryNetwork()
   const node = await startTestNode(t, { network, clock: Date.now })
   const [alice, bob] = [
@@ -121,7 +124,7 @@ t.test('a picture is on its way before it is there, and stays', async (t) => {
   network.restore()
 })
 
-t.test('photos leave without their place, to people and groups', async (t) => {
+t.test('strips location metadata from photos sent to contacts and groups', async (t) => {
   const network = createMemoryNetwork()
   const node = await startTestNode(t, { network, clock: Date.now })
   const { rookery } = await enter({ network, node }, 'alice')
@@ -144,7 +147,7 @@ t.test('photos leave without their place, to people and groups', async (t) => {
   await t.rejects(rookery.sendFile('bob', photo.subarray(0, 700)), { code: 'invalid-input' })
 })
 
-t.test('an upload goes on after a restart, and is read meanwhile', async (t) => {
+t.test('an upload resumes after a restart, and the file can be read meanwhile', async (t) => {
   const network = createMemoryNetwork()
   const node = await startTestNode(t, { network, clock: Date.now })
   const slow = { messagesPerSecond: 30 }
@@ -175,7 +178,7 @@ t.test('an upload goes on after a restart, and is read meanwhile', async (t) => 
   await later.rookery.close()
 })
 
-t.test('what cannot be sent says so, and can be tried again', async (t) => {
+t.test('a failed upload reports its reason and can be retried', async (t) => {
   const network = createMemoryNetwork()
   const shelf = { ...defaultSettings.shelf, bytesPerName: 60_000 }
   const node = await startTestNode(t, { network, clock: Date.now, settings: { shelf } })
@@ -194,7 +197,7 @@ t.test('what cannot be sent says so, and can be tried again', async (t) => {
   await t.rejects(alice.rookery.retryFile('@bob/alice/00'), { code: 'unknown-name' })
 })
 
-t.test('a blocked stranger leaves room for the files of a contact', async (t) => {
+t.test('a blocked stranger cannot use up the quota for the files of contacts', async (t) => {
   const network = createMemoryNetwork()
   const shelf = { ...defaultSettings.shelf, bytesPerName: 110_000 }
   const node = await startTestNode(t, { network, clock: Date.now, settings: { shelf } })
@@ -220,7 +223,7 @@ t.test('a blocked stranger leaves room for the files of a contact', async (t) =>
   t.equal((await bob.rookery.groups.sendFile(key, picture(20_000))).upload, undefined)
 })
 
-t.test('nothing is said of a file that is too large, or has no room here', async (t) => {
+t.test('sends no message if the file is too large or the local disk is full', async (t) => {
   const network = createMemoryNetwork()
   const node = await startTestNode(t, { network, clock: Date.now })
   const place = forgetfulPlace()
@@ -255,7 +258,7 @@ t.test('nothing is said of a file that is too large, or has no room here', async
   t.strictSame([await messages.all('files'), await messages.all('pieces')], [[], []])
 })
 
-t.test('a group has one upload, and files are saved where they belong', async (t) => {
+t.test('uploads a file once for a whole group, and recipients save it to the chosen folder', async (t) => {
   const [alice, bob, carol] = await threePeople(t)
   const group = await alice.rookery.groups.create('Walks', ['bob', 'carol'])
   const folder = t.testdir({ here: {}, 'map.txt': 'The way to the lake' })
@@ -280,7 +283,7 @@ t.test('a group has one upload, and files are saved where they belong', async (t
   }
 })
 
-t.test("a group's files go on when its creator has retired her name", async (t) => {
+t.test('files can still be sent to a group after its creator has retired her name', async (t) => {
   const [alice, bob, carol] = await threePeople(t)
   const { key } = await alice.rookery.groups.create('Walks', ['bob', 'carol'])
   for (const { rookery } of [bob, carol]) {

@@ -11,7 +11,7 @@ async function groupOf(user: Rookery, key: string) {
   return (await user.groups.list()).find((group) => group.key === key)
 }
 
-t.test('roles through the library', async (t) => {
+t.test('manages group roles through the library', async (t) => {
   const { open } = await placeForPeople(t)
   const [ann, ben] = [await open('ann'), await open('ben')]
   const join = async (key: string) => {
@@ -28,7 +28,7 @@ t.test('roles through the library', async (t) => {
     t.strictSame(changed.roles, { admins: ['ann'], rights: allRights, olderClients: [] })
   })
 
-  await t.test('each change resolves when the group has accepted it', async (t) => {
+  await t.test('each role change resolves when the group has accepted it', async (t) => {
     const { key, roles } = await ann.groups.create('Ruled', ['ben'], { hasAdmins: true })
     t.strictSame(roles, { admins: ['ann'], rights: allRights, olderClients: [] })
     await join(key)
@@ -46,7 +46,7 @@ t.test('roles through the library', async (t) => {
     }
   })
 
-  await t.test('a mistyped argument changes nothing', async (t) => {
+  await t.test('rejects malformed arguments without changing the group', async (t) => {
     const { key } = await ann.groups.create('Typos', ['ben'])
     const invalid = { code: 'invalid-input' }
     for (const change of [{ promote: 'ben' }, { allow: ['remove'] }, { admins: ['ben'] }, 'ben']) {
@@ -58,7 +58,7 @@ t.test('roles through the library', async (t) => {
   })
 })
 
-t.test('user interfaces offer what a role allows', async (t) => {
+t.test('the helpers for user interfaces report which actions a role allows', async (t) => {
   const roles = { admins: ['ann'], rights: ['rename'], olderClients: [] } as const
   const actions = ['invite', 'rename', 'timer', 'manage'] as const
   const allowed = (group: Parameters<typeof isAllowedTo>[0], name: string) =>

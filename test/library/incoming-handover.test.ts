@@ -5,7 +5,7 @@ import { shownMarks } from '../../client/library/messenger/read-marks.js'
 import { one, world } from '../messaging/conversations/people.js'
 import { closeAll } from '../messaging/conversations/three-members.js'
 
-t.test('a loop that is still running gets the unfinished message next', async (t) => {
+t.test('hands an unfinished message to a loop that is still running', async (t) => {
   const place = world(931)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   t.teardown(() => closeAll([alice, bob]))

@@ -1,4 +1,6 @@
-/** What `messages()` hands out: everything once, in order, however much there is and whoever breaks off. */
+/**
+ * Tests that `messages()` yields every message once and in order, even with a large backlog or when a loop exits early.
+ */
 import t from 'tap'
 import { hpkeOpener } from '../../client/core/hpke.js'
 import { systemClock, systemRandom } from '../../client/core/ports.js'
@@ -26,7 +28,9 @@ interface Test {
   teardown(run: () => unknown): void
 }
 
-/** A home with texts of others in it, whose mixnet is out of reach. */
+/**
+ * Creates a store with received messages and an unreachable mixnet. `texts` gives the number of messages per sender.
+ */
 async function homeWith(t: Test, texts: Readonly<Record<string, number>>) {
   const memory = forgetfulMessageMemory()
   let atMs = Date.now() - 1_000_000
@@ -85,7 +89,7 @@ async function homeWith(t: Test, texts: Readonly<Record<string, number>>) {
 const expected = (sender: string, count: number) =>
   Array.from({ length: count }, (_, i) => `${sender} ${i}`)
 
-t.test('more than fits in memory, in order, and none again after a restart', async (t) => {
+t.test('yields a backlog larger than the buffer in order, and repeats nothing after a restart', async (t) => {
   const { open, say } = await homeWith(t, { bob: 700, carol: 900 })
   const incoming = await open()
   const heard: string[] = []
@@ -101,7 +105,7 @@ t.test('more than fits in memory, in order, and none again after a restart', asy
   }
 })
 
-t.test('who breaks off gets the message again, unless it is done', async (t) => {
+t.test('yields a message again after the loop exits early, unless done() was called', async (t) => {
   const { open } = await homeWith(t, { bob: 4 })
   const incoming = await open()
   const next = async (use: (done: () => Promise<void>) => Promise<void> | void) => {
@@ -125,7 +129,7 @@ t.test('who breaks off gets the message again, unless it is done', async (t) => 
   }
 })
 
-t.test('several loops share the messages', async (t) => {
+t.test('concurrent loops share the messages between them', async (t) => {
   const incoming = await (await homeWith(t, { bob: 300 })).open()
   const heard: string[] = []
   const loop = async () => {
@@ -139,12 +143,12 @@ t.test('several loops share the messages', async (t) => {
   t.strictSame(heard.toSorted(), expected('bob', 300).toSorted())
 })
 
-t.test('a disk that is full ends the loops with the reason', async (t) => {
+t.test('a full disk ends the loops with an error', async (t) => {
   const { open, memory } = await homeWith(t, {})
   const incoming = await open({
     ...memory,
     async commit(changes) {
-      // The text is kept; that it could not be sent is not.
+      // Saving the message succeeds, but saving the failed send attempt does not.
       const isTried = changes.some(
         (one) => 'put' in one && 'attempts' in one.put && one.put.attempts,
       )

@@ -1,4 +1,7 @@
-/** A recovery that ends in the middle: whatever was written last, the name comes back, and the lost device is out. */
+/**
+ * Interrupts a recovery at each write in turn. The name must always be recoverable afterwards, and the lost device must
+ * end up removed.
+ */
 import t from 'tap'
 import { devicesIn } from '../../client/library/devices/listed-devices.js'
 import { keyOfWords } from '../../client/library/devices/owner-words.js'
@@ -16,18 +19,18 @@ import { startMemoryFederation } from '../support/memory-federation.js'
 
 const federation = await startMemoryFederation(t)
 
-/** The place outlives the device. */
+/** Opens a device on a storage that stays open when the device is closed. */
 const openIn = (place: Place) => federation.open({ ...place, close: () => {} })
 
 interface Ending {
   readonly place: Place
-  /** From now on writes count. */
+  /** Starts counting writes. */
   begin(): void
-  /** Resolves when the next thing would be written. */
+  /** Resolves when the first write beyond the allowed number is attempted. */
   readonly ended: Promise<'ended'>
 }
 
-/** From some write on nothing happens any more, as in a program that was killed. */
+/** Wraps a storage so that it hangs after `writes` writes, as if the program had been killed. */
 function endingAfter(writes: number, { keys, memory, ...place }: Place): Ending {
   let left = Number.POSITIVE_INFINITY
   let end = (_: 'ended') => {}
@@ -63,7 +66,7 @@ function endingAfter(writes: number, { keys, memory, ...place }: Place): Ending 
   }
 }
 
-t.test('whatever was written last', async (t) => {
+t.test('a recovery can be completed after an interruption at any write', async (t) => {
   const desk = forgetfulPlace()
   const lost = await openIn(desk)
   for (let writes = 0; ; writes++) {
@@ -82,7 +85,8 @@ t.test('whatever was written last', async (t) => {
     const { client } = next
     if (client === undefined) throw new Error('It was opened offline.')
     const when = `after ${writes} writes`
-    // The next page goes on by itself as soon as the name is here; until then, and elsewhere, somebody types the words again.
+    // Once the name is stored, the next page load resumes automatically. Before that, or outside a page, the user
+    // enters the recovery phrase again.
     if (next.name === name) await finishReplacing(place, client, name, {})
     const registration = await recoverIn(place, next, name, words)
     matches(t, devicesIn(registration, await place.keys.list()), [{ isHere: true, isOwner: false }])

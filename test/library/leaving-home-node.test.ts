@@ -1,10 +1,10 @@
-/** No message stays behind at a home node that a name leaves. */
+/** Tests that no message is left behind at a home node that a name leaves. */
 import t from 'tap'
 import { changeHomes } from '../../client/library/home-nodes/home-changes.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
 import { labelBytes } from '../support/federation.js'
 
-t.test('a message that arrives while the change is being registered is fetched', async (t) => {
+t.test('fetches a message that arrives while the change is being registered', async (t) => {
   const [leaving, staying] = [labelBytes('leaving'), labelBytes('staying')]
   const homes = [leaving, staying].map((node) => ({ node, state: 'live' }))
   const mailbox = ['before']

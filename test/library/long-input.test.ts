@@ -1,4 +1,4 @@
-/** What is refused is told in a sentence, however long the input was. */
+/** Tests that error messages stay short, however long the rejected input was. */
 import t from 'tap'
 import { groupMeant } from '../../client/cli/messaging/conversations.js'
 import { ClientError } from '../../client/core/errors.js'
@@ -12,7 +12,7 @@ const address = `${'1'.repeat(31)}2.${'1'.repeat(31)}2@${'1'.repeat(31)}2`
 const invite = `rookery:${id}@${address}`
 const open = (options: object) => openRookery({ memory: true, invite, ...options } as never)
 
-/** Who gives what to whom. */
+/** Calls that must fail, keyed by a description of the overlong input. */
 const refused: Readonly<Record<string, () => unknown>> = {
   'an invite that is none': () => givenInvite(long),
   'an invite with a long address': () => givenInvite(`rookery:${id}@${long}`),

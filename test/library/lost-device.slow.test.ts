@@ -1,4 +1,7 @@
-/** After a loss or a theft: one action, and the lost device can neither add another one nor read what is new. */
+/**
+ * Tests that after a loss or theft a single call stops the lost device from adding devices and from reading new
+ * messages.
+ */
 import { join } from 'node:path'
 import t from 'tap'
 import type { Rookery } from '../../client/library/index.js'
@@ -12,7 +15,10 @@ const alice = await federation.register('alice')
 const carol = await federation.register('carol')
 const passphrase = 'correct horse'
 
-/** A further device of a name, added by one that has the owner key, and in the conversation with alice. */
+/**
+ * Adds a device to `name` through `owner`, which has the owner key. Resolves once the device is in the conversation
+ * with alice.
+ */
 async function addedBy(owner: Rookery, name: string): Promise<Rookery> {
   const device = await federation.open()
   await owner.devices.add(await device.devices.request(name))
@@ -28,7 +34,7 @@ async function backupOf(rookery: Rookery): Promise<Blob> {
   return new Blob(pieces)
 }
 
-t.test('the first device is stolen, and has the owner key', async (t) => {
+t.test('locks out a stolen first device that has the owner key', async (t) => {
   const home = join(t.testdir(), 'desk')
   const stolen = await federation.openFolder(home, passphrase)
   await stolen.register('kim')
@@ -70,7 +76,7 @@ t.test('the first device is stolen, and has the owner key', async (t) => {
   await alice.send('kim', 'are you all right?')
   matches(t, await heardBy(phone), { sender: 'alice' })
 
-  // Found again, it can be added like a new one.
+  // If the lost device turns up again, it can be added like a new one.
   await phone.devices.add(await back.devices.request('kim'))
   matches(t, await back.login(), [{ state: 'live' }])
   for (const one of [phone, spy, another, back]) await one.close()

@@ -6,7 +6,7 @@ import { heardBy } from './next-message.js'
 t.test('the first chat of a name includes the device that was just added', async (t) => {
   const federation = await startMemoryFederation(t)
   const [phone, bob] = [await federation.register('ann'), await federation.register('bob')]
-  // A page is logged in all the time, and so remembers the old list of devices.
+  // Log in as a page does. A device that stays logged in has the old device list cached.
   await phone.login()
   const laptop = await federation.open()
   await phone.devices.add(await laptop.devices.request('ann'))

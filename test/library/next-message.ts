@@ -1,8 +1,8 @@
 import type { Rookery } from '../../client/library/index.js'
 
 /**
- * Waits for the next message, and marks it as dealt with.
- * @param notes whether system messages count
+ * Waits for the next message, marks it as done and returns it.
+ * @param notes Whether system messages are included.
  */
 export async function heardBy(rookery: Rookery, notes = false) {
   for await (const message of rookery.messages({ notes })) {

@@ -1,4 +1,4 @@
-/** A discovery node inside a program. */
+/** Tests a discovery node that is embedded in a program. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -8,7 +8,7 @@ import { startLocalnet } from '../../tools/localnet/index.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { matches } from '../support/matches.js'
 
-t.test('it makes its folder, serves, and comes back as it was', async (t) => {
+t.test('creates its data directory, serves requests and keeps its state across a restart', async (t) => {
   const folder = temporaryFolder('rookery-node-')
   const localnet = await startLocalnet({ dataDirectory: join(folder.path, 'mixnet') })
   t.teardown(async () => {
@@ -37,7 +37,7 @@ t.test('it makes its folder, serves, and comes back as it was', async (t) => {
   await second[Symbol.asyncDispose]()
 })
 
-t.test('what is wrong is said before a folder is made', async (t) => {
+t.test('rejects invalid options before it creates a directory', async (t) => {
   const folder = t.testdir()
   const data = join(folder, 'node')
   await t.rejects(openNode({ data, mixnet: { kind: 'local' } as never }), { code: 'configuration' })

@@ -57,7 +57,7 @@ async function enter(world: World, name: string, place?: Place): Promise<Device>
   return device
 }
 
-/** @returns the new device, which its name lists, and its key */
+/** Adds a new device to the name, and returns it with its device key. */
 async function addDevice(world: World, { rookery: desk }: Device, place?: Place) {
   const phone = await open(world, place)
   const { name = '' } = desk
@@ -82,7 +82,7 @@ async function newWorld(t: Test, settings: Partial<NodeSettings> = {}): Promise<
 }
 
 t.test(
-  'a new device has what was said before, once and in order, and none of it is new',
+  'a new device receives old messages once and in order, and none of them counts as unread',
   async (t) => {
     const world = await newWorld(t)
     const [desk, bob] = [await enter(world, 'alice'), await enter(world, 'bob')]
@@ -123,7 +123,7 @@ t.test(
       ],
     )
     t.strictSame(textsOf(await phone.rookery.history(walks.key)), ['Sunday?'])
-    // Members may let the phone into the group a moment later.
+    // The members may add the phone to the group a moment later.
     await until(async () => {
       return (await phone.rookery.conversations()).every(({ standing }) => standing === 'open')
     }, 'both conversations')
@@ -141,7 +141,7 @@ t.test(
 
 const cheap = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
-/** As if they had talked for years. */
+/** Fills the store with `count` old messages, like a conversation of several years. */
 async function fill(memory: MessageMemory, count: number): Promise<void> {
   const changes = Array.from({ length: count }, (_, i): Change => {
     const id = new Uint8Array(16)
@@ -175,7 +175,7 @@ async function allTexts({ rookery }: Device): Promise<readonly string[]> {
   }
 }
 
-t.test('thousands of messages go on where they were, after restarts of both devices', async (t) => {
+t.test('a transfer of thousands of messages resumes after restarts of both devices', async (t) => {
   const world = await newWorld(t)
   const folder = `${t.testdir()}/alice`
   const home = openHome({
@@ -223,7 +223,7 @@ t.test('thousands of messages go on where they were, after restarts of both devi
   await bob.rookery.close()
 })
 
-t.test('a full disk keeps nothing away for ever', async (t) => {
+t.test('a transfer completes once a full disk has space again', async (t) => {
   const world = await newWorld(t)
   const [desk] = [await enter(world, 'alice'), await enter(world, 'bob')]
   await desk.rookery.send('bob', 'one')
@@ -260,7 +260,7 @@ t.test("old messages do not take the strangers' share of the file quota", async 
   t.strictSame(await history(), ['one'])
 })
 
-t.test('says what it waits for, and ends on both devices', async (t) => {
+t.test('a transfer reports why it waits, can be stopped, and fails when the device is removed', async (t) => {
   const shelf = { ...defaultSettings.shelf, bytesPerName: 20_000 }
   const world = await newWorld(t, { shelf })
   const [desk] = [await enter(world, 'alice'), await enter(world, 'bob')]

@@ -1,4 +1,4 @@
-/** Open polls: texts that earlier programs show as they are. */
+/** Tests open polls, which are ordinary text messages that older clients display unchanged. */
 import t from 'tap'
 import { isEmoji } from '../../client/messaging/content/emoji.js'
 import {
@@ -7,7 +7,7 @@ import {
   readOpenPoll,
 } from '../../client/messaging/conversations/open-poll.js'
 
-t.test('a poll is a text, and is read again', async (t) => {
+t.test('formats a poll as text and parses it back', async (t) => {
   const text = openPollText(' Where\n to? ', ['Lake', 'Wood'])
   t.equal(text, '📊 Where to?\n1️⃣ Lake\n2️⃣ Wood')
   const poll = readOpenPoll(text)
@@ -31,7 +31,7 @@ t.test('a poll is a text, and is read again', async (t) => {
   )
 })
 
-t.test('who chose what', async (t) => {
+t.test('derives the votes from reactions', async (t) => {
   const poll = readOpenPoll(openPollText('Where?', ['Lake', 'Wood']))
   if (poll === undefined) throw new Error('It is one.')
   const reactions = [
@@ -43,7 +43,7 @@ t.test('who chose what', async (t) => {
   t.strictSame(openPollVotes(poll), [[], []])
 })
 
-t.test('what is no poll', async (t) => {
+t.test('does not parse other texts as polls', async (t) => {
   for (const text of [
     '',
     '📊',

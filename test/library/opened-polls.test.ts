@@ -1,4 +1,4 @@
-/** How many polls a home keeps, and which of them make room. */
+/** Tests the limit on stored polls, and which polls are evicted when it is reached. */
 import t from 'tap'
 import { OpenedPolls } from '../../client/library/polls/opened-polls.js'
 import type { PollFile } from '../../proto/polls/poll-file.js'
@@ -9,7 +9,7 @@ const four = testFederation(4)
 const { file } = testPoll(four)
 const dayMs = 86_400_000
 
-t.test('one too many makes room, but none with a choice', async (t) => {
+t.test('evicts the oldest poll at the limit, but never a running one with a vote', async (t) => {
   let nowMs = file.head.firstDay * dayMs
   const polls = await OpenedPolls.load({
     rows: {
@@ -26,7 +26,7 @@ t.test('one too many makes room, but none with a choice', async (t) => {
   const other = (i: number): PollFile => ({ ...file, hash: labelBytes(`poll ${i}`, 32) })
   await polls.add(other(0))
   const [first = ''] = polls.keys
-  // Members could not be asked for a ballot yet.
+  // The user has chosen, but no ticket has been obtained from the members yet.
   await polls.change(first, { vote: { choice: 1, leavesAtMs: nowMs, receipts: [] } })
   for (let i = 1; i < 500; i++) await polls.add(other(i))
   const [, second = ''] = polls.keys

@@ -1,4 +1,4 @@
-/** What `openRookery` refuses before it asks anybody, and what the manual shows. */
+/** Tests the options that `openRookery` rejects before it uses the network, and the examples in the manual. */
 import { chmodSync, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -18,7 +18,7 @@ import { repositoryFile } from '../support/vectors.js'
 const address = `${'1'.repeat(31)}2.${'1'.repeat(31)}2@${'1'.repeat(31)}2`
 const invite = formatInvite({ federationId: filled(1), addresses: [address] })
 
-t.test('options that cannot work make no home', async (t) => {
+t.test('invalid options create no data directory', async (t) => {
   const folder = t.testdir()
   const home = join(folder, 'home')
   const wrong: readonly [
@@ -47,7 +47,7 @@ t.test('options that cannot work make no home', async (t) => {
   t.strictSame(readdirSync(folder), [])
 })
 
-t.test('a home wants its own passphrase and federation', async (t) => {
+t.test('a data directory opens only with its own passphrase and federation', async (t) => {
   const home = t.testdir()
   chmodSync(home, 0o700)
   const made = openHome({ folder: home, create: true, passphrase: async () => 'horse' })
@@ -62,20 +62,20 @@ t.test('a home wants its own passphrase and federation', async (t) => {
   const again = await openRookery({ ...offline, passphrase: async () => 'horse' })
   t.equal(again.federationId, '01'.repeat(32))
   await t.rejects(again.send('bob', 'hello'), { code: 'no-name' })
-  // Before anybody is looked for, who might be asked.
+  // The text is validated before the recipient is looked up, which would need the network.
   const half = { code: 'invalid-input', message: /half an emoji at character 7: .ud83d/ }
   await t.rejects(again.send('bob', 'Hello \ud83d'), half)
   await t.rejects(again.groups.send('friends', 'Hello \ud83d\ud83d\udc4b'), half)
   await again.close()
 })
 
-t.test('wrong kinds and slips are told in a sentence', async (t) => {
+t.test('reports wrong types and misspelt options with a clear error message', async (t) => {
   const home = t.testdir()
   chmodSync(home, 0o700)
   const made = openHome({ folder: home, create: true, passphrase: async () => 'horse', scryptCost })
   made.saveSettings({ invite })
   made.close()
-  // As a program in JavaScript has them, which no compiler tells.
+  // Call the functions as plain JavaScript would, without type checks.
   const open = (...given: unknown[]) => Reflect.apply(openRookery, undefined, given)
   const restore = (...given: unknown[]) => Reflect.apply(restoreHome, undefined, given)
   const rookery = await open({ home, passphrase: 'horse', offline: true, onEvent: null })
@@ -127,7 +127,7 @@ t.test('wrong kinds and slips are told in a sentence', async (t) => {
   }
 })
 
-t.test('a node and a cluster for tests tell it, too', async (t) => {
+t.test('a node and a test cluster report invalid options too', async (t) => {
   const data = join(t.testdir(), 'node')
   const wrong: readonly [object, RegExp][] = [
     [{ data, port: 5 }, /openNode\(\) has no option 'port'/],
@@ -144,7 +144,7 @@ t.test('a node and a cluster for tests tell it, too', async (t) => {
   await t.rejects(cluster, { code: 'invalid-input', message: /has no option 'user'/ })
 })
 
-t.test('what worked by itself still does', async (t) => {
+t.test('tolerates harmless deviations from the declared option types', async (t) => {
   const home = t.testdir()
   chmodSync(home, 0o700)
   const made = openHome({ folder: home, create: true, passphrase: async () => 'horse' })
@@ -154,7 +154,7 @@ t.test('what worked by itself still does', async (t) => {
   const rookery = await openRookery(options as never)
   t.teardown(() => rookery.close())
   const offline = { code: 'unreachable' }
-  // One object for several calls, no object, and calls of a list.
+  // Callers may reuse one options object for different calls, pass null, or pass the method to `map`.
   const all = {
     wait: 'stored',
     replyTo: 'ab',
@@ -167,7 +167,7 @@ t.test('what worked by itself still does', async (t) => {
   matches(t, looked, [{ reason: offline }, { reason: offline }])
 })
 
-t.test('a page says what it keeps, and where its mixnet is', async (t) => {
+t.test('a page must specify its storage and its mixnet', async (t) => {
   const mixnet = { kind: 'local', workerUrl: 'worker.js' } as const
   await t.rejects(openInPage({ invite, mixnet } as never), { code: 'invalid-input' })
   await t.rejects(openInPage({ invite, mixnet, memory: true }), { message: /apiUrl/ })
@@ -176,12 +176,12 @@ t.test('a page says what it keeps, and where its mixnet is', async (t) => {
   await t.rejects(openInPage({ invite, memory: true } as never), { message: /option mixnet/ })
 })
 
-t.test('the manual shows the bot as it is', async (t) => {
+t.test('the manual quotes bot.mjs exactly', async (t) => {
   const text = (path: string) => readFileSync(repositoryFile(path), 'utf8')
   t.ok(text('docs/library.md').includes(`\`\`\`js\n${text('docs/examples/bot.mjs')}\`\`\``))
 })
 
-t.test('the worker for pages is one file, with the Nym SDK inside', async (t) => {
+t.test('the worker for pages is a single file that contains the Nym SDK', async (t) => {
   const text = readFileSync(fileURLToPath(import.meta.resolve('rookery/worker.js')), 'utf8')
   t.doesNotThrow(() => new Script(text))
   t.match(text, /^function startNymSdk\(\) \{/)

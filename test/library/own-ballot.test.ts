@@ -1,4 +1,4 @@
-/** What is to be done next for a ballot, and what is said of it: by what is kept alone. */
+/** Tests how the next step and the reported state of this device's ballot are derived from stored data alone. */
 import t from 'tap'
 import {
   nextStep,
@@ -20,7 +20,10 @@ const hourMs = 3_600_000
 const nowMs = endsAtMs - 100 * hourMs
 const none = new Uint8Array()
 
-/** @param by members that have signed the ticket */
+/**
+ * Returns the stored state of a poll.
+ * @param by The number of members that have signed the ticket.
+ */
 function facts(by: number, more: Partial<PollRow> = {}): PollFacts {
   const answers = Array.from({ length: by }, (_, member) => ({ member, signed: none }))
   const draw = { day: 0, seed: none, point: none, factor: none, notes: [], answers, refusals: [] }
@@ -28,7 +31,7 @@ function facts(by: number, more: Partial<PollRow> = {}): PollFacts {
   return { row, file, manifest }
 }
 
-t.test('a ballot that is here is good, whatever device the name lists first since', async (t) => {
+t.test('a signed ticket stays valid when another device becomes the first one of the name', async (t) => {
   const obstacle = 'Another device votes.'
   const vote = { choice: 1, leavesAtMs: nowMs + hourMs, receipts: [] }
   const drawn = facts(3, { obstacle, vote })
@@ -47,7 +50,7 @@ t.test('a ballot that is here is good, whatever device the name lists first sinc
 })
 
 t.test(
-  'whose time has passed while nothing ran gets another one, and does not wait for ever',
+  'reschedules a ballot that was due while the program was not running, but not for ever',
   async (t) => {
     const latest = (length: number) => new Uint8Array(length).fill(255)
     const minuteMs = 60_000
@@ -87,7 +90,7 @@ t.test(
   },
 )
 
-t.test('a member that never signs for a ballot sees it a few times only', async (t) => {
+t.test('resends a ballot only a few times to a member that never signs a receipt', async (t) => {
   const receipts = [0, 1, 2].map((member) => ({ member, signature: none }))
   const vote = { choice: 1, leavesAtMs: nowMs, ballot: none, receipts }
   matches(t, nextStep(facts(3, { vote }), nowMs), { kind: 'cast', isNeeded: false })

@@ -1,4 +1,4 @@
-/** Owner keys as words: each key comes back, and each slip is told. */
+/** Tests recovery phrases: every owner key survives a round trip, and typos are reported. */
 
 import { p256 } from '@noble/curves/nist.js'
 import fc from 'fast-check'
@@ -10,7 +10,7 @@ const last = p256.Point.Fn.ORDER - 1n
 const sample = 0x5b1de9d4c8a07f3366e2914bd0c7fa851902e6bb7d48f51c3aa96e0472d8cf13n
 const keyOf = (scalar: bigint) => hexToBytes(scalar.toString(16).padStart(64, '0'))
 
-t.test('every valid key comes back from its words', async (t) => {
+t.test('every valid key is recovered from its phrase', async (t) => {
   const comesBack = (scalar: bigint) => {
     const key = keyOf(scalar)
     const words = wordsOfKey(key)
@@ -21,13 +21,13 @@ t.test('every valid key comes back from its words', async (t) => {
   fc.assert(fc.property(fc.bigInt({ min: 1n, max: last }), comesBack), { seed: 1 })
 })
 
-t.test('numbers that are no key are refused, with a good checksum too', async (t) => {
+t.test('rejects numbers that are not valid keys, even with a correct checksum', async (t) => {
   for (const scalar of [0n, last + 1n, (1n << 256n) - 1n]) {
     t.strictSame(findWordsFault(wordsOfKey(keyOf(scalar))), { kind: 'checksum' })
   }
 })
 
-t.test('words as people type them', async (t) => {
+t.test('accepts abbreviated, numbered and upper-case words', async (t) => {
   const key = keyOf(sample)
   const words = wordsOfKey(key).split(' ')
   const typed = [
@@ -37,7 +37,7 @@ t.test('words as people type them', async (t) => {
   for (const text of typed) t.strictSame(keyOfWords(text), key, text)
 })
 
-t.test('a slip is told', async (t) => {
+t.test('reports a typo in the phrase', async (t) => {
   const words = wordsOfKey(keyOf(sample)).split(' ')
   const withWord = (place: number, word: string) => words.with(place - 1, word).join(' ')
   t.strictSame(findWordsFault(withWord(7, 'abandom')), {

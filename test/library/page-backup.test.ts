@@ -1,4 +1,4 @@
-/** Backups between homes in browsers and homes on disk: what one writes, the other reads. */
+/** Tests that backups are interchangeable between browser storage and data directories on disk. */
 import { createReadStream, existsSync, openAsBlob, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -28,7 +28,7 @@ async function all<Value>(values: AsyncIterable<Value>): Promise<Value[]> {
   return found
 }
 
-/** As `rookery.backup` makes it, but for the cost. */
+/** Creates a backup file like `rookery.backup`, but with a cheap key derivation. */
 async function fileOf(home: Place, backupPassphrase = 'battery'): Promise<Uint8Array> {
   const content = encodeBackup(backupParts(home))
   return Buffer.concat(await all(sealBackupBy(home.cipher, content, backupPassphrase, scryptCost)))
@@ -46,7 +46,10 @@ function homeOnDisk(t: Test, folder: string) {
   return home
 }
 
-/** Everything but what a new home has of its own: the time, the device, and the order of rows. */
+/**
+ * Returns the content of a backup without the details that differ after a restore: the time, the device and the order
+ * of rows.
+ */
 async function contentOf(home: Place): Promise<BackupPart[]> {
   const [first, ...said] = await all(backupParts(home))
   if (first === undefined || !('facts' in first)) throw new Error('no facts')
@@ -60,7 +63,7 @@ async function contentOf(home: Place): Promise<BackupPart[]> {
 
 const databases = async () => (await indexedDB.databases()).map(({ name }) => name)
 
-t.test('from a page to the command line', async (t) => {
+t.test('the command line imports a backup made in a page', async (t) => {
   const folder = t.testdir({ passphrase: 'battery' })
   const place = await pageHome(t, 'alice')
   const { device, history } = await liveIn(place)
@@ -100,7 +103,7 @@ t.test('from a page to the command line', async (t) => {
   )
 })
 
-t.test('from a disk to a page and back: nothing is lost, nymCHAT included', async (t) => {
+t.test('a round trip from disk to a page and back loses nothing, including nymCHAT accounts', async (t) => {
   const folder = t.testdir()
   const lived = homeOnDisk(t, join(folder, 'lived'))
   const { owner, device } = await liveIn(lived)
@@ -148,7 +151,7 @@ t.test('from a disk to a page and back: nothing is lost, nymCHAT included', asyn
   t.strictSame((await home.nymchat('server@gateway')).list(), accounts.list())
 })
 
-t.test('a backup that cannot be used leaves nothing behind', async (t) => {
+t.test('a failed restore leaves nothing behind', async (t) => {
   const folder = t.testdir()
   const lived = forgetfulPlace()
   const { device } = await liveIn(lived)
@@ -208,7 +211,7 @@ t.test('a backup that cannot be used leaves nothing behind', async (t) => {
   t.strictSame(await databases(), before)
 })
 
-t.test('a home that is there stays as it is', async (t) => {
+t.test('a restore does not overwrite existing data', async (t) => {
   const folder = t.testdir()
   const lived = forgetfulPlace()
   await liveIn(lived)
@@ -233,7 +236,7 @@ t.test('a home that is there stays as it is', async (t) => {
   t.equal((await homeOnDisk(t, onDisk.home).keys.list()).length, 2)
 })
 
-t.test('a home that was not finished, or opened in vain, counts as not there', async (t) => {
+t.test('treats half-restored or empty browser storage as absent', async (t) => {
   const half = await pageHome(t, 'half')
   await liveIn(half)
   await half.close()
@@ -252,6 +255,6 @@ t.test('a home that was not finished, or opened in vain, counts as not there', a
   t.equal((await (await pageHome(t, 'half')).keys.list()).length, 2)
 })
 
-t.test('a backup without a passphrase is none', async (t) => {
+t.test('refuses to create a backup without a passphrase', async (t) => {
   await t.rejects(backupFile(forgetfulPlace(), '').next(), { code: 'passphrase' })
 })

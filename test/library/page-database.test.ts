@@ -1,4 +1,4 @@
-/** Browsers close a page's database in the background, or remove it. */
+/** Tests the page's IndexedDB database, which browsers may close in the background or delete. */
 import { forceCloseDatabase } from 'fake-indexeddb'
 import t from 'tap'
 import 'fake-indexeddb/auto'
@@ -7,7 +7,7 @@ import { isNoRoom, onRoom } from '../../client/library/page/disk-room.js'
 
 const connections: IDBDatabase[] = []
 
-/** What the browser does to a page. */
+/** Force-closes all connections, as a browser does to a page in the background. */
 function cutOff(): void {
   for (const one of connections.splice(0)) forceCloseDatabase(one as never)
 }
@@ -32,7 +32,7 @@ async function opened(name: string) {
   return { database, put, names }
 }
 
-t.test('a database that the browser has closed is opened again, once for all', async (t) => {
+t.test('reopens a database that the browser has closed, once for all callers', async (t) => {
   const { database, put, names } = await opened('closed')
   await put('a')
   cutOff()
@@ -44,7 +44,7 @@ t.test('a database that the browser has closed is opened again, once for all', a
   await t.rejects(put('e'), { name: 'InvalidStateError' }, 'its own end is one')
 })
 
-t.test('what was under way when the browser closed it is done afterwards', async (t) => {
+t.test('retries transactions that were running when the browser closed the database', async (t) => {
   const { database, put, names } = await opened('under way')
   await put('a')
   const { transaction } = IDBDatabase.prototype
@@ -54,7 +54,7 @@ t.test('what was under way when the browser closed it is done afterwards', async
   let isCut = 0
   IDBDatabase.prototype.transaction = function begin(...asked) {
     const begun = transaction.apply(this, asked)
-    // The first two end as soon as they have begun.
+    // Abort the first two transactions as soon as they begin.
     if (isCut++ < 2) queueMicrotask(() => begun.abort())
     return begun
   }
@@ -72,7 +72,7 @@ t.test('what was under way when the browser closed it is done afterwards', async
   t.equal(removed, 'removed')
 })
 
-t.test('a full disk is told, and that it has room again', async (t) => {
+t.test('reports when the disk is full, and when it has space again', async (t) => {
   const { database, put } = await opened('full')
   const told: boolean[] = []
   onRoom((isFull) => told.push(isFull))
@@ -95,7 +95,7 @@ t.test('a full disk is told, and that it has room again', async (t) => {
   database.close()
 })
 
-t.test('a database that the browser has removed is not made anew', async (t) => {
+t.test('does not recreate a database that the browser has deleted', async (t) => {
   const { put, names } = await opened('removed')
   await put('keys')
   cutOff()
@@ -106,7 +106,7 @@ t.test('a database that the browser has removed is not made anew', async (t) => 
   t.notOk(left.some(({ name }) => name === 'removed'))
 })
 
-t.test('only the bytes that are meant are saved, and not what lies beside them', async (t) => {
+t.test('stores only the bytes of a typed array, not the rest of its buffer', async (t) => {
   const { database } = await opened('alone')
   const shared = new TextEncoder().encode('a certificate, and a text')
   const meant = shared.subarray(0, 13)

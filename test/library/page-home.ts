@@ -1,4 +1,4 @@
-/** Runs inside the page of page-home.test.ts, bundled: a program that keeps a home in the browser. */
+/** A program that keeps its data in the browser. page.slow.test.ts bundles it and runs it inside a page. */
 import {
   openRookery,
   type PageMixnet,
@@ -18,7 +18,7 @@ function opened(): Rookery {
 const secret = { passphrase: 'horse', scryptCost: { costLog2: 4, blockSize: 8, parallelism: 1 } }
 
 const pageApi = {
-  /** @returns the name that speaks, or the code of the error */
+  /** Opens the library, and returns the active name, or the error code if opening fails. */
   async open(options: Partial<PageOptions>, apiUrl: string): Promise<string | undefined> {
     const mixnet: PageMixnet = { kind: 'local', apiUrl, workerUrl: 'rookery/worker.js' }
     try {
@@ -30,13 +30,13 @@ const pageApi = {
   },
   register: async (name: string) => (await opened().register(name)).homes.map(({ state }) => state),
   send: async (to: string, text: string) => (await opened().send(to, text)).state,
-  /** @returns once it is kept in the browser */
+  /** Sends a generated file, and returns the upload state as soon as the file is stored in the browser. */
   async sendFile(to: string, size: number): Promise<string | undefined> {
     const content = Uint8Array.from({ length: size }, (_, i) => i % 251)
     const file = new File([content], 'counted.bin', { type: 'image/png' })
     return (await opened().sendFile(to, file, { wait: 'written' })).upload?.state
   },
-  /** How many bytes the last file in a conversation has. */
+  /** Returns the size in bytes of the last file in a conversation. */
   async fileSize(key: string): Promise<number> {
     const messages = await opened().history(key)
     const message = messages.findLast(({ file }) => file !== undefined)
@@ -56,7 +56,10 @@ const pageApi = {
     await opened().devices.joined(name)
     return (await opened().login()).map(({ state }) => state)
   },
-  /** Texts only: when devices of others let this one in, a note tells. */
+  /**
+   * Returns the texts of a conversation. It skips system messages, which appear when another user's device adds this
+   * one.
+   */
   async history(key: string): Promise<string[]> {
     const messages = await opened().history(key)
     return messages.flatMap(({ kind, text }) => (kind === 'text' ? [text] : []))
@@ -66,13 +69,13 @@ const pageApi = {
     for await (const piece of opened().backup('battery')) pieces.push(piece)
     return [...new Uint8Array(await new Blob(pieces).arrayBuffer())]
   },
-  /** As a page does it whose user chooses a file. @returns whose home it is */
+  /** Restores a backup from a `Blob`, as a page does when its user picks a file. Returns the restored name. */
   async restore(home: string, file: readonly number[]): Promise<string | undefined> {
     const blob = new Blob([Uint8Array.from(file)])
     const { devices } = await restoreHome({ home, ...secret }, blob, 'battery')
     return devices[0]?.name
   },
-  /** Resolves in the middle of it. */
+  /** Starts a restore that never finishes, and resolves once it has read the first bytes. */
   beginToRestore(home: string, file: readonly number[]): Promise<void> {
     return new Promise((resolve, reject) => {
       async function* stuck() {

@@ -1,4 +1,7 @@
-/** What a page takes a home with. Node.js has it from version 24 on: this does the same for a single process. */
+/**
+ * A single-process polyfill of the Web Locks API, with which a page locks its storage. Node.js has the API from version
+ * 24.
+ */
 if (navigator.locks === undefined) {
   const held = new Set<string>()
   const request = async (name: string, _: unknown, work: (lock: object | null) => unknown) => {

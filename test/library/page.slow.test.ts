@@ -1,4 +1,4 @@
-/** Pages in Chromium, bundled as docs/library.md says, and a user in Node who answers. */
+/** Tests pages in Chromium, bundled as docs/library.md describes, against a user in Node.js who replies. */
 import { execFile } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
@@ -36,7 +36,7 @@ async function serveExample(folder: string) {
   return { url: `http://127.0.0.1:${port}`, server }
 }
 
-t.test('in Chromium', { skip }, async (t) => {
+t.test('the library runs in Chromium', { skip }, async (t) => {
   const cluster = await startCluster({ users: ['bob'] })
   t.teardown(() => cluster.close())
   const { invite, mixnet, users } = cluster
@@ -49,7 +49,7 @@ t.test('in Chromium', { skip }, async (t) => {
   const browser = await chromium.launch(browserOptions())
   t.teardown(() => browser.close())
 
-  await t.test('the example writes to somebody, and shows the answer', async (t) => {
+  await t.test('the example page sends a message and shows the reply', async (t) => {
     const page = await browser.newPage()
     page.setDefaultTimeout(120_000)
     const errors: string[] = []
@@ -73,7 +73,7 @@ t.test('in Chromium', { skip }, async (t) => {
     await page.close()
   })
 
-  await t.test('a home stays in the browser, for one page at a time', async (t) => {
+  await t.test('data persists in the browser, and only one page at a time can open it', async (t) => {
     const entryPoints = [fileURLToPath(new URL('page-home.js', import.meta.url))]
     await build({ entryPoints, bundle: true, outfile: join(folder, 'home.js') })
     const context = await browser.newContext()
@@ -96,7 +96,7 @@ t.test('in Chromium', { skip }, async (t) => {
     t.equal(await first.evaluate(() => pageApi.next(true)), 'one')
     t.equal(await first.evaluate(() => pageApi.next(false)), 'two')
     t.equal(await first.evaluate(() => pageApi.sendFile('bob', 500_000)), 'waiting')
-    // As a user does it: nothing is closed in order.
+    // Close the tab as a user would, without shutting the library down.
     await first.close()
 
     t.equal((await open({ passphrase: 'cow' })).name, 'passphrase')
@@ -119,7 +119,7 @@ t.test('in Chromium', { skip }, async (t) => {
 
     const onDisk = { home: join(t.testdir(), 'paula'), passphrase: 'horse' }
     await restoreHome({ ...onDisk, scryptCost }, Uint8Array.from(file), 'battery')
-    // The way into the mixnet is that of the page.
+    // The mixnet settings come from the page's backup.
     const rookery = await openRookery(onDisk)
     t.equal(rookery.name, 'paula')
     await rookery.replaceDevices()
@@ -130,7 +130,7 @@ t.test('in Chromium', { skip }, async (t) => {
     const back = [...Buffer.concat(pieces)]
 
     await second.evaluate((given) => pageApi.beginToRestore('new', given), back)
-    // In the middle of it.
+    // Close the page in the middle of the restore.
     await second.close()
     const { page: third, name: half } = await open({ home: 'new' })
     t.equal(half, 'invalid-input', 'there is no home, and no invite')

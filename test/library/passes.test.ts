@@ -1,4 +1,4 @@
-/** `verifyPass`: whom a service lets in, offline. */
+/** Tests `verifyPass`, with which a service decides offline whom to admit. */
 import t from 'tap'
 import { formatServiceFile, readServiceFile } from '../../client/library/polls/service-file.js'
 import { verifyPass } from '../../client/library/polls/verify-pass.js'
@@ -13,13 +13,16 @@ const wifi = { kind: 'pass', question: 'Wifi', choices: [], firstDay } as const
 const poll = testPoll(four, wifi)
 const serviceFile = formatServiceFile({ passes: poll.file, quorum: poll.quorum })
 
-/** @param hour of the third day of the service */
+/**
+ * Returns options that set the current time.
+ * @param hour The hour, counted from the start of the service's third day.
+ */
 const at = (hour: number) => ({ nowMs: (firstDay + 2) * dayMs + hour * 3_600_000 })
 const passOf = (label: string, day = 2, by?: readonly number[]) =>
   formatPass(poll.file, testTicket(poll, label, by, day))
 const pass = passOf('alice')
 
-t.test('a pass has one id on its day, whoever has signed it', async (t) => {
+t.test('a pass has the same id all day, whichever members signed it', async (t) => {
   const id = await verifyPass(serviceFile, pass, at(8))
   t.match(id, /^2026-12-15-[0-9a-f]{64}$/)
   t.equal(await verifyPass(serviceFile, passOf('alice', 2, [1, 2, 3]), at(23.9)), id)
@@ -28,7 +31,7 @@ t.test('a pass has one id on its day, whoever has signed it', async (t) => {
   t.equal(await verifyPass(serviceFile, mailed, at(8)), id)
 })
 
-t.test('it is good on its day, and ten minutes longer', async (t) => {
+t.test('a pass is valid on its day and for ten more minutes', async (t) => {
   const otherDay = { name: 'PassError', code: 'other-day' }
   t.ok(await verifyPass(serviceFile, pass, at(0)))
   t.ok(await verifyPass(serviceFile, pass, at(24 + 0.16)))
@@ -43,7 +46,7 @@ t.test('it is good on its day, and ten minutes longer', async (t) => {
   await t.rejects(verifyPass(serviceFile, pass), otherDay, 'today by the clock of the machine')
 })
 
-t.test('what is damaged, forged, or for others lets nobody in', async (t) => {
+t.test('rejects passes that are damaged, forged or meant for another service', async (t) => {
   const refused = (text: string, code: string) =>
     t.rejects(verifyPass(serviceFile, text, at(8)), { name: 'PassError', code }, text.slice(0, 40))
   for (const text of ['', 'hello', 'rookery-pass:', pass.slice(0, -1)]) {
@@ -61,13 +64,13 @@ t.test('what is damaged, forged, or for others lets nobody in', async (t) => {
   await refused(formatPass(poll.file, { ...ofDayBefore, day: 2 }), 'forged')
 })
 
-t.test('a pass is read as it was written', async (t) => {
+t.test('a pass survives formatting and parsing', async (t) => {
   const ticket = testTicket(poll, 'carol', [0, 2, 3], 6)
   t.strictSame(parsePass(formatPass(poll.file, ticket)).ticket, ticket)
   t.equal(pass.length, 209)
 })
 
-t.test('what is no service file is told in a sentence', async (t) => {
+t.test('rejects an invalid service file with a clear error message', async (t) => {
   t.strictSame(readServiceFile(serviceFile), { passes: poll.file, quorum: 3 })
   const content = JSON.parse(serviceFile)
   const vote = Buffer.from(testPoll(four).file.bytes).toString('base64')

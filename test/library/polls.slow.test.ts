@@ -1,4 +1,4 @@
-/** Votes of people in both kinds of homes, with four real members over a network in memory. */
+/** Tests voting from data directories and from browser storage, with four real members over an in-memory network. */
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
@@ -28,7 +28,7 @@ const question = 'Where do we meet?'
 const choices = ['At the lake', 'In the wood']
 const forAll = { ageDays: 0 }
 
-t.test('everybody votes once, and anybody counts the same', async (t) => {
+t.test('each name votes once, and every count gives the same result', async (t) => {
   const { clock, open, enter, answered } = await votersWorld(t)
   const [ann, bob, cat, dan] = await Promise.all(
     ['ann', 'bob', 'cat', 'dan'].map((one) => enter(one)),
@@ -51,7 +51,7 @@ t.test('everybody votes once, and anybody counts the same', async (t) => {
   await t.rejects(bob.rookery.polls.vote(link, 2), { code: 'invalid-input' })
   await t.rejects(bob.rookery.polls.count(link), { code: 'refused' }, 'it is not over')
   clock.leap(13 * 3_600_000)
-  // As if their computers had slept: votes leave some minutes after that.
+  // The clock jumps as if the voters' computers had slept. Their ballots are sent some minutes later.
   for (const voter of voters) matches(t, await ownIs(voter, link, 'cast', clock), { holders: 4 })
   const told = bob.events.filter((one): one is PollEvent => one.kind === 'poll-changed')
   t.strictSame(
@@ -91,7 +91,7 @@ const homes = {
 }
 
 for (const [kind, openPlace] of Object.entries(homes)) {
-  t.test(`a ballot in a home ${kind} outlives programs, and leaves by a later one`, async (t) => {
+  t.test(`a ballot stored ${kind} survives restarts and is sent by a later run`, async (t) => {
     const { clock, open, enter } = await votersWorld(t)
     const { link } = await (await enter('ann')).rookery.polls.create(question, choices, forAll)
     const folder = join(t.testdir(), 'home')
@@ -110,7 +110,7 @@ for (const [kind, openPlace] of Object.entries(homes)) {
     await run(async ({ rookery }) => {
       matches(t, await rookery.polls.vote(link, 1), { own: { state: 'waiting', choice: 1 } })
     })
-    // Its time passes while nothing runs.
+    // The ballot becomes due while no program is running.
     clock.leap(dayMs)
     await run(async (bob) => {
       await bob.rookery.login()
@@ -124,7 +124,7 @@ for (const [kind, openPlace] of Object.entries(homes)) {
   })
 }
 
-t.test('a member may be away, and a computer sleep again and again', async (t) => {
+t.test('a vote is cast although a member is down and the computer sleeps repeatedly', async (t) => {
   const { clock, nodes, start, enter } = await votersWorld(t, { nodeShareMs: 10_000 })
   const ann = await enter('ann')
   const bob = await enter('bob')
@@ -141,8 +141,9 @@ t.test('a member may be away, and a computer sleep again and again', async (t) =
   }
   const atFirstMs = await leavesAtMs()
   await start(2)
-  // It has moved, which others tell. Once it has signed, the ballot leaves at another time. Timers of nodes do not leap: they
-  // would soon have nothing new to tell.
+  // The restarted member has a new address, which the client learns from the others. Once that member has signed, the
+  // ballot is rescheduled. Advance in small steps: the timers of nodes do not jump, so they would soon have no fresh
+  // addresses to offer.
   while ((await leavesAtMs()) === atFirstMs) {
     clock.leap(10_000)
     await pause(200)
@@ -158,7 +159,7 @@ t.test('a member may be away, and a computer sleep again and again', async (t) =
   })
 })
 
-t.test('one member misses the creation, and another one is gone afterwards', async (t) => {
+t.test('voting works if one member misses the creation of the poll and another fails later', async (t) => {
   const { clock, nodes, start, enter } = await votersWorld(t, { nodeShareMs: 5_000 })
   const ann = await enter('ann')
   await nodes[3]?.close()
@@ -177,7 +178,7 @@ t.test('one member misses the creation, and another one is gone afterwards', asy
   matches(t, await countPollFile(file), { votes: [1, 1] })
 })
 
-t.test('an older member that missed the creation and cannot join is no suspect', async (t) => {
+t.test('does not warn about an older member that missed the creation and cannot join', async (t) => {
   const sentence = 'This node does not take part in this poll.'
   const older: Twist = (truth) =>
     ['open-poll', 'keep-poll', 'draw-ballot', 'cast-ballot'].includes(truth.kind)
@@ -190,7 +191,7 @@ t.test('an older member that missed the creation and cannot join is no suspect',
   t.strictSame(own, { state: 'cast', choice: 0, holders: 3 })
 })
 
-t.test('a member that signs something else is left out, and the voter hears of it', async (t) => {
+t.test('ignores a member that signs the wrong value, and warns the voter', async (t) => {
   const { point } = blind(labelBytes('other', 32), labelBytes('factor', 48))
   const { enter } = await votersWorld(t, {
     twists: {
@@ -211,7 +212,7 @@ t.test('a member that signs something else is left out, and the voter hears of i
   })
 })
 
-t.test('members that show a reader another poll than the link names get no ticket', async (t) => {
+t.test('refuses to open a poll if members serve a different one than the link names', async (t) => {
   let other: ResponseBody | undefined
   let isLying = false
   const swap: Twist = (truth) => {
@@ -232,7 +233,7 @@ t.test('members that show a reader another poll than the link names get no ticke
   )
 })
 
-t.test('a member that refuses whom others do not, and one that does not know polls', async (t) => {
+t.test('warns if a single member refuses a ticket, and fails if too few members support polls', async (t) => {
   const refusal = { kind: 'refusal', code: 'no-ballot', sentence: 'Not you.' } as const
   const refuse: Twist = (truth) =>
     truth.kind === 'sign-ticket' ? { ...refusal, retry: false, retryAfterMs: 0 } : truth
@@ -255,7 +256,7 @@ t.test('a member that refuses whom others do not, and one that does not know pol
   })
 })
 
-t.test('a member that has not heard of a new name yet is no suspect', async (t) => {
+t.test('does not warn about a member that has not learned of a new name yet', async (t) => {
   let isBehind = true
   const behind: Twist = (truth) => {
     if (truth.kind !== 'draw-ballot' || !isBehind) return truth
@@ -270,7 +271,7 @@ t.test('a member that has not heard of a new name yet is no suspect', async (t) 
   t.notOk(isBehind)
 })
 
-t.test('who gets no ballot, and why', async (t) => {
+t.test('reports why a name or device gets no ballot', async (t) => {
   const { clock, open, enter } = await votersWorld(t)
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, { ageDays: 2 })
@@ -305,7 +306,7 @@ t.test('who gets no ballot, and why', async (t) => {
   await t.rejects(ann.rookery.polls.vote(forEach, 0), { code: 'refused', message: /over/ })
 })
 
-t.test('a home from a backup has no ballot, and says where to vote', async (t) => {
+t.test('a device restored from a backup has no ballot, and tells the user where to vote', async (t) => {
   const { open, enter } = await votersWorld(t)
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
@@ -320,11 +321,11 @@ t.test('a home from a backup has no ballot, and says where to vote', async (t) =
     code: 'has-ballot',
     reason: /where you opened the poll first/,
   })
-  // What was drawn before is good, whoever is listed now.
+  // A ticket that was obtained earlier stays valid, whichever devices the name lists now.
   matches(t, await ann.rookery.polls.vote(link, 0, { isNow: true }), { own: { state: 'cast' } })
 })
 
-t.test('a copy of a home in a page has its ballots', async (t) => {
+t.test("a copy of a page's storage keeps its ballots", async (t) => {
   const { open, enter } = await votersWorld(t)
   const from = { name: 'before', passphrase, scryptCost }
   const to = { name: 'after', passphrase: 'battery', scryptCost }
@@ -342,7 +343,7 @@ t.test('a copy of a home in a page has its ballots', async (t) => {
   await second.close()
 })
 
-t.test('a program that ends soon lets a ballot leave whose time has come', async (t) => {
+t.test('a short-lived program sends a ballot that is due before it closes', async (t) => {
   const { clock, open, enter } = await votersWorld(t)
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
@@ -356,7 +357,7 @@ t.test('a program that ends soon lets a ballot leave whose time has come', async
   matches(t, await pollOf(last, link), { own: { state: 'cast', holders: 4 } })
 })
 
-t.test('a clock that was wrong for a while costs nobody a vote', async (t) => {
+t.test('a temporarily wrong clock does not lose a vote', async (t) => {
   const { clock, enter } = await votersWorld(t)
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
@@ -368,7 +369,7 @@ t.test('a clock that was wrong for a while costs nobody a vote', async (t) => {
   matches(t, await ownIs(ann, link, 'cast', clock), { choice: 0 })
 })
 
-t.test('a member whose list has no end keeps nobody from counting', async (t) => {
+t.test('a member that serves an endless list of ballots cannot block the count', async (t) => {
   let pages = 0
   const endless: Twist = (truth) => {
     if (truth.kind !== 'read-ballots') return truth
@@ -385,7 +386,7 @@ t.test('a member whose list has no end keeps nobody from counting', async (t) =>
   const counting = ann.rookery.polls.count(link)
   const listed = () => [...answered.values()].filter((kinds) => kinds.has('read-ballots')).length
   while (listed() < 4) await pause(20)
-  // The others have long been heard then.
+  // After five more pages, the other members have certainly answered.
   const others = pages + 5
   while (pages < others) await pause(20)
   clock.leap(8 * 60_000)
@@ -393,7 +394,7 @@ t.test('a member whose list has no end keeps nobody from counting', async (t) =>
   matches(t, count, { votes: [0, 1], members: { counted: 3, all: 4 }, isOwnCounted: true })
 })
 
-t.test('a poll that could not be opened yesterday is the same one today', async (t) => {
+t.test('retrying a failed creation a day later opens the same poll', async (t) => {
   const { clock, nodes, start, enter } = await votersWorld(t, { nodeShareMs: 5_000 })
   const ann = await enter('ann')
   await Promise.all([nodes[2]?.close(), nodes[3]?.close()])
@@ -404,7 +405,7 @@ t.test('a poll that could not be opened yesterday is the same one today', async 
     try {
       return await ann.rookery.polls.create(question, choices, forAll)
     } catch (error) {
-      // Until those that were away are found again.
+      // Retry until the client has found the restarted members.
       if (error instanceof ClientError && error.code === 'no-quorum') return again()
       throw error
     }

@@ -1,4 +1,4 @@
-/** A name on paper: 24 words bring it back when every device is gone. */
+/** Tests recovering a name from its 24-word recovery phrase when all devices are gone. */
 import { join } from 'node:path'
 import t from 'tap'
 import { matches } from '../support/matches.js'
@@ -8,7 +8,7 @@ import { heardBy } from './next-message.js'
 const federation = await startMemoryFederation(t)
 const alice = await federation.register('alice')
 
-t.test('a name comes back from paper, and the old words are over', async (t) => {
+t.test('recovers a name from its phrase, after which the old phrase no longer works', async (t) => {
   const lost = await federation.open()
   await lost.register('kim')
   await alice.send('kim', 'hello')
@@ -48,7 +48,7 @@ t.test('a name comes back from paper, and the old words are over', async (t) => 
   for (const one of [lost, found, thief]) await one.close()
 })
 
-t.test('a home that is there needs no name, and a name that was given up comes back', async (t) => {
+t.test('an existing data directory infers the name, and a retired name can be recovered', async (t) => {
   const home = join(t.testdir(), 'desk')
   const passphrase = 'correct horse'
   const desk = await federation.openFolder(home, passphrase)

@@ -1,4 +1,4 @@
-/** Problem reports: they say what is wrong, and not about whom. */
+/** Tests problem reports, which must describe what is wrong without identifying any user. */
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
@@ -15,12 +15,12 @@ import { startTestNode } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 
-t.test('the version is that of the package', async (t) => {
+t.test('the reported version matches package.json', async (t) => {
   const file = JSON.parse(readFileSync(repositoryFile('package.json'), 'utf8'))
   t.equal(version, file.version)
 })
 
-t.test('of a problem there are codes and places, and no words', async (t) => {
+t.test('records the error codes and source locations of a problem, but not its message', async (t) => {
   const from = recentProblems().length
   const refusal = { code: 'rate-limited', sentence: 'alice is too fast' }
   const cause = Object.assign(new Error('connect 10.1.2.3'), { code: 'ECONNREFUSED' })
@@ -45,7 +45,7 @@ t.test('of a problem there are codes and places, and no words', async (t) => {
   t.notMatch(JSON.stringify(recentProblems()), /alice|bob|10\.1|address-of|K7QX/i)
 })
 
-t.test('programs run on what many others run on', async (t) => {
+t.test('describes the platform too coarsely to identify a user', async (t) => {
   const of = (userAgent: string) => platformOf({ navigator: { userAgent } })
   const phone =
     'Mozilla/5.0 (Linux; Android 14; SM-A505F of Ann) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/131.0.6778.39 Mobile Safari/537.36'
@@ -55,7 +55,7 @@ t.test('programs run on what many others run on', async (t) => {
   t.match(platformOf(globalThis), /^Node\.js \d+\.\d+\.\d+, \w+ \w+$/)
 })
 
-t.test('a report says how everything stands, and who nobody is', async (t) => {
+t.test('a report describes the current state and contains no names, addresses or keys', async (t) => {
   const network = createMemoryNetwork()
   const node = await startTestNode(t, { network, clock: Date.now })
   const open = (events: Parameters<typeof network.open>[0]) => network.open(events)
@@ -78,7 +78,7 @@ t.test('a report says how everything stands, and who nobody is', async (t) => {
     conversations: 0,
     waiting: { files: 0 },
   })
-  // Problems are kept for the whole process, newest first. The others are of the tests above.
+  // Problems are recorded per process, newest first. The older ones come from the tests above.
   matches(t, report.problems[0], { during: 'send', codes: ['unknown-name'], times: 1, hoursAgo: 0 })
   for (const line of ['Home node 0: answers, live', '- send: unknown-name (in the last hour)']) {
     t.ok(report.text.includes(line), line)
@@ -91,7 +91,7 @@ t.test('a report says how everything stands, and who nobody is', async (t) => {
   for (const one of telling) t.notOk(JSON.stringify(report).includes(one), one)
 })
 
-t.test('a command shows it, with what went wrong in those before', async (t) => {
+t.test('the report command includes problems from earlier commands', async (t) => {
   const place = await fourMembers(t)
   const { run } = commandsOf(t, place, 'ann')
   matches(t, await run('register', 'ann'), { exitCode: 0 })

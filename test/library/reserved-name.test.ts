@@ -1,10 +1,10 @@
-/** A name that operators keep for the community, and the person who gets it one day. */
+/** Tests handing over a name that the operators have reserved for the community. */
 import t from 'tap'
 import { runHere } from '../node/support/program.js'
 import { matches } from '../support/matches.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
 
-t.test('whoever gets the words of a reserved name has it, and can be written to', async (t) => {
+t.test("the holder of a reserved name's recovery phrase gets the name and can receive messages", async (t) => {
   const { node, open } = await startMemoryFederation(t)
   const { stdout } = await runHere(['reserve', 'admin', '--json', '--data', node.paths.directory])
   const [{ words }] = JSON.parse(stdout).reserved

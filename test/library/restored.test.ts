@@ -1,4 +1,4 @@
-/** A home that was made from a backup shows what was said, before its name lists this device and without a network. */
+/** Tests that a restored data directory shows its history offline, before the name lists the new device. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -6,7 +6,7 @@ import { openRookery, restoreHome } from '../../client/library/index.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { repositoryFile } from '../support/vectors.js'
 
-t.test('what was said can be read', async (t) => {
+t.test('the history is readable right after a restore', async (t) => {
   const home = join(t.testdir(), 'home')
   const backup = readFileSync(repositoryFile('test/fixtures/backup-cc96a1a.rookery'))
   const given = { home, passphrase: 'horse', scryptCost }

@@ -3,7 +3,7 @@ import t from 'tap'
 import { startMemoryFederation } from '../support/memory-federation.js'
 import { until } from '../support/until.js'
 
-t.test('calls with the old key reach the group that has taken over', async (t) => {
+t.test('calls with the old group key reach the successor group', async (t) => {
   const federation = await startMemoryFederation(t)
   const [alice, bob] = [await federation.register('alice'), await federation.register('bob')]
   const carol = await federation.register('carol')

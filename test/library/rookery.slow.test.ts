@@ -1,6 +1,6 @@
 /**
- * Programs that write to each other through a local mixnet and one real node. conversations.slow.test.ts has the stories
- * that do not depend on the mixnet or on other processes.
+ * Tests library users that exchange messages through a local mixnet and one real node. Scenarios that need neither the
+ * mixnet nor other processes are in conversations.slow.test.ts.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -27,7 +27,7 @@ t.teardown(async () => {
 const { alice, bob } = cluster.users
 const passphrase = 'correct horse'
 
-t.test('a text, its answer, and how far they came', async (t) => {
+t.test('sends a message and a reply, and reports their delivery states', async (t) => {
   const sent = await alice.send('Bob', 'hello')
   matches(t, sent, { state: 'stored', text: 'hello', conversation: '@bob', sender: 'alice' })
   const heard = await heardBy(bob)
@@ -44,7 +44,7 @@ t.test('a text, its answer, and how far they came', async (t) => {
   t.equal(await bob.unread('@alice'), 0)
 })
 
-t.test('a home: one program after the other, and the command line in turn', async (t) => {
+t.test('programs and the command line take turns using one data directory', async (t) => {
   const home = join(folder.path, 'erin')
   const open = (more: RookeryOptions = {}) =>
     cluster.open({ home, passphrase, scryptCost, ...more })
@@ -73,13 +73,13 @@ t.test('a home: one program after the other, and the command line in turn', asyn
   matches(t, await run('send', 'bob', 'by hand'), { exitCode: 0, stdout: 'stored\n' })
   matches(t, await heardBy(bob), { sender: 'erin', text: 'by hand' })
 
-  // What the home was made with serves from now on.
+  // The data directory remembers the settings that it was created with.
   const second = await openRookery({ home, passphrase })
   t.equal(second.name, 'erin')
   for await (const message of second.messages()) {
     t.equal(message.text, 'two', 'it was not dealt with')
     matches(t, await message.reply('I have it'), { state: 'stored' })
-    // Ends the loop, which so asks for no other one.
+    // Closing ends the loop, so it does not request another message.
     await message.done()
     await second.close()
   }
@@ -87,7 +87,7 @@ t.test('a home: one program after the other, and the command line in turn', asyn
   matches(t, await run('inbox'), { exitCode: 0, stdout: /^No new messages/ })
 })
 
-t.test('a backup: a new device in the place of the lost one', async (t) => {
+t.test('a device restored from a backup replaces the lost one', async (t) => {
   const lost = await cluster.open({ home: join(folder.path, 'lou'), passphrase, scryptCost })
   await lost.register('lou')
   await lost.send('alice', 'hello')
@@ -127,7 +127,7 @@ t.test('a backup: a new device in the place of the lost one', async (t) => {
   await found.close()
 })
 
-t.test('what is under way when everything closes', async (t) => {
+t.test('closing sends queued messages and ends running loops', async (t) => {
   const one = await cluster.open()
   await one.register('jim')
   const states: string[] = []
@@ -146,7 +146,7 @@ t.test('what is under way when everything closes', async (t) => {
   t.ok(states.includes('stored'), states.join())
 })
 
-t.test('a node that is away for a while', async (t) => {
+t.test('delivers messages after a temporary outage of the node', async (t) => {
   await cluster.killNode(1)
   const waiting = await alice.send('bob', 'are you there?', { timeoutMs: 1_000 })
   t.ok(['waiting', 'sent'].includes(waiting.state), waiting.state)

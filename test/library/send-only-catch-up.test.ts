@@ -6,7 +6,7 @@ import type { ActiveName } from '../../client/library/messenger/active-name.js'
 
 const hourMs = 3_600_000
 
-/** Sends one message in an existing conversation, and returns what the messenger was asked to do. */
+/** Sends one message in an existing conversation, and returns the names of the messenger methods that were called. */
 async function callsWhenLastRead(hoursAgo: number): Promise<string[]> {
   const calls: string[] = []
   const { signal } = new AbortController()

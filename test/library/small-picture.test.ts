@@ -1,4 +1,4 @@
-/** The picture of a profile is made in Node.js of whatever somebody has. */
+/** Tests making a profile picture from an arbitrary image in Node.js. */
 import jpeg from 'jpeg-js'
 import { PNG } from 'pngjs'
 import t from 'tap'
@@ -11,7 +11,10 @@ const [width, height] = [600, 300]
 const red = [220, 30, 30]
 const blue = [30, 30, 220]
 
-/** Red on the left, blue on the right; what stands further out than the square in the middle is black. */
+/**
+ * Returns the RGBA pixels of a test image. Its central square is red on the left and blue on the right, and the rest is
+ * black.
+ */
 function pixels(): Uint8Array {
   const data = new Uint8Array(4 * width * height)
   for (let at = 0; at < width * height; at++) {
@@ -22,7 +25,7 @@ function pixels(): Uint8Array {
   return data
 }
 
-/** Colours at three corners: top left, bottom left, top right. */
+/** Makes a profile picture of `file`, and returns the colours of its top left, bottom left and top right corners. */
 async function cornersOf(file: Uint8Array): Promise<string[]> {
   const small = await smallPicture(file)
   const { data, width: side, height: other } = jpeg.decode(small, { useTArray: true })
@@ -35,7 +38,10 @@ async function cornersOf(file: Uint8Array): Promise<string[]> {
   return [colourAt(0.1, 0.1), colourAt(0.1, 0.9), colourAt(0.9, 0.1)]
 }
 
-/** @param turn how its camera was held, as EXIF says it */
+/**
+ * Returns the test image as a JPEG.
+ * @param turn The EXIF orientation.
+ */
 function photo(turn: number): Uint8Array {
   const plain = new Uint8Array(jpeg.encode({ data: pixels(), width, height }, 90).data)
   const notes = [...Buffer.from('Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01'), 0, turn]
@@ -43,7 +49,7 @@ function photo(turn: number): Uint8Array {
   return concatBytes(plain.subarray(0, 2), Uint8Array.from(head), plain.subarray(2))
 }
 
-t.test('the middle of a photo, upright, whatever its camera has noted', async (t) => {
+t.test('crops a photo to its centre and rotates it by its EXIF orientation', async (t) => {
   t.strictSame(await cornersOf(photo(1)), ['red', 'red', 'blue'])
   t.strictSame(await cornersOf(photo(3)), ['blue', 'blue', 'red'], 'upside down')
   t.strictSame(await cornersOf(photo(6)), ['red', 'blue', 'red'], 'turned to the right')
@@ -51,7 +57,7 @@ t.test('the middle of a photo, upright, whatever its camera has noted', async (t
   t.notMatch(Buffer.from(await smallPicture(photo(6))).toString('latin1'), 'Exif')
 })
 
-t.test('a small photo is sent as it is, with an upright preview', async (t) => {
+t.test('sends a small photo unchanged, with an upright preview', async (t) => {
   const { content, options } = await pictureToSend(photo(6))
   t.strictSame(content, photo(6))
   matches(t, options, { width: height, height: width })
@@ -59,7 +65,7 @@ t.test('a small photo is sent as it is, with an upright preview', async (t) => {
   matches(t, jpeg.decode(options.preview), { width: 24, height: 48 })
 })
 
-t.test('a PNG, and what one can see through is white', async (t) => {
+t.test('accepts a PNG and turns transparent pixels white', async (t) => {
   const png = new PNG({ width, height })
   png.data = Buffer.from(pixels())
   t.strictSame(await cornersOf(PNG.sync.write(png)), ['red', 'red', 'blue'])
@@ -68,13 +74,13 @@ t.test('a PNG, and what one can see through is white', async (t) => {
   t.ok((data[0] ?? 0) > 250)
 })
 
-t.test('also of noise, which gets small with difficulty', async (t) => {
+t.test('stays within the size limit for noise that compresses badly', async (t) => {
   const data = Uint8Array.from({ length: 4 * 400 * 400 }, (_, i) => (i * 7_919 * (i % 13)) % 256)
   const noise = jpeg.encode({ data, width: 400, height: 400 }, 95).data
   t.ok((await smallPicture(noise)).length <= profilePictureBytesMax)
 })
 
-t.test('what is no picture is refused', async (t) => {
+t.test('rejects files that are not supported pictures', async (t) => {
   for (const file of ['<svg/>', '', '\x89PNG\r\n\x1a\nand so on', '\xff\xd8\xff\xe0']) {
     await t.rejects(smallPicture(Buffer.from(file, 'latin1')), { code: 'invalid-input' })
   }

@@ -1,4 +1,7 @@
-/** The index of texts in a browser's home: it spares reading rows, and never has a text that the rows do not have. */
+/**
+ * Tests the search index in browser storage. It saves reading every message row, and must never contain a text that the
+ * rows no longer have.
+ */
 import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import { openPageDatabase, read, write } from '../../client/library/page/database.js'
@@ -68,7 +71,7 @@ async function openHome(t: Test) {
       }
       return all
     },
-    /** What somebody with the key finds in the index. */
+    /** Decrypts the stored index and returns its texts, as an attacker with the storage key could. */
     async onDisk(): Promise<string[]> {
       return (await blocks()).flatMap(({ space, shelf, first, last, sealed }) => {
         const content = vault.unseal(sealed, `rookery texts ${space} ${shelf} ${first} ${last}`)
@@ -79,7 +82,7 @@ async function openHome(t: Test) {
   }
 }
 
-t.test('the second reading opens blocks instead of rows', async (t) => {
+t.test('the second search decrypts index blocks instead of rows', async (t) => {
   const { memory, watched, texts, blocks } = await openHome(t)
   await memory.commit(many(1_051))
   const first = await texts()
@@ -95,7 +98,7 @@ t.test('the second reading opens blocks instead of rows', async (t) => {
   t.equal(watched.opened, 50 + 2, 'only the rows of one block are read again')
 })
 
-t.test('a search after every few texts leaves few blocks', async (t) => {
+t.test('searching after every few messages does not fragment the index', async (t) => {
   const { memory, texts, blocks } = await openHome(t)
   for (let count = 0; count < 400; count += 10) {
     await memory.commit(many(10, count))
@@ -105,7 +108,7 @@ t.test('a search after every few texts leaves few blocks', async (t) => {
   t.ok((await blocks()).length <= 4)
 })
 
-t.test('a text that is removed while its block is made stays off the disk', async (t) => {
+t.test('a message that is removed while its block is being built is not written to disk', async (t) => {
   const { memory, watched, texts, onDisk } = await openHome(t)
   for (const change of [{ table: 'history', remove: 'secret' } as const, put('secret', 1, '')]) {
     await memory.commit([put('secret', 1), put('other', 2)])
@@ -117,7 +120,7 @@ t.test('a text that is removed while its block is made stays off the disk', asyn
   }
 })
 
-t.test('on a full disk the index makes room for a message', async (t) => {
+t.test('on a full disk, the index is dropped to make room for a message', async (t) => {
   const { memory, texts, blocks } = await openHome(t)
   await memory.commit(many(2))
   await texts()
@@ -139,7 +142,7 @@ t.test('on a full disk the index makes room for a message', async (t) => {
   t.strictSame(await texts(), ['new', 'text 1', 'text 0'])
 })
 
-t.test('a damaged block is made again', async (t) => {
+t.test('rebuilds a damaged block', async (t) => {
   const { database, memory, texts, blocks, onDisk } = await openHome(t)
   await memory.commit(many(2))
   await texts()
@@ -149,7 +152,7 @@ t.test('a damaged block is made again', async (t) => {
   t.strictSame(await onDisk(), ['text 1', 'text 0'])
 })
 
-t.test('whatever changes, the index has only what the rows have', async (t) => {
+t.test('after random changes, the index contains only texts that the rows contain', async (t) => {
   const { memory, texts, onDisk } = await openHome(t)
   const chance = chanceOf(1, 'texts')
   const below = (count: number) => chance.pick(Array.from({ length: count }, (_, i) => i))
@@ -172,18 +175,18 @@ t.test('whatever changes, the index has only what the rows have', async (t) => {
     )
     const chat = chance.pick(chats)
     const wanted = rows.filter(({ shelf }) => shelf === chat).map(({ text }) => text)
-    // Two who search at once.
+    // Run two searches concurrently.
     for (const found of await Promise.all([texts(chat), texts(chat)])) {
       t.strictSame(found.sort(), wanted.sort())
     }
   }
 })
 
-t.test('a home of the version before opens with its rows, and gets an index', async (t) => {
+t.test('a database of the previous version keeps its rows and gets an index', async (t) => {
   const former = await openHome(t)
   await former.memory.commit(many(3))
   const rows = await read<unknown[]>(former.database, 'messages', (store) => store.getAll())
-  await t.test('of version 2', async (t) => {
+  await t.test('upgrades from version 2', async (t) => {
     await new Promise<void>((resolve) => {
       const request = indexedDB.open(t.name, 2)
       request.onupgradeneeded = () => {

@@ -1,4 +1,4 @@
-/** Users in memory, for quick tests of programs. */
+/** Tests `openTogether`, which provides in-memory users for quick tests of programs. */
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -16,7 +16,7 @@ async function heardBy(rookery: Rookery) {
   throw new Error('It was closed.')
 }
 
-t.test('the example of the manual', (t) => {
+t.test('the example in the manual runs', (t) => {
   const manual = readFileSync(repositoryFile('docs/library.md'), 'utf8')
   const example = /```js\n(import \{ openTogether[\s\S]*?)```/.exec(manual)?.[1] ?? ''
   const words = ['--input-type=module', '--eval', example]
@@ -26,7 +26,7 @@ t.test('the example of the manual', (t) => {
   t.end()
 })
 
-t.test('they write, answer and meet in groups, each call apart from others', async (t) => {
+t.test('users exchange messages and form groups, and each call is isolated from the others', async (t) => {
   const [here, there] = await Promise.all([
     openTogether(['alice', 'bob', 'carol']),
     openTogether(['alice']),
@@ -48,7 +48,7 @@ t.test('they write, answer and meet in groups, each call apart from others', asy
   await t.rejects(carol.lookup('alice'), { code: 'closed' })
 })
 
-t.test('names that cannot be are refused', async (t) => {
+t.test('rejects invalid lists of names', async (t) => {
   await t.rejects(openTogether([]), { code: 'invalid-input' })
   await t.rejects(openTogether(['ann', 'Ann']), { code: 'invalid-input' })
   await t.rejects(openTogether('ann' as never), { code: 'invalid-input', message: /'names'/ })

@@ -1,4 +1,4 @@
-/** `rookery.traffic`: the mode, the counters, and which calls count as activity of the user. */
+/** Tests `rookery.traffic`: the mode, the counters, and which calls count as user activity. */
 import t from 'tap'
 import { takeInput } from '../../client/library/checked-calls.js'
 import { waysInto } from '../../client/library/homes/mixnet.js'
@@ -12,7 +12,7 @@ import { startMemoryFederation } from '../support/memory-federation.js'
 
 const apiUrl = 'http://127.0.0.1:9/api'
 
-t.test('the options choose the mode, in Node.js and in pages alike', async (t) => {
+t.test('the options select the traffic mode, in Node.js and in pages alike', async (t) => {
   for (const [options, mode] of [
     [{ kind: 'nym' }, 'balanced'],
     [{ kind: 'local' }, 'save-data'],
@@ -33,7 +33,7 @@ t.test('the options choose the mode, in Node.js and in pages alike', async (t) =
   })
 })
 
-t.test('an open Rookery', async (t) => {
+t.test('rookery.traffic of an open instance', async (t) => {
   const federation = await startMemoryFederation(t)
   const ben = await federation.register('ben')
   const control = new TrafficControl('balanced')
@@ -57,7 +57,7 @@ t.test('an open Rookery', async (t) => {
     return reports > before
   }
 
-  await t.test('steers its control, and reads the counters', async (t) => {
+  await t.test('updates the traffic control and reads its counters', async (t) => {
     traffic.setHidden(true)
     t.equal(control.pace, undefined)
     traffic.setMode('maximum')
@@ -69,7 +69,7 @@ t.test('an open Rookery', async (t) => {
     t.equal(await isActivity(() => traffic.noteActivity()), true)
   })
 
-  await t.test('counts calls for the user as activity', async (t) => {
+  await t.test('counts calls made on behalf of the user as activity', async (t) => {
     t.equal(await isActivity(() => ann.register('ann')), true)
     t.equal(await isActivity(() => ann.lookup('ben')), true)
     t.equal(await isActivity(() => ann.send('ben', 'hello')), true)
@@ -77,7 +77,7 @@ t.test('an open Rookery', async (t) => {
     t.equal(await isActivity(() => ann.send('ben', 5 as never).catch(() => {})), false, 'refused')
   })
 
-  await t.test('does not count receiving and reading', async (t) => {
+  await t.test('does not count receiving and reading as activity', async (t) => {
     const before = reports
     await ben.send('ann', 'hi', { wait: 'delivered' })
     for await (const message of ann.messages()) {

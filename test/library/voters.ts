@@ -1,4 +1,4 @@
-/** Four members in this process, people who vote there, and a time that can leap. */
+/** Fixture for poll tests: four members in this process, voters, and a clock that can jump forward. */
 
 import { connect } from '../../client/core/connect.js'
 import type { Clock } from '../../client/core/ports.js'
@@ -17,15 +17,15 @@ import { foundSeveral } from '../node/support/several.js'
 export const dayMs = 86_400_000
 
 export interface LeapingClock extends Clock {
-  /** Timers that are due then call back at once. */
+  /** Jumps forward by `ms`. Timers that become due fire immediately. */
   leap(ms: number): void
-  /** The clocks of nodes, which are right. */
+  /** Returns the correct time, which the nodes use. */
   rightMs(): number
-  /** By how much somebody has put ours forward. */
+  /** How far the voters' clock is set ahead of the correct time. */
   aheadMs: number
 }
 
-/** The present time, and whatever was leapt. */
+/** Creates a clock that shows the real time plus all jumps so far. */
 export function leapingClock(): LeapingClock {
   interface Timer {
     readonly dueMs: number
@@ -69,7 +69,10 @@ export function leapingClock(): LeapingClock {
 
 export type Twist = (truth: ResponseBody) => ResponseBody
 
-/** The same network for a node that may say something else than the truth. @param note told whom it answers, and what */
+/**
+ * Wraps a node's network so that `twist` can falsify its responses.
+ * @param note Called with the requester's sender tag and the kind of each response.
+ */
 function twisted(
   network: MemoryNetwork,
   twist: Twist,
@@ -102,13 +105,16 @@ export interface Voter {
 }
 
 export interface VotersOptions {
-  /** What some members say, by their place. */
+  /** Functions that falsify the responses of some members, by member index. */
   readonly twists?: Readonly<Record<number, Twist>>
-  /** How long one that is away is waited for. */
+  /** How long a client waits for an unresponsive member. */
   readonly nodeShareMs?: number
 }
 
-/** `answered`: what each member has answered to each Nym client. */
+/**
+ * Starts four members, and returns functions that open voters. The returned `answered` records which kinds of responses
+ * each member has sent to each Nym client.
+ */
 export async function votersWorld(
   t: { teardown(run: () => unknown): void },
   { twists = {}, nodeShareMs = 60_000 }: VotersOptions = {},
@@ -129,7 +135,10 @@ export async function votersWorld(
   await untilAllKnowEachOther(nodes)
   const [{ invite }] = nodes as [RunningNode]
 
-  /** @param place of an earlier run, perhaps */
+  /**
+   * Opens a voter.
+   * @param place A new storage by default, or that of an earlier run.
+   */
   async function open(place: Place = forgetfulPlace()): Promise<Voter> {
     const { keys, memory } = place
     const events: RookeryEvent[] = []
@@ -142,7 +151,7 @@ export async function votersWorld(
       memory,
       clock,
       patience: hasty,
-      // In one process, members that are busy are slow.
+      // All members share one process, so busy ones answer slowly.
       nodeShareMs,
       onEvent: listeners.tell,
     })
@@ -169,7 +178,10 @@ export async function votersWorld(
   return { clock, nodes, start, open, enter, answered }
 }
 
-/** Waits until our ballot has come so far. @param clock leaps to when it leaves */
+/**
+ * Waits until the voter's own ballot has reached `state`.
+ * @param clock If given, it jumps to the time at which the ballot is due.
+ */
 export async function ownIs(
   { rookery }: Pick<Voter, 'rookery'>,
   link: string,
@@ -183,7 +195,7 @@ export async function ownIs(
     if (Date.now() > endMs) throw new Error(`Not ${state} in time, but ${JSON.stringify(own)}`)
     if (clock !== undefined && own?.state === 'waiting') {
       const leftMs = own.leavesAtMs - clock.nowMs()
-      // By the clocks of nodes it may be some minutes earlier.
+      // The clocks of the nodes may be some minutes behind.
       clock.leap(leftMs > 0 ? leftMs : 60_000)
     }
     await new Promise((resolve) => setTimeout(resolve, 20))

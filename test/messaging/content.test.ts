@@ -1,4 +1,4 @@
-/** What people say: one encoding for each content, and nothing that a terminal would obey. */
+/** Tests message contents: each has exactly one encoding, and none may contain terminal control characters. */
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -112,19 +112,19 @@ const contents: readonly Content[] = [
   { ...text, text: '語'.repeat(fileWordsLengthMax), replyTo: filled(2, 16), file: largestFile },
 ]
 
-t.test('contents come back as they were', async (t) => {
+t.test('every kind of content survives encoding and decoding', async (t) => {
   for (const content of contents) t.strictSame(decodeContent(encodeContent(content)), content)
 })
 
-t.test('encodings stay as they are', async (t) => {
-  // Written by hand after the schema: field 1 of Content, then id, text and time.
+t.test('the encoding matches fixed bytes', async (t) => {
+  // Derived from the schema without the encoder: field 1 of Content, then id, text and time.
   const expected = `0a1d0a10${'01'.repeat(16)}1202686918${'80a0f1c2b134'}`
   t.equal(bytesToHex(encodeContent(text)), expected)
   const receipt = { kind: 'receipt', ids: ids(1), knowsReactions: true } as const
   t.equal(bytesToHex(encodeContent(receipt)), `12140a10${'01'.repeat(16)}1001`)
 })
 
-t.test('what nobody may say is refused on both sides', async (t) => {
+t.test('both the encoder and the decoder reject invalid content', async (t) => {
   const odd: readonly [Content, string][] = [
     [{ ...text, text: '' }, 'malformed'],
     [{ ...text, text: 'x'.repeat(textLengthMax + 1) }, 'oversized'],
@@ -191,7 +191,7 @@ t.test('what nobody may say is refused on both sides', async (t) => {
   t.throws(() => decodeContent(new Uint8Array(contentBytesMax + 1)), { code: 'oversized' })
 })
 
-t.test('whatever decodes has one encoding', async (t) => {
+t.test('any bytes that decode are the canonical encoding', async (t) => {
   const frames = contents
     .filter((one) => !('text' in one) || one.text.length < 1_000)
     .map(encodeContent)
@@ -211,7 +211,7 @@ t.test('whatever decodes has one encoding', async (t) => {
   )
 })
 
-t.test('a reaction is one emoji, of any version of Unicode', async (t) => {
+t.test('a reaction must be a single emoji, from any version of Unicode', async (t) => {
   for (const one of [
     '👍',
     '👍🏽',
@@ -229,7 +229,7 @@ t.test('a reaction is one emoji, of any version of Unicode', async (t) => {
   }
 })
 
-t.test('names of files are made harmless', async (t) => {
+t.test('sanitises file names', async (t) => {
   for (const [given, name] of [
     ['plan.pdf', 'plan.pdf'],
     ['', ''],
@@ -247,7 +247,7 @@ t.test('names of files are made harmless', async (t) => {
   }
 })
 
-t.test('earlier programs read that there is a file', async (t) => {
+t.test('older clients get a placeholder text for a file', async (t) => {
   const said = (type: string, name: string, words = '') =>
     textInstead({ ...text, text: words, file: { ...file, type, name } })
   t.strictSame(said('image/png', 'a.png'), { ...text, text: 'Photo: update to see it' })
@@ -258,7 +258,7 @@ t.test('earlier programs read that there is a file', async (t) => {
   })
 })
 
-t.test('an inner says what it is', async (t) => {
+t.test('an inner message starts with its version and kind', async (t) => {
   const message = filled(9, 5)
   t.equal(bytesToHex(encodeInner(message)), '01010909090909')
   t.strictSame(decodeInner(encodeInner(message)), { kind: 'mls', message })
@@ -267,12 +267,12 @@ t.test('an inner says what it is', async (t) => {
   for (const short of [[], [1], [1, 1]]) t.equal(decodeInner(Uint8Array.from(short)), undefined)
 })
 
-t.test('safety numbers are the same on both sides, and of these keys and names', async (t) => {
+t.test('safety numbers are symmetric and depend on both keys and names', async (t) => {
   const [a, b] = [filled(2, 33), filled(3, 33)]
   const number = safetyNumber('ada', a, 'bob', b)
   t.equal(safetyNumber('bob', b, 'ada', a), number)
   t.match(number, /^(\d{5} ){11}\d{5}$/)
-  // Computed apart from this code, with Python's hashlib.
+  // Computed independently of this code, with Python's hashlib.
   t.equal(number, '17879 35481 87824 77494 51805 17492 37322 44983 39595 66821 55578 40361')
   for (const other of [
     safetyNumber('ada', a, 'bob', filled(4, 33)),
@@ -285,14 +285,14 @@ t.test('safety numbers are the same on both sides, and of these keys and names',
   t.throws(() => safetyNumber('ada', filled(2, 32), 'bob', b), { code: 'malformed' })
 })
 
-/** As cameras write where they were. */
+/** Adds an EXIF segment with a location, as cameras do. */
 function withNote(jpeg: Uint8Array): Uint8Array {
   const note = new TextEncoder().encode('Exif, 52.5 N 13.4 E')
   const head = Uint8Array.of(0xff, 0xe1, 0, note.length + 2)
   return concatBytes(jpeg.subarray(0, 2), head, note, jpeg.subarray(2))
 }
 
-t.test('the picture of a profile is a small JPEG, and nothing else', async (t) => {
+t.test('a profile picture must be a small JPEG, and loses all extra data', async (t) => {
   const plain = smallJpeg()
   t.strictSame(barePicture(plain), plain)
   t.strictSame(barePicture(withNote(plain)), plain, 'without place and camera')
@@ -321,7 +321,7 @@ t.test('the picture of a profile is a small JPEG, and nothing else', async (t) =
   )
 })
 
-/** Of how exactly colours are kept: a JPEG may have them more than once. */
+/** Returns the first quantisation table segment. A JPEG may contain several of them. */
 function tables(jpeg: Uint8Array): Uint8Array {
   const at = jpeg.findIndex((byte, i) => byte === 0xff && jpeg[i + 1] === 0xdb)
   const length = (jpeg[at + 2] ?? 0) * 256 + (jpeg[at + 3] ?? 0)

@@ -1,4 +1,4 @@
-/** Key packages with the encryption key of somebody else: every member can read it in the group's tree. */
+/** Forges key packages that carry another member's encryption key, which every member can read in the ratchet tree. */
 import { encodeMlsMessage } from 'ts-mls'
 import { signKeyPackage } from 'ts-mls/keyPackage.js'
 import { signLeafNodeKeyPackage } from 'ts-mls/leafNode.js'
@@ -12,7 +12,10 @@ export function encryptionKeyOf({ mls }: Group, leafIndex: number): Uint8Array {
   return node.leaf.hpkePublicKey
 }
 
-/** @param engine of whoever has made the package @returns the same with another key, signed again */
+/**
+ * Returns the key package with its encryption key replaced, signed again. The engine must be the one that created the
+ * package.
+ */
 export async function withCopiedKey(
   { suite: { signature } }: Engine,
   bytes: Uint8Array,

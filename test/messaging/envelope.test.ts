@@ -1,4 +1,4 @@
-/** Envelopes: for every device of a name and nobody else, in one of six sizes. */
+/** Tests envelopes, which only the devices of the recipient can open and which have one of six sizes. */
 import fc from 'fast-check'
 import t from 'tap'
 import { hpkeOpener } from '../../client/core/hpke.js'
@@ -30,7 +30,7 @@ function sealing(count: number, inner: Uint8Array): Sealing {
   return { ...recipient, deviceKeys, inner, random: (length) => random.bytes(length) }
 }
 
-t.test('each device of the name opens it, a stranger does not', async (t) => {
+t.test('each device of the name can open an envelope, and a stranger cannot', async (t) => {
   for (const count of [1, 2, devicesMax]) {
     const inner = random.bytes(333)
     const envelope = await seal(sealing(count, inner))
@@ -47,7 +47,7 @@ t.test('each device of the name opens it, a stranger does not', async (t) => {
   t.equal(await open(envelope, recipient, [outsider]), undefined, 'a device that is not listed')
 })
 
-t.test('every size ends in the smallest bucket that holds it', async (t) => {
+t.test('pads to the smallest size that fits', async (t) => {
   t.ok(Math.max(...envelopeBuckets) <= envelopeBytesMax)
   const opener = devices[0]?.opener ?? stranger.opener
   for (const count of [1, devicesMax]) {
@@ -66,7 +66,7 @@ t.test('every size ends in the smallest bucket that holds it', async (t) => {
   t.equal((await seal(sealing(1, Uint8Array.of(1)))).length, envelopeBuckets[0])
 })
 
-t.test('what no envelope holds is refused with the limit', async (t) => {
+t.test('rejects an oversized message and names the limit', async (t) => {
   const inner = Uint8Array.of(1)
   for (const count of [1, devicesMax]) {
     const limit = innerBytesMax(count)
@@ -88,7 +88,7 @@ t.test('what no envelope holds is refused with the limit', async (t) => {
   }
 })
 
-t.test('an envelope opens for its name and federation only', async (t) => {
+t.test('an envelope opens only for its name and federation', async (t) => {
   const envelope = await seal(sealing(2, random.bytes(50)))
   const openers = devices.map(({ opener }) => opener)
   t.equal(await open(envelope, { federationId, name: 'bobby' }, openers), undefined)
@@ -96,7 +96,7 @@ t.test('an envelope opens for its name and federation only', async (t) => {
   t.equal(await open(envelope, elsewhere, openers), undefined)
 })
 
-t.test('an envelope that was changed anywhere does not open', async (t) => {
+t.test('an envelope with any byte changed does not open', async (t) => {
   const envelope = await seal(sealing(3, random.bytes(700)))
   const opener = devices[1]?.opener ?? stranger.opener
   const place = fc.oneof(fc.nat(2 + 3 * 97 + 4), fc.nat(envelope.length - 1))
@@ -120,7 +120,7 @@ t.test('an envelope that was changed anywhere does not open', async (t) => {
   t.equal(equalBytes(envelope, await seal(sealing(3, random.bytes(700)))), false)
 })
 
-t.test('an opener over no private key throws once it is used', async (t) => {
+t.test('an opener with an invalid private key throws when it is used', async (t) => {
   const envelope = await seal(sealing(1, random.bytes(5)))
   for (const scalar of [new Uint8Array(32), new Uint8Array(32).fill(0xff), new Uint8Array(5)]) {
     await t.rejects(open(envelope, recipient, [hpkeOpener(scalar)]))

@@ -1,4 +1,4 @@
-/** Links of groups as text, and what somebody sends who has one. */
+/** Tests the text form of group links, and the join requests and refusals that are sent for them. */
 import t from 'tap'
 import {
   decodeKnock,
@@ -32,7 +32,7 @@ const link: GroupLink = {
 }
 const text = formatGroupLink(federationId, link)
 
-t.test('a link is found in whatever was pasted', async (t) => {
+t.test('finds a link within pasted text', async (t) => {
   t.equal(
     text,
     'rookery-group:gqbaeaqcaibaeaqcaibaeaqcaibesflabp7xx2yiaicwc3djmnsqgytpmjdxfq5wyopwkihqt6hitmrxm6xa',
@@ -49,7 +49,7 @@ t.test('a link is found in whatever was pasted', async (t) => {
   }
 })
 
-t.test('a damaged one, or one of elsewhere, is refused with the reason', async (t) => {
+t.test('rejects a damaged link, or one of another federation, with the reason', async (t) => {
   for (let end = 14; end < text.length; end++) {
     t.throws(() => parseGroupLink(federationId, text.slice(0, end)), /cut off/)
   }
@@ -61,7 +61,7 @@ t.test('a damaged one, or one of elsewhere, is refused with the reason', async (
   t.throws(() => parseGroupLink(federationId, 'rookery:abc'), /must contain 'rookery-group:'/)
 })
 
-t.test('the longest names leave room for some of the title', async (t) => {
+t.test('shortens the title to fit beside the longest names', async (t) => {
   const names = ['a', 'b', 'c'].map((letter) => letter.repeat(64))
   const long = formatGroupLink(federationId, { ...link, names, title: '🎉'.repeat(32) })
   const { title, ...others } = parseGroupLink(federationId, long)
@@ -69,7 +69,7 @@ t.test('the longest names leave room for some of the title', async (t) => {
   t.match(title, /^(🎉){2,}$/u, 'whole characters')
 })
 
-t.test('requests and refusals are signed, and tell nobody the secret', async (t) => {
+t.test("requests and refusals are signed, and do not reveal the link's secret", async (t) => {
   const signer = p256Signer(p256PrivateKey(filled(7, 48)))
   const other = p256Signer(p256PrivateKey(filled(8, 48)))
   const deviceKey = signer.publicKey

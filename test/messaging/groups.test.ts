@@ -1,4 +1,4 @@
-/** Groups: made, joined, changed, contended for, written down. */
+/** Tests MLS groups: creating, joining, changing, concurrent commits and serialisation. */
 import t from 'tap'
 import { encodeMlsMessage, generateKeyPackageWithKey } from 'ts-mls'
 import { commit } from '../../client/messaging/mls/committing.js'
@@ -26,7 +26,7 @@ import { portableSignatures } from '../../proto/signatures/portable-signatures.j
 import { matches } from '../support/matches.js'
 import { type Device, dayMs, hear, nowMs, restarted, say, textOf, World } from './world.js'
 
-t.test('three devices: who is in a group, and what it is, is the same for all', async (t) => {
+t.test('three devices agree on the members and metadata of a group', async (t) => {
   const world = new World(1)
   const ada = await world.device('ada')
   const bob = await world.device('bob')
@@ -70,7 +70,7 @@ t.test('three devices: who is in a group, and what it is, is the same for all', 
 })
 
 t.test(
-  'a member is removed, knows it, and is heard no more; a new one reads nothing old',
+  'a removed member learns of it and can no longer write, and a new one reads no old messages',
   async (t) => {
     const world = new World(2)
     const [ada, bob, eve] = [
@@ -123,7 +123,7 @@ t.test(
 )
 
 t.test(
-  'two commits at once: the loser drops its own, takes the winner, and tries again',
+  'the loser of two concurrent commits discards its own, applies the winner and retries',
   async (t) => {
     const world = new World(3)
     const [ada, bob, carl] = [
@@ -170,7 +170,7 @@ t.test(
   },
 )
 
-t.test('the key of a commit is used once, also when the commit is given up', async (t) => {
+t.test('the key of a commit is used only once, even if the commit is discarded', async (t) => {
   const world = new World(4)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const [adas, bobs] = await world.groupOf([ada, bob])
@@ -184,7 +184,7 @@ t.test('the key of a commit is used once, also when the commit is given up', asy
   t.equal(textOf((await hear(ada, second.next, message, 'application')).content), 'ok')
 })
 
-t.test('a spent state is not used again', async (t) => {
+t.test('refuses to reuse a spent group state', async (t) => {
   const world = new World(5)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const [adas, bobs] = await world.groupOf([ada, bob])
@@ -208,7 +208,7 @@ t.test('a spent state is not used again', async (t) => {
   t.equal(textOf(again.content), 'once', 'what was saved can still read')
 })
 
-t.test('saved groups hold no private key of the device, and damage is refused', async (t) => {
+t.test('a saved group holds no private device key, and damaged bytes are rejected', async (t) => {
   const world = new World(6)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const [adas] = await world.groupOf([ada, bob])
@@ -225,7 +225,7 @@ t.test('saved groups hold no private key of the device, and damage is refused', 
 })
 
 t.test(
-  'whoever receives a commit late follows it, also when a device of it is listed no more',
+  'applies a late commit even if it adds a device that is no longer listed',
   async (t) => {
     const world = new World(17)
     const [ada, bob, eve, dan] = [
@@ -251,7 +251,7 @@ t.test(
   },
 )
 
-t.test('only certified devices are added, and doubt decides nothing', async (t) => {
+t.test('adds only certified devices, and changes nothing if certification cannot be checked', async (t) => {
   const world = new World(7)
   const [ada, bob, eve] = [
     await world.device('ada'),
@@ -264,7 +264,7 @@ t.test('only certified devices are added, and doubt decides nothing', async (t) 
   const dans = await world.keyPackage(await world.device('dan'))
   const add = [eves.package]
   world.certificationFault = new Error('no way to a node')
-  // Two of which nothing is known: nobody would catch the second fault, and the process would end.
+  // Add two devices whose checks both fail. An unhandled second rejection would end the process.
   const both = { add: [eves.package, dans.package] }
   await t.rejects(commit(ada.engine, adas, both), world.certificationFault)
   world.certificationFault = undefined
@@ -280,7 +280,7 @@ t.test('only certified devices are added, and doubt decides nothing', async (t) 
   await hear(ada, adding.current, message, 'application')
 })
 
-t.test('changes that cannot be are refused, and leave the state as it was', async (t) => {
+t.test('rejects invalid changes and leaves the state unchanged', async (t) => {
   const world = new World(8)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const [adas] = await world.groupOf([ada, bob])
@@ -299,7 +299,7 @@ t.test('changes that cannot be are refused, and leave the state as it was', asyn
   t.equal(describe(replaced.next).members.length, 2, 'a device that lost its state comes back')
 })
 
-t.test('facts that nobody would take make no group', async (t) => {
+t.test('creates no group with metadata that members would reject', async (t) => {
   const world = new World(9)
   const ada = await world.device('ada')
   for (const [more, code] of [
@@ -321,7 +321,7 @@ t.test('facts that nobody would take make no group', async (t) => {
   t.equal(describe(await world.newGroup(ada, { kind: 'pair', title: '' })).kind, 'pair')
 })
 
-t.test('with the signatures of a browser it is the same', async (t) => {
+t.test('works with the portable signatures that browsers use', async (t) => {
   const world = new World(10)
   const ada = await world.device('ada', portableSignatures)
   const bob = await world.device('bob')
@@ -333,7 +333,7 @@ t.test('with the signatures of a browser it is the same', async (t) => {
   t.equal(textOf((await hear(ada, adas2, answer, 'application')).content), 'here')
 })
 
-t.test('places among the changes of a group have ids that only members can know', async (t) => {
+t.test('only members can derive the ids of commit slots', async (t) => {
   const world = new World(11)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const groups = await world.groupOf([ada, bob])
@@ -369,7 +369,7 @@ t.test('places among the changes of a group have ids that only members can know'
   t.strictSame(places, [known, known], 'with a device of an earlier version all ask as it does')
 })
 
-t.test('whoever renews its keys says what its program can do by now', async (t) => {
+t.test("a leaf update announces the client's current capabilities", async (t) => {
   const world = new World(12)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const own = await earlierPackage(bob)
@@ -387,7 +387,7 @@ t.test('whoever renews its keys says what its program can do by now', async (t) 
   t.equal(textOf((await hear(ada, adas, answer, 'application')).content), 'here')
 })
 
-t.test('two devices that missed changes come in again by one commit', async (t) => {
+t.test('one commit re-adds two devices that missed changes', async (t) => {
   const world = new World(13)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const [phone, tablet] = [await world.device('carol'), await world.device('carol')]
@@ -407,7 +407,7 @@ t.test('two devices that missed changes come in again by one commit', async (t) 
   t.equal(textOf((await hear(bob, heard.group, hello, 'application')).content), 'I am back')
 })
 
-/** As `cc96a1a` makes them. */
+/** Creates a key package as version `cc96a1a` does. */
 async function earlierPackage({ engine }: Device): Promise<Omit<OwnKeyPackage, 'ref'>> {
   const { publicPackage, privatePackage } = await generateKeyPackageWithKey(
     nameCredential(engine.name),

@@ -1,6 +1,6 @@
 /**
- * Long random lives of groups, every device restarted after every step: messages late, lost and repeated, members
- * added, removed and replaced, keys renewed, commits that lose. All members must always agree.
+ * Runs long random histories of a group, restarting every device after every step. Messages are delayed, lost and
+ * repeated; members are added, removed and replaced; keys are updated; commits lose. All members must always agree.
  */
 import t from 'tap'
 import { commit } from '../../client/messaging/mls/committing.js'
@@ -12,7 +12,7 @@ import { type Device, hear, restarted, say, textOf, World } from './world.js'
 interface Life {
   readonly world: World
   readonly groups: Map<Device, Group>
-  /** On their way, each to one device. */
+  /** The messages in transit, each addressed to one device. */
   readonly post: { to: Device; message: Uint8Array; text: string; from: Device }[]
   made: number
 }
@@ -40,7 +40,9 @@ async function talk(life: Life, from: Device, step: number): Promise<void> {
   }
 }
 
-/** Some of what is on its way arrives, in any order; a message twice is told. */
+/**
+ * Delivers some of the messages in transit in random order, and checks that a second delivery is detected as a replay.
+ */
 async function deliver(life: Life, t: { fail(message: string): unknown }): Promise<void> {
   const mixed = life.world.random.shuffled(life.post)
   life.post.length = 0
@@ -98,7 +100,7 @@ async function change(life: Life, by: Device): Promise<void> {
 }
 
 for (const seed of [101, 102, 103]) {
-  t.test(`life ${seed}`, async (t) => {
+  t.test(`members agree throughout a random history (seed ${seed})`, async (t) => {
     const world = new World(seed)
     const founder = await world.device('founder')
     const life: Life = { world, groups: new Map(), post: [], made: 0 }

@@ -1,4 +1,4 @@
-/** Why a contact's key has changed, by what its registration shows. */
+/** Tests how the cause of a contact's key change is derived from its registration. */
 import t from 'tap'
 import { keyChangeOf } from '../../client/messaging/contacts/key-changes.js'
 import type { Addressee } from '../../client/messaging/mail/mail.js'
@@ -45,7 +45,7 @@ const known: ContactRow = {
   toldUntilMs: 0,
 }
 
-t.test('what one registration shows', async (t) => {
+t.test('classifies a key change from a single registration', async (t) => {
   const both = [desk, phone]
   t.equal(keyChangeOf(known, addressee('rotate', second, both, first)), 'rotated')
   t.equal(keyChangeOf(known, addressee('rotate', second, [phone], first)), 'devices-dropped')
@@ -54,7 +54,7 @@ t.test('what one registration shows', async (t) => {
   t.equal(keyChangeOf(known, addressee('rotate', second, both, third)), undefined, 'by another key')
 })
 
-t.test('two changes that nobody has accepted', async (t) => {
+t.test('keeps the cause of an unaccepted key change when another follows', async (t) => {
   const dropped: ContactRow = {
     ...known,
     ownerKey: second.publicKey,

@@ -1,4 +1,4 @@
-/** Key packages: made, verified, and refused for every reason. */
+/** Tests creating and verifying key packages, and each reason for rejecting one. */
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -44,7 +44,7 @@ interface Odd {
   readonly leafExtensions?: KeyPackage['extensions']
 }
 
-/** Rightly signed by the device, but for what is odd. */
+/** Returns a key package that the device has signed correctly, but that has the defects given in `odd`. */
 async function odd(world: World, { engine }: Device, odd: Odd): Promise<Uint8Array> {
   const own = await world.keyPackage({ engine } as Device)
   const { leafNode } = keyPackageOf(own.package)
@@ -60,7 +60,7 @@ async function odd(world: World, { engine }: Device, odd: Odd): Promise<Uint8Arr
   return encoded(publicPackage)
 }
 
-t.test('a key package opens to who made it', async (t) => {
+t.test('a verified key package yields the name and device that created it', async (t) => {
   const world = new World(40)
   const ada = await world.device('ada')
   const bob = await world.device('x'.repeat(64))
@@ -86,7 +86,7 @@ t.test('a key package opens to who made it', async (t) => {
   }
 })
 
-t.test('what is wrong with a key package is told', async (t) => {
+t.test('rejects an invalid key package with the reason', async (t) => {
   const world = new World(41)
   const ada = await world.device('ada')
   const bob = await world.device('bob')
@@ -165,7 +165,7 @@ t.test('what is wrong with a key package is told', async (t) => {
   await t.rejects(openKeyPackage(ada.engine, long, nowMs), { code: 'oversized' })
 })
 
-t.test('no changed key package opens', async (t) => {
+t.test('rejects any modified key package', async (t) => {
   const world = new World(42)
   const ada = await world.device('ada')
   const { package: bytes } = await world.keyPackage(await world.device('bob'))
@@ -195,7 +195,7 @@ t.test('no changed key package opens', async (t) => {
   )
 })
 
-t.test('a Welcome opens with its own key package, on its own device', async (t) => {
+t.test('a Welcome opens only with its own key package, on its own device', async (t) => {
   const world = new World(43)
   const [ada, bob, eve] = [
     await world.device('ada'),

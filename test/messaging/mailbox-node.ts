@@ -1,4 +1,4 @@
-/** What a hand-made node keeps for names and devices: mailboxes, key packages, and what it is to relay. */
+/** The state of a fake node for names and devices: mailboxes, key packages, and envelopes to relay. */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { RefusalCode } from '../../proto/errors.js'
@@ -32,23 +32,23 @@ interface Shelf {
 
 export interface MailboxNode {
   readonly twist: Twist
-  /** Those of a device, by rising place. */
+  /** Returns the messages that wait for a device, by ascending position. */
   waiting(device: Uint8Array): readonly WaitingMessage[]
-  /** Taken to be relayed. */
+  /** The envelopes that the node has accepted for relaying. */
   readonly outbox: SendBody[]
   readonly shelves: ReadonlyMap<string, Shelf>
   readonly sessions: ReadonlyMap<SenderTag, Session>
-  /** Of each Send once. */
+  /** One record for each distinct Send request. */
   readonly sent: ReadonlyMap<string, Kept>
-  /** Stores as a relay would. */
+  /** Stores an envelope as if a relay had delivered it. */
   store(body: SendBody): void
-  /** What is pushed of each that is stored. */
+  /** The kind of push that the node sends for each stored envelope. */
   pushes: 'envelope' | 'hint' | 'nothing'
   full: boolean
   sessionSeconds: number
-  /** Logins so far. */
+  /** The number of logins so far. */
   logins: number
-  /** Forgets all that it keeps in memory only. */
+  /** Simulates a restart by forgetting everything that a real node keeps only in memory. */
   restart(): void
 }
 

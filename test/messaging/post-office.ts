@@ -1,4 +1,4 @@
-/** Hand-made nodes that keep mailboxes, names that have theirs there, and clients in simulated time. */
+/** Fixture of fake nodes with mailboxes, names that are registered there, and clients that run in simulated time. */
 import { type Client, contextOf } from '../../client/core/connect.js'
 import type { Context } from '../../client/core/context.js'
 import { patienceDefault } from '../../client/core/requests/round-trips.js'
@@ -35,7 +35,7 @@ export interface Guest {
 export interface OpenedMailbox {
   readonly mailbox: Mailbox
   readonly taken: Received[]
-  /** Made so far. */
+  /** The numbers of key packages created so far. */
   readonly made: { packages: number; lastResorts: number }
 }
 
@@ -49,9 +49,9 @@ export interface PostOffice {
   readonly clock: SimulatedClock
   at(member: number): MailboxNode
   nodeKey(member: number): Uint8Array
-  /** What a node says instead of what it should; undefined: the truth again. */
+  /** Sets a function that falsifies a member's responses. Pass undefined to make the member honest again. */
   twist(member: number, twist: Twist | undefined): void
-  /** Certifies a name; its owner key is its device. */
+  /** Certifies a name, and returns its owner key, which by default is also its device key. */
   name(name: string, homes: readonly number[], content?: NameContent): Signer
   enter(): Promise<Guest>
   open(guest: Guest, name: string, device: Signer, wishes?: MailboxWishes): Promise<OpenedMailbox>
@@ -61,7 +61,7 @@ export interface PostOffice {
 export interface NameContent {
   readonly owner?: Signer
   readonly devices?: readonly Uint8Array[]
-  /** After the one that is known: a later registration. */
+  /** If true, the registration is an update that follows the existing one. */
   readonly isUpdate?: boolean
 }
 
@@ -125,7 +125,7 @@ export async function postOffice(
         patience: patienceDefault,
         nodeShareMs: 15_000,
       })
-      // All members have introduced themselves.
+      // Wait until all members have introduced themselves.
       await clock.settle()
       const context = contextOf(client)
       const within = (timeoutMs = 60_000) => deadlineIn(clock, timeoutMs)
@@ -158,7 +158,7 @@ export async function postOffice(
   }
 }
 
-/** Opaque here: each another one. */
+/** Returns a supply of dummy key packages. They are opaque here, and only need to be distinct. */
 function supply(made: { packages: number; lastResorts: number }): KeyPackageSupply {
   return {
     lifetimeSeconds: 30 * 86_400,
@@ -174,7 +174,7 @@ function supply(made: { packages: number; lastResorts: number }): KeyPackageSupp
   }
 }
 
-/** The receipt key of a letter with this number. */
+/** Returns the receipt key of the test envelope with this number. */
 export const receiptKey = (number: number) => filled(number, 32)
 
 export function letter(recipient: string, number: number, bytes = 1_400): Letter {

@@ -1,4 +1,4 @@
-/** Messages that come late, twice, never, from the wrong hand, or broken. */
+/** Tests receiving MLS messages that are late, duplicated, missing, forged or corrupted. */
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -33,7 +33,7 @@ function encoded(privateMessage: PrivateMessage): Uint8Array {
   return encodeMlsMessage({ version: 'mls10', wireformat: 'mls_private_message', privateMessage })
 }
 
-t.test('within an epoch messages come in any order, with gaps, and each only once', async (t) => {
+t.test('within an epoch, messages decrypt in any order, with gaps, and only once', async (t) => {
   const { world, ada, bob, adas, bobs } = await pair(20)
   const messages: Uint8Array[] = []
   let [sender, receiver]: [Group, Group] = [adas, bobs]
@@ -55,7 +55,7 @@ t.test('within an epoch messages come in any order, with gaps, and each only onc
 })
 
 t.test(
-  'a text waits for all others of its epoch; a key that waited longer is given up',
+  'keeps the key of a skipped message for a full epoch of messages, then discards it',
   async (t) => {
     const { ada, bob, adas, bobs } = await pair(21)
     const { retainKeysForGenerations: kept, maximumForwardRatchetSteps: steps } = keyRetention(2)
@@ -78,7 +78,7 @@ t.test(
   },
 )
 
-t.test('messages of the last five epochs are read, those before not', async (t) => {
+t.test('decrypts messages of the last five epochs, but not older ones', async (t) => {
   const { ada, bob, adas, bobs } = await pair(22)
   let [sender, receiver]: [Group, Group] = [adas, bobs]
   const messages: Uint8Array[] = []
@@ -103,7 +103,7 @@ t.test('messages of the last five epochs are read, those before not', async (t) 
   }
 })
 
-t.test('what comes before its commit waits; an echo is told', async (t) => {
+t.test('reports a message that precedes its commit as early, and recognises its own echo', async (t) => {
   const { ada, bob, adas, bobs } = await pair(23)
   const renewal = await commit(ada.engine, adas, {})
   const [next, early] = await say(ada, renewal.next, 'early')
@@ -114,7 +114,7 @@ t.test('what comes before its commit waits; an echo is told', async (t) => {
   t.strictSame(await receive(ada.engine, renewal.current, renewal.commit), { kind: 'own' })
 })
 
-t.test('a member cannot speak for another, even with that one’s keys', async (t) => {
+t.test('a member cannot impersonate another, even with that member’s encryption keys', async (t) => {
   const world = new World(24)
   const [ada, bob, eve] = [
     await world.device('ada'),
@@ -137,7 +137,10 @@ t.test('a member cannot speak for another, even with that one’s keys', async (
   t.equal(heard.sender.name, 'ada', 'her key was not used up by the forgery')
 })
 
-/** A message that eve's device signs and puts under another leaf, with that leaf's keys. */
+/**
+ * Returns a message that eve's device signs, but that claims to come from `leaf` and is encrypted with that leaf's
+ * keys.
+ */
 async function forge(
   { engine }: Device,
   { mls }: Group,
@@ -158,7 +161,7 @@ async function forge(
   return encoded(privateMessage)
 }
 
-t.test('commits that change more than members and keys are refused by all', async (t) => {
+t.test('all members reject commits that change more than members and keys', async (t) => {
   const { world, ada, bob, adas, bobs } = await pair(25)
   const facts = adas.mls.groupContext.extensions[0]?.extensionData as Uint8Array
   const grown = [
@@ -198,10 +201,10 @@ t.test('commits that change more than members and keys are refused by all', asyn
   await hear(bob, bobs, message, 'application')
 })
 
-t.test('a commit cannot make its maker somebody else, even one that is certified', async (t) => {
+t.test("a commit cannot change its sender's identity, even to a certified one", async (t) => {
   const { world, ada, bob, adas, bobs } = await pair(26)
   const other = await world.device('ada')
-  // The path's leaf keeps what is in the tree: so that is what a liar changes, in its own copy.
+  // The leaf in the update path is copied from the tree, so the attacker changes it in its own copy of the tree.
   const state = restarted(ada, adas).mls
   const leaf = state.ratchetTree[0]
   if (leaf?.nodeType !== 'leaf') throw new Error('no leaf')
@@ -212,7 +215,7 @@ t.test('a commit cannot make its maker somebody else, even one that is certified
       leaf: { ...leaf.leaf, signaturePublicKey: other.engine.mlsKey },
     }),
   }
-  // Leaves are signed under the label "LeafNodeTBS" by the new device, everything else by the old one.
+  // The new device signs leaves (label "LeafNodeTBS"), and the old one signs everything else.
   const { signature } = ada.engine.suite
   const suite = {
     ...ada.engine.suite,
@@ -229,10 +232,10 @@ t.test('a commit cannot make its maker somebody else, even one that is certified
   t.strictSame(received, { kind: 'undecryptable', reason: 'It changes who its maker is.' })
 })
 
-t.test('a commit that adds two whom nobody takes ends no process', async (t) => {
+t.test('a commit that adds two invalid key packages does not crash the process', async (t) => {
   const { world, ada, bob, adas, bobs } = await pair(28)
   const { signature } = ada.engine.suite
-  // Its maker believes any signature.
+  // The sender of the commit accepts any signature.
   const suite = { ...ada.engine.suite, signature: { ...signature, verify: async () => true } }
   const lifetime = { notBefore: 0n, notAfter: (1n << 64n) - 1n }
   const extraProposals: Proposal[] = []
@@ -251,7 +254,7 @@ t.test('a commit that adds two whom nobody takes ends no process', async (t) => 
   t.strictSame(received, { kind: 'undecryptable', reason: 'Could not verify leaf node signature' })
 })
 
-t.test('hostile bytes change nothing and throw nothing', async (t) => {
+t.test('corrupted bytes change no state and throw no error', async (t) => {
   const { ada, bob, adas, bobs } = await pair(27)
   const [said, message] = await say(ada, adas, 'whole')
   const renewal = await commit(ada.engine, said, {})
@@ -286,7 +289,7 @@ t.test('hostile bytes change nothing and throw nothing', async (t) => {
   t.strictSame((await hear(bob, heard.group, renewal.commit, 'commit')).added, [])
 })
 
-t.test('a message of another group is not read', async (t) => {
+t.test('does not decrypt a message of another group', async (t) => {
   const { world, ada, bob, adas, bobs } = await pair(29)
   const [others] = await world.groupOf([ada, bob])
   if (!others) throw new Error('no group')

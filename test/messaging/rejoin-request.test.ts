@@ -1,4 +1,4 @@
-/** Requests to be added again: encoded in one way, signed by their device, and as long as the limits say. */
+/** Tests rejoin requests: they have one encoding, are signed by their device, and fit their size limits. */
 import t from 'tap'
 import {
   decodeRejoinRequest,
@@ -38,7 +38,7 @@ const request: RejoinRequest = {
 const decode = (bytes: Uint8Array, federation = federationId) =>
   decodeRejoinRequest(federation, portableSignatures, bytes)
 
-t.test('what was asked comes out again, in the same bytes each time', async (t) => {
+t.test('a request survives a round trip, and its encoding is stable', async (t) => {
   const bytes = encodeRejoinRequest(federationId, signer, request)
   t.strictSame(decode(bytes), request)
   const claim = bytes.subarray(3, 3 + (bytes[1] ?? 0) - 128 + 128 * (bytes[2] ?? 0))
@@ -49,7 +49,7 @@ t.test('what was asked comes out again, in the same bytes each time', async (t) 
   )
 })
 
-t.test('the largest fits its limits', async (t) => {
+t.test('the largest request fits the limits', async (t) => {
   const largest: RejoinRequest = {
     ...request,
     name: 'n'.repeat(64),
@@ -64,7 +64,7 @@ t.test('the largest fits its limits', async (t) => {
   t.throws(() => decode(new Uint8Array(rejoinRequestBytesMax + 1)), { code: 'oversized' })
 })
 
-t.test('what somebody else signed, or changed, is refused', async (t) => {
+t.test('rejects a request that is changed or signed by another key', async (t) => {
   const bytes = encodeRejoinRequest(federationId, signer, request)
   t.throws(() => decode(bytes, filled(9, 32)), { code: 'bad-signature' }, 'of another federation')
   const other = p256Signer(p256PrivateKey(filled(8, 48)))
@@ -82,7 +82,7 @@ t.test('what somebody else signed, or changed, is refused', async (t) => {
       what,
     )
   }
-  // The turn alone is not signed: each recipient has another.
+  // Only `turn`, the last byte, is unsigned, because it differs for each recipient.
   for (let at = 0; at < bytes.length - 1; at++) {
     const changed = Uint8Array.from(bytes)
     changed[at] = (changed[at] ?? 0) ^ 1

@@ -1,4 +1,4 @@
-/** Which characters stay in what people write, which go, and which are replaced. */
+/** Tests which characters in user text are kept, removed or replaced. */
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -12,21 +12,21 @@ import {
 } from '../../client/messaging/content/earlier-text.js'
 import { expectShowable, showable } from '../../client/messaging/content/showable.js'
 
-/** Invisible characters are spelt out, so that they can be seen. */
+/** Texts that must stay unchanged. Invisible characters are written as escapes. */
 const written: readonly (readonly [what: string, text: string])[] = [
-  // Unicode's emoji-sequences.txt and emoji-zwj-sequences.txt.
+  // From Unicode's emoji-sequences.txt and emoji-zwj-sequences.txt.
   ['flag of Scotland', '\u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}'],
   ['flag of Wales', '\u{1f3f4}\u{e0067}\u{e0062}\u{e0077}\u{e006c}\u{e0073}\u{e007f}'],
   ['rainbow flag', '\u{1f3f3}\ufe0f\u200d\u{1f308}'],
   ['family', '\u{1f469}\u200d\u{1f469}\u200d\u{1f467}'],
   ['keycap', '1\ufe0f\u20e3'],
-  // Names of days, regions and numbers in Unicode's CLDR, as `Intl` has them.
+  // Names of days and regions, and numbers, from Unicode's CLDR as `Intl` formats them.
   ['Persian, Tuesday', 'سه\u200cشنبه'],
   ['Sinhala, Sri Lanka', 'ශ්\u200dරී ලංකාව'],
   ['Khmer, United Kingdom', 'ចក្រភព\u200bអង់គ្លេស'],
   ['Arabic, minus one', '\u061c-١'],
   ['Hebrew, minus one', '\u200e-1'],
-  // The Unicode Standard, chapters 9.2 and 12.1.
+  // From the Unicode Standard, chapters 9.2 and 12.1.
   ['Arabic, end of a verse', '\u06dd١٢'],
   ['Hindi, half letters', 'क्\u200dष'],
   ['Thai, where words end', 'ภาษา\u200bไทย'],
@@ -36,7 +36,7 @@ const written: readonly (readonly [what: string, text: string])[] = [
   ['indentation', 'if a:\n\treturn  b\n    \t'],
 ]
 
-t.test('what scripts, emoji and code need stays, on both sides', async (t) => {
+t.test('sender and receiver keep the characters that scripts, emoji and code need', async (t) => {
   for (const [what, text] of written) {
     t.equal(showable(text, 'paragraphs'), text, what)
     const content: Content = { kind: 'text', id: new Uint8Array(16), text, sentAtMs: 1 }
@@ -84,7 +84,7 @@ const languages = [
   ],
 ]
 
-t.test('names of all regions and days, in many languages, stay', async (t) => {
+t.test('keeps the names of all regions and days in many languages', async (t) => {
   let hasInvisible = 0
   for (const language of languages) {
     const region = new Intl.DisplayNames(language, { type: 'region' })
@@ -122,7 +122,7 @@ const changed: readonly (readonly [what: string, typed: string, shown: string])[
   ['ends without a beginning', 'a\u202cb\u2069', 'ab'],
 ]
 
-t.test('what deceives is replaced, what is hidden goes, and nobody can send it', async (t) => {
+t.test('replaces deceptive characters, removes hidden ones, and rejects texts that contain them', async (t) => {
   for (const [what, typed, shown] of changed) {
     t.equal(showable(typed, 'paragraphs'), shown, what)
     const refused = { code: 'malformed' }
@@ -131,7 +131,7 @@ t.test('what deceives is replaced, what is hidden goes, and nobody can send it',
   t.equal(showable('a\nb\tc \u2067ד\u2069\u202e', 'line'), 'a\ufffdb c ד\ufffd', 'a title')
 })
 
-t.test('showable text stays, and so does all that programs could say before', async () => {
+t.test('sanitised text is valid, and text that older clients could send stays unchanged', async () => {
   const marks = fc.constantFrom(
     ...['\u202a', '\u202b', '\u202c', '\u202d', '\u202e', '\u2066', '\u2067', '\u2068', '\u2069'],
     ...['\n', '\r', '\ufeff', '\u{1f3f4}', '\u{e0067}', '\u{e007f}', 'a', 'ב'],
@@ -151,7 +151,7 @@ t.test('showable text stays, and so does all that programs could say before', as
   }
 })
 
-t.test('earlier programs get what they can show', async (t) => {
+t.test('older clients get only characters that they can show', async (t) => {
   const text = { kind: 'text', id: new Uint8Array(16), sentAtMs: 1 } as const
   const said = (typed: string) => {
     const content = forEarlierVersions({ ...text, text: typed })

@@ -1,6 +1,6 @@
 /**
- * Time for tests of what waits: it stands still while messages are on their way, and jumps to the next timer
- * when the network has come to rest.
+ * A clock for tests of timeouts and delays. It stands still while messages are in transit, and jumps to the next timer
+ * when the network is idle.
  */
 import type { Clock } from '../../client/core/ports.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
@@ -10,7 +10,10 @@ interface Timer {
   readonly callback: () => void
 }
 
-/** The network delivers in the next turn of the event loop; after so many without any it has come to rest. */
+/**
+ * The number of event-loop turns without a delivery after which the network counts as idle. It always delivers in the
+ * next turn.
+ */
 const quietTurns = 3
 
 export class SimulatedClock implements Clock {
@@ -36,7 +39,7 @@ export class SimulatedClock implements Clock {
     return () => this.#timers.delete(timer)
   }
 
-  /** Lets everything happen that needs no time. */
+  /** Waits until all work that needs no simulated time is done. */
   async settle(): Promise<void> {
     const seen = () => this.#network.counts.delivered + this.#network.counts.lost
     for (let quiet = 0, before = seen(); quiet < quietTurns; quiet++) {
@@ -46,7 +49,7 @@ export class SimulatedClock implements Clock {
     }
   }
 
-  /** Lets so much time pass. */
+  /** Advances the clock by `durationMs`. */
   async run(durationMs: number): Promise<void> {
     const endMs = this.#elapsedMs + durationMs
     await this.settle()
@@ -55,7 +58,10 @@ export class SimulatedClock implements Clock {
     await this.settle()
   }
 
-  /** Lets time pass until something holds. @throws when it does not within so much time */
+  /**
+   * Advances the clock until `holds` returns true.
+   * @throws Error If that does not happen within `withinMs`.
+   */
   async until(holds: () => boolean, withinMs = 600_000): Promise<void> {
     const endMs = this.#elapsedMs + withinMs
     await this.settle()
@@ -65,7 +71,7 @@ export class SimulatedClock implements Clock {
     }
   }
 
-  /** Lets time pass until a promise is settled. */
+  /** Advances the clock until the promise is settled, and returns its result. */
   async outcome<T>(promise: Promise<T>, withinMs?: number): Promise<T> {
     let isOver = false
     const over = () => {
@@ -76,7 +82,7 @@ export class SimulatedClock implements Clock {
     return promise
   }
 
-  /** To the next timer, if there is one until then. */
+  /** Fires the next timer if it is due by `endMs`, and returns whether there was one. */
   #jump(endMs: number): boolean {
     const [next] = [...this.#timers].toSorted((a, b) => a.atMs - b.atMs)
     if (next === undefined || next.atMs > endMs) return false

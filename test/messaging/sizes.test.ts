@@ -1,4 +1,7 @@
-/** How large things are, so that they fit where they go; and that nothing of Node is in them. */
+/**
+ * Tests that messages, commits and Welcomes fit their envelopes, and that the messaging code does not depend on
+ * Node.js.
+ */
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import t from 'tap'
@@ -17,7 +20,7 @@ import { encrypt } from '../../client/messaging/mls/messages.js'
 import { devicesMax, groupDevicesMax, textLengthMax } from '../../proto/limits.js'
 import { hear, nowMs, World } from './world.js'
 
-t.test('the whole way of a text: content, MLS, inner, envelope, and back', async (t) => {
+t.test('a message survives a round trip through content, MLS, inner message and envelope', async (t) => {
   const world = new World(80)
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const [adas, bobs] = await world.groupOf([ada, bob])
@@ -44,7 +47,7 @@ t.test('the whole way of a text: content, MLS, inner, envelope, and back', async
   t.strictSame(decodeContent(heard.content), content)
 })
 
-t.test('the longest text fits an envelope for the most devices', async (t) => {
+t.test('the longest text fits an envelope for the maximum number of devices', async (t) => {
   const world = new World(81)
   const ada = await world.device('ada')
   const text = '語'.repeat(textLengthMax)
@@ -60,7 +63,7 @@ t.test('the longest text fits an envelope for the most devices', async (t) => {
   t.ok(encodeInner(message).length <= innerBytesMax(devicesMax))
 })
 
-t.test('Welcomes and commits, by members', async (t) => {
+t.test('the sizes of Welcomes and commits stay within bounds as a group grows', async (t) => {
   const world = new World(82)
   const ada = await world.device('ada')
   let group = await world.newGroup(ada)
@@ -84,7 +87,7 @@ t.test('Welcomes and commits, by members', async (t) => {
   }
 })
 
-t.test('the largest group can still be joined, and grows no further', async (t) => {
+t.test('the largest group can still be joined, and cannot grow further', async (t) => {
   const world = new World(83)
   const ada = await world.device('ada')
   let group = await world.newGroup(ada)
@@ -107,7 +110,7 @@ t.test('the largest group can still be joined, and grows no further', async (t) 
   await t.rejects(commit(ada.engine, group, { add: [own.package] }), { code: 'oversized' })
 })
 
-t.test('it bundles for a browser, with nothing of Node', async (t) => {
+t.test('bundles for a browser without Node.js modules', async (t) => {
   const messaging = new URL('../../client/messaging/', import.meta.url)
   const files = ['mls/joining', 'mls/messages', 'mls/committing', '../core/hpke']
   const entryPoints = [...files, 'content/content', 'content/safety-number'].map((file) =>
@@ -115,7 +118,7 @@ t.test('it bundles for a browser, with nothing of Node', async (t) => {
   )
   const { outputFiles, errors } = await build({
     entryPoints,
-    // Parts of ts-mls for other suites, which it looks for only when asked for them.
+    // ts-mls loads these packages only for other cipher suites, on demand.
     external: [
       '@hpke/chacha20poly1305',
       '@hpke/hybridkem-x-wing',

@@ -1,4 +1,7 @@
-/** Trees that an inviter could show: the right ones, also those with leaves not merged yet, and each wrong one. */
+/**
+ * Tests validating the ratchet tree that an inviter presents: valid trees, including ones with unmerged leaves, and
+ * each kind of invalid tree.
+ */
 import t from 'tap'
 import { createCommit, encodeMlsMessage, type GroupContext } from 'ts-mls'
 import { encodeGroupState } from 'ts-mls/clientState.js'
@@ -15,15 +18,15 @@ import { encryptionKeyOf, withCopiedKey } from './copied-key.js'
 import { type Device, hear, World } from './world.js'
 
 /**
- * Eight leaves; leaf 3 is removed and filled again, then leaf 4 renews its keys: so that leaf 3 is unmerged at the
- * parent of leaves 0 to 3, and merged at the root.
+ * Builds a group of eight leaves. Leaf 3 is removed and filled again, and then leaf 4 updates its keys. As a result,
+ * leaf 3 is unmerged at the parent of leaves 0 to 3, and merged at the root.
  */
 async function grownGroup(world: World) {
   const devices: Device[] = []
   for (let i = 0; i < 8; i++) devices.push(await world.device(`member-${i}`))
   const [first, ...others] = devices
   if (first === undefined) throw new Error('nobody')
-  /** Those whose view is kept up; the others are only in the tree. */
+  /** The members whose group state is kept up to date. The others exist only in the tree. */
   const acting = [0, 1, 4, 5]
   const groups: (Group | undefined)[] = await world.groupOf([first, ...others])
   const change = async (by: number, make: Parameters<typeof commit>[2]) => {
@@ -54,7 +57,7 @@ type Leaf = Extract<NonNullable<RatchetTree[number]>, { nodeType: 'leaf' }>
 type Parent = Extract<NonNullable<RatchetTree[number]>, { nodeType: 'parent' }>
 
 t.test(
-  'a tree whose parents list different unmerged leaves is right, and can be joined',
+  'a tree whose parents list different unmerged leaves is valid and can be joined',
   async (t) => {
     const world = new World(90)
     const { ratchetTree, change } = await grownGroup(world)
@@ -67,7 +70,7 @@ t.test(
   },
 )
 
-t.test('wrong trees are refused, each for its reason', async (t) => {
+t.test('rejects invalid trees, each with its reason', async (t) => {
   const { first, ratchetTree, groupContext } = grown
   const { engine } = first
   const leafAt = (i: number) => ratchetTree[i] as Leaf
@@ -93,7 +96,7 @@ t.test('wrong trees are refused, each for its reason', async (t) => {
     [leaf(0, { signaturePublicKey: leafAt(4).leaf.signaturePublicKey }), /there twice/],
     [parent(7, { parentHash: Uint8Array.of(1) }), /parent hash/],
     [parent(3, { parentHash: new Uint8Array(32) }), /parent hash/],
-    // The last committer's leaf is in no parent hash but its own.
+    // The last committer's leaf is covered by no parent hash, so only the signature check can catch these changes.
     [leaf(8, { signature: new Uint8Array(70) }), /not signed/],
     [
       leaf(8, { credential: { credentialType: 'basic', identity: Uint8Array.of(0x61) } }),
@@ -113,7 +116,7 @@ t.test('wrong trees are refused, each for its reason', async (t) => {
   await t.rejects(expectValidTree(engine, ratchetTree, otherGroup), /not signed/)
 })
 
-t.test('who has copied the key of a member comes into no group', async (t) => {
+t.test("a device that has copied a member's key cannot be added to a group", async (t) => {
   const world = new World(91)
   const names = ['ada', 'bob', 'carl', 'mallory', 'dora'] as const
   const [ada, bob, carl, mallory, dora] = await Promise.all(names.map((name) => world.device(name)))
@@ -125,7 +128,7 @@ t.test('who has copied the key of a member comes into no group', async (t) => {
   const fault = /'mallory' has the encryption key of 'bob'/
   await t.rejects(commit(ada.engine, adas, { add: [copied] }), { message: fault })
 
-  // A member whose program is older adds her.
+  // A member with an older client, which lacks this check, adds mallory.
   const proposal = { proposalType: 'add', add: { keyPackage: decodeKeyPackage(copied) } } as const
   const context = { state: adas.mls, cipherSuite: ada.engine.suite }
   const earlier = await createCommit(context, { extraProposals: [proposal] })
@@ -144,7 +147,7 @@ t.test('who has copied the key of a member comes into no group', async (t) => {
   t.equal((await join(dora.engine, added.welcome ?? new Uint8Array(), doras)).inviter.name, 'ada')
 })
 
-t.test('a group is saved with the bytes that ts-mls would write, after each change', async (t) => {
+t.test('after each change, a group serialises to the same bytes as with ts-mls', async (t) => {
   const world = new World(91)
   const { change } = await grownGroup(world)
   const newcomer = await world.device('newcomer')

@@ -1,4 +1,4 @@
-/** Devices with certified names, as the messaging core sees them, and groups that they are in. */
+/** Fixture of devices with certified names, as the MLS layer sees them, and of their groups. */
 import { commit } from '../../client/messaging/mls/committing.js'
 import { type Engine, openEngine } from '../../client/messaging/mls/engine.js'
 import {
@@ -17,7 +17,9 @@ import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 
-/** Some tests add packages with ts-mls itself, which holds them against the system's clock. */
+/**
+ * The real time, because some tests add key packages with ts-mls itself, which checks them against the system clock.
+ */
 export const nowMs = Date.now()
 export const dayMs = 86_400_000
 
@@ -28,11 +30,11 @@ export interface Device {
   readonly engine: Engine
 }
 
-/** Every device that a world makes is certified for its name, until it is revoked. */
+/** Creates devices and groups. Every device is certified for its name until it is revoked. */
 export class World {
   readonly random: Seeded
   readonly #certified = new Set<string>()
-  /** When set, nobody can tell what is certified. */
+  /** If set, every certification check throws this error. */
   certificationFault: Error | undefined
 
   constructor(seed: number) {
@@ -79,7 +81,7 @@ export class World {
     return makeKeyPackage(device.engine, { nowMs, lifetimeMs: 30 * dayMs, isLastResort })
   }
 
-  /** A group of these devices, made by the first, who adds all others at once. */
+  /** Creates a group in which the first device adds all others in one commit. Returns each device's state. */
   async groupOf(devices: readonly [Device, ...Device[]]): Promise<Group[]> {
     const [creator, ...others] = devices
     const packages = await Promise.all(others.map((device) => this.keyPackage(device)))
@@ -104,7 +106,10 @@ export async function say(
   return [said.group, said.message]
 }
 
-/** @throws Error unless it is of that kind */
+/**
+ * Has a device process a message, and returns the result.
+ * @throws Error If the result is not of the expected `kind`.
+ */
 export async function hear<Kind extends Received['kind']>(
   device: Device,
   group: Group,
@@ -120,7 +125,7 @@ export function textOf(content: Uint8Array): string {
   return Buffer.from(content).toString()
 }
 
-/** As after a restart: nothing but the saved bytes is left. */
+/** Serialises and reloads a group, as a restart would. */
 export function restarted({ engine }: Device, group: Group): Group {
   return decodeGroup(engine, encodeGroup(group))
 }

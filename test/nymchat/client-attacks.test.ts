@@ -1,4 +1,4 @@
-/** The client of a nymCHAT server, when server, senders or the network lie, are silent or late. */
+/** Tests the nymCHAT client against servers, senders and networks that lie, are silent or are late. */
 import t from 'tap'
 import type { NymchatClientParts } from '../../client/nymchat/ports.js'
 import { createServerKey, signersOf } from '../../client/nymchat/server-key.js'
@@ -35,7 +35,7 @@ const says = (action: Reply['action'], context: Reply['context'], content: strin
   by(serverSigner, { action, context, content })
 const nonce = nonceText('0a'.repeat(16))
 
-/** Alice, who has met her server and has been answered twice. */
+/** Returns a client for alice that has logged in and has received two signed replies from her server. */
 async function settledAlice(changes: Partial<NymchatClientParts> = {}) {
   const made = rig('alice', aliceKey, changes)
   const { client, sent } = made
@@ -55,7 +55,7 @@ function messageOf(signer: Signer, text: string, attached?: string): string {
   return `{"sender": "bob", "body": ${pythonJson(body)}${first}}`
 }
 
-t.test('a while after a message the server hears us, once for all that came', async (t) => {
+t.test('confirms received messages to the server after a delay, with one request for all', async (t) => {
   const { client, sent, messages, passTime } = await settledAlice({ firstContact: 'trust' })
   t.equal(await client.confirmed(), true, 'nothing came')
   t.strictSame(sent, [])
@@ -75,7 +75,7 @@ t.test('a while after a message the server hears us, once for all that came', as
   t.equal(await client.confirmed(), true)
 })
 
-t.test('whether the server was told is told: not after a silence, nor when we go', async (t) => {
+t.test('confirmed() waits for an answer from the server, and is false if the client closes first', async (t) => {
   const { client, sent, passTime } = await settledAlice({ firstContact: 'trust' })
   const pem = pemOfKey(bobSigner.publicKey)
   const come = async (text: string) => {
@@ -100,7 +100,7 @@ t.test('whether the server was told is told: not after a silence, nor when we go
   t.equal(await left, false)
 })
 
-t.test('it is no signing oracle', async (t) => {
+t.test('cannot be used as a signing oracle', async (t) => {
   const { client, sent, problems } = await settledAlice()
   heard(client, says('challenge', 'login', nonce))
   heard(client, says('challenge', 'registration', nonce))
@@ -121,7 +121,7 @@ t.test('it is no signing oracle', async (t) => {
   t.equal(sent.length, 1, 'and nothing but 32 hex digits is signed')
 })
 
-t.test('keys are learnt from answers to our own questions, and never replaced', async (t) => {
+t.test('pins keys only from answers to its own queries, and never replaces them', async (t) => {
   const { client, sent, contacts, problems } = await settledAlice()
   const bobFound = foundText('bob', pemOfKey(bobSigner.publicKey))
   heard(client, says('queryResponse', 'query', bobFound))
@@ -143,7 +143,7 @@ t.test('keys are learnt from answers to our own questions, and never replaced', 
   t.equal(problems.length, 3)
 })
 
-t.test('a first message is held against the key that the server has', async (t) => {
+t.test('checks a first message against the key that the server has', async (t) => {
   const { client, sent, contacts, messages, problems } = await settledAlice()
   const forged = messageOf(thief, 'it is me, bob', pemOfKey(thief.publicKey))
   const deliver = async (content: string, answer: string) => {
@@ -170,7 +170,7 @@ t.test('a first message is held against the key that the server has', async (t) 
   matches(t, messages, [{ sender: 'bob', text: 'hello', isVerified: true }])
 })
 
-t.test('without the server’s word a first message is shown, and nothing is pinned', async (t) => {
+t.test('shows a first message without pinning a key if the server does not answer', async (t) => {
   const { client, sent, contacts, messages, problems, passTime } = await settledAlice()
   heard(
     client,
@@ -188,7 +188,7 @@ t.test('without the server’s word a first message is shown, and nothing is pin
   t.strictSame(problems, [{ code: 'unknown-sender', sender: 'bob' }])
 })
 
-t.test('trusting whoever comes first, an invalid message fixes nothing', async (t) => {
+t.test('with trust on first contact, an invalid message pins no key', async (t) => {
   const { client, contacts, messages, problems } = await settledAlice({ firstContact: 'trust' })
   const forged = messageOf(thief, 'x', pemOfKey(bobSigner.publicKey))
   heard(client, says('incomingMessage', 'chat', forged))
@@ -216,7 +216,7 @@ t.test('trusting whoever comes first, an invalid message fixes nothing', async (
   ])
 })
 
-t.test('direct messages are signed by their sender, for their recipient', async (t) => {
+t.test('direct messages must be signed by their sender, for this recipient', async (t) => {
   const { client, sent, contacts, messages, problems } = await settledAlice()
   await contacts.pin('bob', bobSigner.publicKey)
   const direct = (recipient: string, signer: Signer, saying: Parameters<typeof sealBody>[0]) => {
@@ -243,7 +243,7 @@ t.test('direct messages are signed by their sender, for their recipient', async 
 })
 
 t.test(
-  'a changed key is taken when the user says so, and its address is another one',
+  'adopts a changed key only when the user accepts it, and forgets the old address',
   async (t) => {
     const { client, sent, contacts } = await settledAlice()
     await contacts.pin('bob', bobSigner.publicKey)
@@ -273,7 +273,7 @@ t.test(
 )
 
 t.test(
-  'answers that name no request go to the oldest, and a late one not to the next',
+  'matches an answer without a request id to the oldest request, and a late one not to the next',
   async (t) => {
     const { client, sent, passTime } = await settledAlice()
     const first = client.lookUp('bob')
@@ -310,7 +310,7 @@ t.test(
 )
 
 t.test(
-  'what the user of the client throws is a fault, and no message stops the next',
+  'reports an exception in a callback as a fault, and continues with the next message',
   async (t) => {
     const broken = new Error('disk')
     const { client, contacts, faults } = await settledAlice({
@@ -327,7 +327,7 @@ t.test(
   },
 )
 
-t.test("a server's key, from its signatures", async (t) => {
+t.test("recovers the server's key from its signatures", async (t) => {
   const texts = ['one', 'two', 'three']
   const signed = texts.map((text) => [text, signText(serverSigner, text)] as const)
   const told: (readonly Uint8Array[])[] = []

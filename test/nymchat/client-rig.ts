@@ -1,4 +1,4 @@
-/** A nymCHAT client whose carrier and time are in a test's hands. */
+/** Fixture of a nymCHAT client whose transport and clock the test controls. */
 import { randomBytes } from 'node:crypto'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import {
@@ -16,7 +16,7 @@ import { p256Signer, portableSignatures } from '../../proto/signatures/portable-
 
 export const drawn = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
 
-/** What is remembered, and of whom it was ever a key. */
+/** Returns an in-memory contact store that also records every name for which a key was pinned. */
 function watchedContacts() {
   const contacts = memoryContacts()
   const pinned = new Set<string>()
@@ -36,7 +36,10 @@ export interface Sent {
   readonly replySurbs: number
 }
 
-/** A client whose carrier is a list, and whose time passes when it is told to. */
+/**
+ * Creates a client that appends its frames to the list `sent`, and whose timers fire only when the test calls
+ * `passTime`.
+ */
 export function rig(
   name: string,
   privateKey: Uint8Array,
@@ -89,7 +92,7 @@ export async function until(condition: () => boolean): Promise<void> {
   if (!condition()) throw new Error('It never came')
 }
 
-/** Lets everything run that can run without anything from outside. */
+/** Waits until the client has done all work that needs no outside input. */
 export async function idle(client: NymchatClient): Promise<void> {
   for (let i = 0; i < 20; i++) await new Promise(setImmediate)
   await client.settled()

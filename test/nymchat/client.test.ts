@@ -1,4 +1,4 @@
-/** The client of a nymCHAT server: as each side of the recorded conversation, and against this server. */
+/** Tests the nymCHAT client in the role of each side of the recorded conversation, and against Rookery's server. */
 import { p256 } from '@noble/curves/nist.js'
 import t, { type Test } from 'tap'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
@@ -15,7 +15,7 @@ import { matches } from '../support/matches.js'
 import { drawn, heard, idle, rig, type Sent, until } from './client-rig.js'
 import { privateKeyOf, transcript } from './vectors.js'
 
-// ---------------------------------------------------------------- as each side of the record
+// ---------------------------------------------------------------- replaying the recorded conversation
 
 type User = 'alice' | 'bob'
 
@@ -27,7 +27,10 @@ interface Socket {
   readonly replySurbs: number
 }
 
-/** Salts and IVs as they were drawn then; ephemeral keys come in order, after the long-term one. */
+/**
+ * Returns the salts, IVs and ephemeral keys that the recorded client used. Its ephemeral keys are listed in order after
+ * its long-term key.
+ */
 function recordedSecrets(user: User): MessageSecrets[] {
   const [, ...ephemeral] = transcript.keys[user].keysGeneratedInOrder
   const payloads: JsonObject[] = []
@@ -46,7 +49,7 @@ function recordedSecrets(user: User): MessageSecrets[] {
   }))
 }
 
-/** RFC 6979, with whichever s comes out, as the recorded clients signed. */
+/** Returns a signer that works like those of the recorded clients: RFC 6979, without normalising s. */
 function plainSigner(privateKey: Uint8Array): Signer {
   return {
     publicKey: p256.getPublicKey(privateKey, true),
@@ -90,7 +93,7 @@ async function replay(t: Test, user: User): Promise<void> {
       },
     },
     secrets: () => secrets.shift() ?? drawn(),
-    // As the recorded client has it, which does not ask the server who writes.
+    // The recorded client does not check a sender's key with the server.
     firstContact: 'trust',
     onServerKeys: (keys) => void serverKeys.push(keys),
   })
@@ -127,14 +130,14 @@ async function replay(t: Test, user: User): Promise<void> {
   t.strictSame(learnt, [transcript.serverPublicKeyPem], "the server's key, which it tells nobody")
 }
 
-t.test('alice of the recorded conversation, byte for byte', (t) => replay(t, 'alice'))
-t.test('bob of the recorded conversation, byte for byte', (t) => replay(t, 'bob'))
+t.test("reproduces alice's side of the recorded conversation byte for byte", (t) => replay(t, 'alice'))
+t.test("reproduces bob's side of the recorded conversation byte for byte", (t) => replay(t, 'bob'))
 
-// ---------------------------------------------------------------- against this server
+// ---------------------------------------------------------------- against Rookery's server
 
 let clients = 0
 
-/** A client whose carrier leads to the door of a node. */
+/** Creates a client whose transport leads to the nymCHAT server of a node. */
 function joined(world: NymchatWorld, name: string, changes: Partial<NymchatClientParts> = {}) {
   clients += 1
   const tag = `client-${clients}`
@@ -163,7 +166,7 @@ function earsOf(world: NymchatWorld): Map<string, (text: string) => void> {
   return ears
 }
 
-t.test('register, log in, look up, write and read at a node', async (t) => {
+t.test('registers, logs in, looks up, sends and receives through a node', async (t) => {
   const world = await openNymchatWorld()
   t.teardown(() => world.close())
   const [alice, bob] = [joined(world, 'alice'), joined(world, 'bob')]
@@ -198,7 +201,7 @@ t.test('register, log in, look up, write and read at a node', async (t) => {
   t.strictSame([...alice.faults, ...bob.faults, ...world.faults], [])
 })
 
-t.test('whoever was away reads after logging in again', async (t) => {
+t.test('a user who was offline gets waiting messages after logging in again', async (t) => {
   const world = await openNymchatWorld()
   t.teardown(() => world.close())
   const privateKey = p256.utils.randomSecretKey()

@@ -1,4 +1,7 @@
-/** The recorded conversation of the real server, played against this one. docs/protocol/nymchat.md. */
+/**
+ * Replays the recorded conversation of the original nymCHAT server against Rookery's server. See
+ * docs/protocol/nymchat.md.
+ */
 import t, { type Test } from 'tap'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { encodeRegistration, readRegistration } from '../../proto/names/registration.js'
@@ -22,7 +25,7 @@ interface Socket {
   readonly senderTag: string
 }
 
-/** What the server was handed, and what it answered until it was handed the next. */
+/** Returns each frame that the recorded server received, with the replies that it sent before the next one. */
 function exchanges(): { readonly received: Socket; readonly replies: Socket[] }[] {
   const found: { received: Socket; replies: Socket[] }[] = []
   for (const { at, direction, raw } of transcript.frames) {
@@ -37,14 +40,14 @@ function exchanges(): { readonly received: Socket; readonly replies: Socket[] }[
   return found
 }
 
-/** Nonces and the server's signatures are its own. */
+/** Masks nonces and the server's signature, which differ from the recording. */
 function withoutOwn(text: string): string {
   return text
     .replace(/"signature": "[0-9a-f]+"\}$/, '"signature": ".."}')
     .replace(/\{\\"nonce\\": \\"[0-9a-f]{32}\\"\}/, '{nonce}')
 }
 
-/** Every reply is signed over its content by the key of this server. */
+/** Asserts that the content of every reply is signed with this server's key. */
 function expectSigned(t: Test, world: NymchatWorld, said: readonly Said[]): void {
   for (const { text } of said) {
     const { content, signature } = parseReply(text)
@@ -56,7 +59,7 @@ function nonceIn(said: readonly Said[]): string {
   return parseNonce(parseReply(said[0]?.text ?? '').content)
 }
 
-t.test('the recorded conversation, byte for byte but for nonces and signatures', async (t) => {
+t.test('reproduces the recorded conversation byte for byte, except for nonces and signatures', async (t) => {
   const world = await openNymchatWorld()
   t.teardown(() => world.close())
   const signers = new Map<string, Signer>()
@@ -95,7 +98,10 @@ t.test('the recorded conversation, byte for byte but for nonces and signatures',
   }
 })
 
-/** Alice of the error cases: her key is recorded, and what she signed, but not her private key. */
+/**
+ * Returns a lookup function that supplies a registration for the alice of the error cases. The recording has her public
+ * key and her signatures, but not her private key.
+ */
 function recordedAlice(world: () => NymchatWorld) {
   const found = transcript.errorCases.find((one) => one.case === 'query ok')
   const pem = parseJsonObject(found?.content ?? '').get('publicKey') as string
@@ -121,7 +127,7 @@ function recordedAlice(world: () => NymchatWorld) {
   }
 }
 
-/** Whose private keys are not recorded gets another key; the frame says the same with it. */
+/** Substitutes new keys for users whose private keys are not recorded, so that equivalent frames can be signed. */
 class Players {
   readonly #signers = new Map<string, Signer>()
   readonly nonces = new Map<string, string>()
@@ -149,7 +155,7 @@ class Players {
   }
 }
 
-t.test('the 37 recorded error cases, to the letter but for what is meant to differ', async (t) => {
+t.test('answers the 37 recorded error cases exactly, except for intended differences', async (t) => {
   const world: NymchatWorld = await openNymchatWorld({ newest: recordedAlice(() => world) })
   t.teardown(() => world.close())
   const players = new Players()

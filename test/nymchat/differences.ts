@@ -1,6 +1,6 @@
 /**
- * Where this server means to differ from the real one, each with its reason. Whatever is not in here is answered as
- * the real server answers it, to the letter.
+ * Lists where Rookery's nymCHAT server deliberately differs from the original one, with the reasons. Everything else is
+ * answered exactly as the original server answers it.
  */
 import { createECDH, createPublicKey, generateKeyPairSync } from 'node:crypto'
 import { sendErrors } from '../../proto/nymchat/answers.js'
@@ -8,9 +8,9 @@ import { clientFrames } from '../../proto/nymchat/frames.js'
 import { pemOfPoint } from '../../proto/nymchat/public-key.js'
 
 export interface RecordedDifference {
-  /** As test/vectors/nymchat-transcript.json calls it. */
+  /** The name of the case in test/vectors/nymchat-transcript.json. */
   readonly case: string
-  /** What the tag of the case is told. */
+  /** The replies that Rookery's server sends to the sender tag of the case. */
   readonly ours: readonly string[]
   readonly why: string
 }
@@ -26,9 +26,9 @@ export const recordedDifferences: readonly RecordedDifference[] = [
 export interface Difference {
   readonly what: string
   readonly frame: string
-  /** What the real server does: its answer, nothing, or nothing ever again. */
+  /** The original server's behaviour: its reply, no reply, or no reply ever again. */
   readonly real: string
-  /** The content of our answer; undefined: none. */
+  /** The content of Rookery's reply, or undefined if there is none. */
   readonly ours: string | undefined
   readonly why: string
 }
@@ -43,7 +43,9 @@ function pemOn(namedCurve: string): string {
   return publicKey.export({ type: 'spki', format: 'pem' }) as string
 }
 
-/** The same key, its point compressed: it verifies alike and is another PEM. */
+/**
+ * Returns a PEM with a compressed point. It verifies like the uncompressed form, but is a second PEM for the same key.
+ */
 function compressedPem(): string {
   const pair = createECDH('prime256v1')
   pair.generateKeys()
@@ -147,17 +149,19 @@ export const differences: readonly Difference[] = [
 ]
 
 /**
- * What no frame alone shows; each has a test in server.test.ts.
- * - Nonces of a registration commit to its bytes; those of a login are random. Both are 32 lower-case hex digits.
- * - A registration that is not decided in time is `error: database failure`, as is one that has lost its name: the
- *   entry is kept, and the same answer again asks after it.
- * - The same `send` again, from anybody, is answered `success` and delivered once.
- * - A message for a recipient who is away waits, and follows the next login; the real server loses it. It waits
- *   until its recipient is heard again under the tag that it was pushed to, so whoever never says a word
- *   and comes back under another tag may get it twice.
- * - A full mailbox, a message too large to keep for somebody who is away, and a refusing one have texts of their own.
- * - A name that lists devices (which only native clients do) cannot log in: its owner key has no mailbox.
- * - Frames of one sender beyond 64 that wait are dropped.
- * - JSON nested deeper than 64 or of more than 10,000 values is none, nor are NaN and Infinity, nor hex with spaces,
- *   all of which Python takes.
+ * Further differences, which no single frame shows. They are tested in server.test.ts and server-messages.test.ts.
+ * - The nonce of a registration commits to the registration's bytes; that of a login is random. Both are 32 lower-case
+ *   hex digits.
+ * - A registration that is not decided in time gets `error: database failure`, as does one that has lost its name. The
+ *   pending entry is kept, and repeating the same response asks for the outcome again.
+ * - A repeated `send`, from any sender tag, is answered with `success` and delivered once.
+ * - A message for an offline recipient is stored and delivered after the next login; the original server loses it. It
+ *   stays stored until the recipient sends another frame from the tag that it was pushed to. So a client that stays
+ *   silent and returns under another tag may get it twice.
+ * - There are separate error texts for a full mailbox, for a message too large to store for an offline recipient, and
+ *   for a mailbox that refuses a message.
+ * - A name that lists devices (which only native clients do) cannot log in, because its owner key has no mailbox.
+ * - If 64 frames of one sender are waiting, further ones are dropped.
+ * - JSON nested deeper than 64 levels or with more than 10,000 values is rejected, as are NaN, Infinity and hex with
+ *   spaces. Python accepts all of these.
  */

@@ -1,14 +1,17 @@
-/** Ten thousand frames of rubbish from a seed: the door lives, its next answers are right, others notice nothing. */
+/**
+ * Fuzzes the nymCHAT server with 10,000 seeded frames. It must keep running and answering correctly, and other users
+ * must be unaffected.
+ */
 import t from 'tap'
 import { describeFuzz, fuzzNymchat } from '../../tools/fuzz/nymchat.js'
 
-t.test('10,000 seeded frames', async (t) => {
+t.test('survives 10,000 seeded random frames', async (t) => {
   const summary = await fuzzNymchat({ seed: 1, frames: 10_000 })
   t.equal(summary.frames, 10_000)
   t.equal(summary.checks, 100)
   for (const line of describeFuzz(summary)) t.comment(line)
   t.ok(summary.delivered > 100, 'messages of strangers came as far as their recipients')
-  // It got as far as each of these, so it is no rubbish that only the first check sees.
+  // The fuzzer must trigger each of these replies, which shows that its frames get past the first validation step.
   const reached: Readonly<Record<string, readonly string[]>> = {
     plausible: [
       ...['{..}', 'No user found', 'error: username already in use', 'error: user not found'],

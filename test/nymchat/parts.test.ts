@@ -1,4 +1,7 @@
-/** Parts of the nymCHAT server: its key, the work for registrations, and the lanes of senders. */
+/**
+ * Tests components of the nymCHAT server: its reply key, the proof of work for registrations, and the per-sender
+ * queues.
+ */
 import { randomBytes } from 'node:crypto'
 import { chmodSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -19,7 +22,7 @@ import { newNymchatSigner } from '../../tools/fuzz/nymchat-client.js'
 import { temporaryDirectory } from '../node/support/directory.js'
 import { matches } from '../support/matches.js'
 
-t.test('the reply key is made once, private, and only taken for what it is', async (t) => {
+t.test('the reply key is created once, is private, and cannot be loaded as another kind of key', async (t) => {
   const directory = temporaryDirectory(t)
   const paths = { nymchatKey: join(directory, 'nymchat.key') }
   const made = openReplyKey(paths)
@@ -43,7 +46,7 @@ t.test('the reply key is made once, private, and only taken for what it is', asy
   t.throws(() => openReplyKey(sealed), /passphrase/)
 })
 
-t.test('a seed that is no P-256 key is damage', async (t) => {
+t.test('reports a key file as damaged if its seed is not a valid P-256 key', async (t) => {
   const path = join(temporaryDirectory(t), 'nymchat.key')
   const seed = Buffer.alloc(32).toString('base64')
   const file = { rookery: 'nymchat key', version: 1, publicKey: '02'.repeat(33), seed }
@@ -53,7 +56,10 @@ t.test('a seed that is no P-256 key is damage', async (t) => {
   t.throws(() => publicKeyOf(path, 'nymchat key'), /is not 33 bytes/)
 })
 
-/** Work that the first counter does not do, however little is asked: a thread must look for it. */
+/**
+ * Returns a proof-of-work input that counter 0 does not solve at any difficulty, so that the worker thread has to
+ * search.
+ */
 function worked(): Worked {
   const one = {
     federationId: new Uint8Array(32),
@@ -72,14 +78,14 @@ function newTag(): SenderTag {
   return `tag-${tags}` as SenderTag
 }
 
-t.test('work is done on its own thread, in order, and refused beyond what it can', async (t) => {
+t.test('finds proofs of work on a worker thread, in order, and refuses more than it can handle', async (t) => {
   const work = createWork()
   t.teardown(() => work.close())
   const several = [worked(), worked(), worked()]
   const counters = await Promise.all(several.map((one) => work.find(one, 10, newTag())))
   for (const [i, one] of several.entries()) t.ok(workBits(one, counters[i] ?? 0) >= 10)
   await t.rejects(work.find(worked(), nodeWorkBitsMax + 1, newTag()), { code: 'busy' })
-  // The first takes minutes, so that the others wait.
+  // The first search takes minutes, so the others stay queued.
   const waiting = Array.from({ length: 64 }, () => work.find(worked(), nodeWorkBitsMax, newTag()))
   const outcomes = Promise.allSettled(waiting)
   await t.rejects(work.find(worked(), nodeWorkBitsMax, newTag()), { code: 'busy' })
@@ -89,12 +95,12 @@ t.test('work is done on its own thread, in order, and refused beyond what it can
   await t.rejects(work.find(worked(), 20, newTag()), { code: 'busy' })
 })
 
-t.test('a sender has one work at a time, so that all others wait for one of its', async (t) => {
+t.test('a sender has at most one search queued, so that others wait for only one of its searches', async (t) => {
   const work = createWork()
   t.teardown(() => work.close())
   const [flooder, other] = [newTag(), newTag()]
   const first = work.find(worked(), 10, flooder)
-  // All in one go: the thread's answer to the first comes after them.
+  // Submit all in the same turn, before the thread can answer the first.
   const more = Array.from({ length: 100 }, () => work.find(worked(), 10, flooder))
   for (const outcome of await Promise.allSettled(more))
     matches(t, outcome, { status: 'rejected', reason: { code: 'busy' } })
@@ -103,7 +109,7 @@ t.test('a sender has one work at a time, so that all others wait for one of its'
   t.ok((await work.find(worked(), 10, flooder)) >= 0, 'the next once it is done')
 })
 
-t.test('a thread that fails gives back what waited, and another is started', async (t) => {
+t.test('a failed thread rejects its queued searches, and a new thread is started', async (t) => {
   const warnings: string[] = []
   const program = new URL('data:text/javascript,throw new Error("broken")')
   const work = createWork({ program, log: { warn: (_fields, text) => warnings.push(text) } })
@@ -114,7 +120,7 @@ t.test('a thread that fails gives back what waited, and another is started', asy
 })
 
 t.test(
-  'a signature that was found good is not verified again, and nothing else is taken for it',
+  'caches a valid signature, and does not mistake other inputs for it',
   (t) => {
     let count = 0
     const verifyP256: Signatures['verifyP256'] = (...checked) => {
@@ -131,7 +137,7 @@ t.test(
     t.notOk(once.verifyP256(signer.publicKey, Uint8Array.of(1, 2), signature), 'another message')
     t.notOk(once.verifyP256(signer.publicKey, message, other.sign(message)), 'another signature')
     t.equal(count, 4)
-    // The same bytes, cut elsewhere.
+    // The same bytes, split differently between signature and message.
     const moved = Uint8Array.of(...signature, ...message)
     t.notOk(once.verifyP256(signer.publicKey, moved.subarray(65), moved.subarray(0, 65)))
     t.notOk(once.verifyP256(other.publicKey, message, signature), 'a bad one is asked about again')
@@ -140,7 +146,7 @@ t.test(
   },
 )
 
-t.test('a key is taken in as a point, and only as a point of the curve in its one form', (t) => {
+t.test('accepts a key only as a canonical point on the curve', (t) => {
   const signer = newNymchatSigner()
   const point = p256.Point.fromBytes(signer.publicKey).toBytes(false)
   t.strictSame(takeP256Point(point), signer.publicKey)
@@ -160,7 +166,7 @@ t.test('a key is taken in as a point, and only as a point of the curve in its on
   t.end()
 })
 
-t.test('lanes: each in order, none waits for another, and all are bounded', async (t) => {
+t.test('sender queues are ordered, independent and bounded', async (t) => {
   const lanes = createSenderQueues({ queueFramesMax: 2, queueBytesMax: 10, queuesBytesMax: 15 })
   const [a, b, c] = ['a', 'b', 'c'] as SenderTag[]
   if (a === undefined || b === undefined || c === undefined) throw new Error('missing')
@@ -197,7 +203,7 @@ t.test('lanes: each in order, none waits for another, and all are bounded', asyn
   t.equal(done.at(-1), 'a3')
 })
 
-t.test('a tag that changes between many names ends no route of another tag', (t) => {
+t.test("a tag that switches between many names does not evict another tag's route", (t) => {
   const routes = new NymchatRoutes(100)
   const ownerKey = new Uint8Array(33)
   const [first, second] = ['first' as SenderTag, 'second' as SenderTag]

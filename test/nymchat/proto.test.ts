@@ -1,4 +1,7 @@
-/** nymCHAT's bytes: JSON, keys, signatures, encryption, messages, held against what the real one wrote. */
+/**
+ * Tests nymCHAT's encodings (JSON, keys, signatures, encryption, messages) against the output of the original
+ * implementation.
+ */
 import fc from 'fast-check'
 import t from 'tap'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
@@ -61,7 +64,7 @@ function refusedCode(run: () => unknown): string {
   return 'taken'
 }
 
-t.test('the recorded encryptions come out byte for byte, and open again', async (t) => {
+t.test('reproduces the recorded ciphertexts byte for byte, and decrypts them', async (t) => {
   t.equal(vectors.encrypt.length, 6)
   for (const vector of vectors.encrypt) {
     const { salt, encryptedBody } = vector.encryptedPayload
@@ -82,7 +85,7 @@ t.test('the recorded encryptions come out byte for byte, and open again', async 
   }
 })
 
-t.test('the recorded signatures hold, and those that must fail do', async (t) => {
+t.test('verifies the recorded signatures, and rejects the invalid ones', async (t) => {
   const keys = [senderKey, keyOfPem(transcript.serverPublicKeyPem)]
   for (const name of ['alice', 'bob'] as const) {
     keys.push(p256Signer(privateKeyOf(transcript.keys[name].privateKeyPem)).publicKey)
@@ -98,7 +101,7 @@ t.test('the recorded signatures hold, and those that must fail do', async (t) =>
   }
 })
 
-t.test('signatures of another form are refused', async (t) => {
+t.test('rejects signatures that are not canonical DER in hex', async (t) => {
   const good = signText(sender, 'text')
   const rs = bytesToHex(signatureOfHex(good))
   t.equal(hexOfSignature(signatureOfHex(good)), good)
@@ -106,7 +109,7 @@ t.test('signatures of another form are refused', async (t) => {
   const bad = [
     ...['', '00', 'zz', good.slice(0, -2), `${good}00`, ` ${good}`, `${good}\n`, rs, `0x${good}`],
     ...['3006020100020100', `30${'00'.repeat(70)}`, '3006020101020101'.replace('30', '31')],
-    // A padded number, a negative one, and a length that is longer than what follows.
+    // A padded integer, a negative one, and a length that exceeds the content.
     ...['300702020001020101', '3006020181020101', '3008020101020101'],
   ]
   for (const text of bad)
@@ -122,7 +125,7 @@ t.test('signatures of another form are refused', async (t) => {
   t.throws(() => signText(sender, '\udfff'), RangeError)
 })
 
-t.test('both signatures that say the same have one low form', async (t) => {
+t.test('the high-s and low-s forms of a signature normalise to the same value', async (t) => {
   const [twin] = vectors.sign
   const [first] = vectors.encrypt
   if (twin === undefined || first === undefined) throw new Error('vectors missing')
@@ -137,7 +140,7 @@ t.test('both signatures that say the same have one low form', async (t) => {
   t.notSame(storedMessageId('texts', twin.signature), ids[0])
 })
 
-t.test('one PEM for each key', async (t) => {
+t.test('accepts exactly one PEM for each key', async (t) => {
   const pem = vectors.senderPublicPem
   t.equal(pem.length, 178)
   t.equal(pemOfKey(keyOfPem(pem)), pem)
@@ -145,7 +148,8 @@ t.test('one PEM for each key', async (t) => {
   const bad = [
     ...['', 'key', pem.trimEnd(), `${pem}\n`, `\n${pem}`, pem.replaceAll('\n', '\r\n')],
     ...[pem.replace('PUBLIC', 'PRIVATE'), vectors.senderPrivatePem, pem + pem],
-    // One line; a point that is not on the curve; another prefix; spare bits in the last letter.
+    // Base64 on a single line, a point that is not on the curve, a wrong prefix, and unused bits set in the last
+    // character.
     `${lines[0]}\n${lines[1]}${lines[2]}\n${lines[3]}\n`,
     pem.replace(lines[2] ?? '', `A${lines[2]?.slice(1)}`),
     pem.replace('MFkw', 'MFkx'),
@@ -167,7 +171,7 @@ t.test('one PEM for each key', async (t) => {
   )
 })
 
-t.test('base64 is what Node makes of it', async (t) => {
+t.test('base64 matches that of Node.js', async (t) => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       const text = Buffer.from(bytes).toString('base64')
@@ -182,7 +186,7 @@ t.test('base64 is what Node makes of it', async (t) => {
   }
 })
 
-t.test('JSON is read as Python reads it, and written as it writes', async (t) => {
+t.test('reads and writes JSON as Python does', async (t) => {
   const written = [
     ['{"b": 1, "a": 2, "10": 3, "9": 4}', '{"b":1,"a":2,"10":3,"9":4}'],
     ['{"a": 2, "b": 1}', '{"a":1,"b":1,"a":2}'],
@@ -239,7 +243,7 @@ t.test('JSON is read as Python reads it, and written as it writes', async (t) =>
 })
 
 t.test(
-  'JSON that is too long, too deep or too rich is refused before it costs anything',
+  'rejects JSON that is too long, too deep or has too many values before it does costly work',
   async (t) => {
     const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth)
     parseJson(nested(nymchatDepthMax + 1))
@@ -270,7 +274,7 @@ t.test(
   },
 )
 
-t.test('any JSON that JavaScript writes is read alike', async (t) => {
+t.test('any JSON that JavaScript writes survives a round trip', async (t) => {
   const property = fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
     const text = JSON.stringify(value)
     const again = pythonJson(parseJson(text))
@@ -279,7 +283,7 @@ t.test('any JSON that JavaScript writes is read alike', async (t) => {
   t.doesNotThrow(() => fc.assert(property, { seed: 2, numRuns: 500 }))
 })
 
-t.test('what Python takes for nothing', async (t) => {
+t.test("isFalsy() matches Python's truthiness", async (t) => {
   const values = ['null', 'false', '""', '0', '-0', '0.0', '0e5', '[]', '{}']
   for (const text of values) t.ok(isFalsy(parseJson(text)), text)
   t.ok(isFalsy(undefined))
@@ -288,7 +292,7 @@ t.test('what Python takes for nothing', async (t) => {
   }
 })
 
-t.test('text and bytes, exactly', async (t) => {
+t.test('converts between text and UTF-8 strictly', async (t) => {
   t.equal(textOf(utf8Of('hé ✓ 🔐') ?? Uint8Array.of()), 'hé ✓ 🔐')
   t.equal(utf8Of('a\udc00'), undefined)
   t.equal(utf8Of('\ud83da'), undefined)
@@ -303,10 +307,10 @@ const secrets = {
   iv: new Uint8Array(12).fill(9),
 }
 
-t.test('a body opens for its recipient, as its sender said it', async (t) => {
+t.test('the recipient decrypts a body to what its sender wrote', async (t) => {
   const text = 'hé ✓ 🔐 "quoted"\n'
   const body = sealBody({ kind: 'chat', text }, sender, recipientKey, secrets)
-  // Travelled through JSON text, as it does.
+  // Pass the body through JSON text, as on the wire.
   const travelled = parseJsonObject(pythonJson(body))
   const open = (one: JsonObject, key = senderKey, privateKey = recipientPrivateKey) =>
     openBody(one, key, privateKey, portableSignatures)
@@ -343,7 +347,7 @@ t.test('a body opens for its recipient, as its sender said it', async (t) => {
   )
 })
 
-t.test('a changed payload decrypts to nothing, even under a good signature', async (t) => {
+t.test('a modified payload does not decrypt, even with a valid signature', async (t) => {
   const payload = encryptPayload(Uint8Array.of(1, 2, 3), recipientKey, secrets)
   const body = payload.get('encryptedBody') as JsonObject
   const changes: [string, JsonObject][] = [
@@ -364,7 +368,7 @@ t.test('a changed payload decrypts to nothing, even under a good signature', asy
   }
 })
 
-t.test('messages: signed content, what is forwarded of it, what a mailbox keeps', async (t) => {
+t.test('encodes the signed, forwarded and stored forms of a message', async (t) => {
   const body = parseJson('{"z": 1, "2": "x", "1": [1.0]}')
   const parts = { sender: 'bob', recipient: 'alice', body }
   const content = contentText({ ...parts, senderPublicKey: 'PEM\n' })
@@ -410,7 +414,7 @@ t.test('messages: signed content, what is forwarded of it, what a mailbox keeps'
   )
 })
 
-t.test('frames: what servers and clients write', async (t) => {
+t.test('encodes and parses the frames of servers and clients', async (t) => {
   const reply = { action: 'challengeResponse', context: 'login', content: 'success' } as const
   const text = replyText(reply, '3044')
   t.equal(

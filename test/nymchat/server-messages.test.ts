@@ -1,4 +1,4 @@
-/** The nymCHAT server beyond what is recorded: messages and mailboxes. */
+/** Tests messages and mailboxes of the nymCHAT server, beyond the recorded conversation. */
 import t from 'tap'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -17,11 +17,11 @@ import { testClock } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
 import { minuteMs, open } from './server-world.js'
 
-t.test('a message waits for whoever is away, and follows a login', async (t) => {
+t.test('stores a message for an offline user, and delivers it after the next login', async (t) => {
   const clock = testClock()
   const { world, registered } = await open(t, { clock })
   const [alice, bob] = [await registered('alice'), await registered('bob')]
-  // Bob goes away without a word: his tag leads nowhere, and nobody can tell.
+  // Bob disappears silently. His sender tag leads nowhere, which the server cannot detect.
   for (const text of ['one', 'two']) await alice.send('bob', text)
   t.equal(world.mailbox.waitingFor('bob').length, 2)
   clock.advance(minuteMs)
@@ -30,20 +30,20 @@ t.test('a message waits for whoever is away, and follows a login', async (t) => 
   const [outcome, ...waited] = await bob.login()
   t.equal(outcome, 'success')
   t.strictSame(bodies(waited), ['one', 'two'])
-  // Heard again under the tag that they were pushed to, a while later: they have arrived.
+  // A later frame from the tag that the messages were pushed to counts as confirmation that they arrived.
   clock.advance(minuteMs)
   await bob.hand(clientFrames.query('alice'))
   t.equal(world.mailbox.waitingFor('bob').length, 0)
   bob.tag = newNymchatTag()
   t.strictSame(await bob.login(), ['success'], 'and do not come again')
-  // Within moments of the push it may still be on its way.
+  // A frame right after the push confirms nothing, because the message may still be in transit.
   await alice.send('bob', 'three')
   await bob.hand(clientFrames.query('alice'))
   t.equal(world.mailbox.waitingFor('bob').length, 1)
   t.strictSame(await bob.login(), ['success'], 'the same tag has been given it')
 })
 
-t.test('a message that the carrier does not take stays where it is', async (t) => {
+t.test('keeps a message that the transport does not accept', async (t) => {
   const away = new Set<string>()
   const { world, registered } = await open(t, { takes: (tag) => !away.has(tag) })
   const [alice, bob] = [await registered('alice'), await registered('bob')]
@@ -59,7 +59,7 @@ t.test('a message that the carrier does not take stays where it is', async (t) =
   t.equal(world.mailbox.waitingFor('bob').length, 2)
 })
 
-t.test('a send moves no route, and comes once however often it is repeated', async (t) => {
+t.test("a send does not change the sender's route, and is delivered once however often it is replayed", async (t) => {
   const { world, registered } = await open(t)
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   const frame = alice.sending('bob', 'x')
@@ -83,14 +83,14 @@ t.test('a send moves no route, and comes once however often it is repeated', asy
   )
 })
 
-t.test('a full mailbox gives up nothing, and has room once its reader was heard', async (t) => {
+t.test('a full mailbox drops nothing, and has space again once its owner is active', async (t) => {
   const clock = testClock()
   const { world, registered } = await open(t, { messagesMax: 3, clock })
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   const send = async (text: string) =>
     repliesTo(await alice.send('bob', text), alice.tag)[0]?.content
   for (const text of ['one', 'two', 'three']) t.equal(await send(text), 'success')
-  // Nobody can tell whether the tag that they were pushed to still leads to him.
+  // The server cannot know whether the tag that the messages were pushed to still reaches bob.
   clock.advance(minuteMs)
   t.equal(await send('flood'), 'error: mailbox of recipient is full')
   t.equal(world.mailbox.waitingFor('bob').length, 3)
@@ -98,7 +98,7 @@ t.test('a full mailbox gives up nothing, and has room once its reader was heard'
   t.equal(await send('four'), 'success')
 })
 
-t.test('a full mailbox is said to be full', async (t) => {
+t.test('tells the sender that a mailbox is full', async (t) => {
   const clock = testClock()
   const { registered } = await open(t, { messagesMax: 1, clock })
   const alice = await registered('alice')
@@ -110,7 +110,7 @@ t.test('a full mailbox is said to be full', async (t) => {
   t.equal(repliesTo(second, alice.tag)[0]?.content, 'error: mailbox of recipient is full')
 })
 
-t.test('a message too large to keep goes straight, or is refused', async (t) => {
+t.test('a message too large to store is delivered directly or refused', async (t) => {
   const clock = testClock()
   const { registered } = await open(t, { clock })
   const [alice, bob] = [await registered('alice'), await registered('bob')]
@@ -128,7 +128,7 @@ t.test('a message too large to keep goes straight, or is refused', async (t) => 
   )
 })
 
-t.test('a mailbox that refuses, and one that fails', async (t) => {
+t.test('answers with an error if the mailbox refuses or fails', async (t) => {
   let thrown: Error = new RefusedError('busy', 'Not now.')
   const { world, registered } = await open(t, {
     mailbox: (real) => ({ ...real, store: () => Promise.reject(thrown) }),
@@ -142,7 +142,7 @@ t.test('a mailbox that refuses, and one that fails', async (t) => {
   t.strictSame(world.faults, [thrown], 'a fault is told of')
 })
 
-t.test('what comes into a mailbox from elsewhere is checked once more', async (t) => {
+t.test('verifies messages again that reach the mailbox by another path', async (t) => {
   const { world, registered } = await open(t)
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   const put = async (envelope: Uint8Array, id: Uint8Array) => {
@@ -176,7 +176,7 @@ t.test('what comes into a mailbox from elsewhere is checked once more', async (t
 })
 
 t.test(
-  'a recipient with its home elsewhere: relayed, and told at once if logged in here',
+  "relays a message to a recipient's home node, and also pushes it if the recipient is logged in here",
   async (t) => {
     const elsewhere = new Uint8Array(32).fill(7)
     const { world, registered } = await open(t, {
@@ -207,9 +207,9 @@ t.test(
   },
 )
 
-t.test('users at two nodes write to each other', async (t) => {
+t.test('users at two nodes exchange messages', async (t) => {
   let isJoined = false
-  // Each knows the names of both, as nodes of one federation do.
+  // Each node knows the names of both, as the nodes of one federation do.
   const here: Awaited<ReturnType<typeof open>> = await open(t, {
     newest: (name) => (isJoined && name === 'bob' ? there.world.newest(name) : undefined),
   })
@@ -234,7 +234,7 @@ t.test('users at two nodes write to each other', async (t) => {
   t.strictSame([...here.world.faults, ...there.world.faults], [])
 })
 
-t.test('names that nobody can be by a nymCHAT client any more', async (t) => {
+t.test('stops serving a name that lists devices, has a new key or is retired', async (t) => {
   let change: object = {}
   const { world, registered } = await open(t, {
     newest: (name) => {
@@ -272,7 +272,7 @@ t.test('names that nobody can be by a nymCHAT client any more', async (t) => {
   t.equal(await alice.ask(alice.sending('bob', 'z')), 'error: recipient not found')
 })
 
-t.test('one tag may stand for a few names, and one name for one tag', async (t) => {
+t.test('one tag may serve a few names, and each name has one tag', async (t) => {
   const { world, registered } = await open(t)
   const alice = await registered('alice')
   const tag = newNymchatTag()
@@ -293,7 +293,7 @@ t.test('one tag may stand for a few names, and one name for one tag', async (t) 
   t.strictSame(await tags('user-7'), [tag, alice.tag])
 })
 
-t.test('frames of one sender are answered in order, and only so many wait', async (t) => {
+t.test('answers the frames of one sender in order, and limits how many may wait', async (t) => {
   const { world } = await open(t, { settings: { queueFramesMax: 4 } })
   const hand = (name: string) =>
     world.server.handle(Buffer.from(clientFrames.query(name)), 'tag' as SenderTag)
@@ -311,7 +311,7 @@ t.test('frames of one sender are answered in order, and only so many wait', asyn
   t.strictSame(world.said(), [])
 })
 
-t.test('once it has stopped and settled, it asks no mailbox any more', async (t) => {
+t.test('makes no mailbox calls after it has stopped and settled', async (t) => {
   let asked = 0
   let release = (): void => undefined
   const held = new Promise<void>((resolve) => {
@@ -357,7 +357,7 @@ t.test('once it has stopped and settled, it asks no mailbox any more', async (t)
   t.strictSame(world.faults, [])
 })
 
-t.test('ids of messages are of their content and signature', async (t) => {
+t.test('derives the id of a message from its content and signature', async (t) => {
   const { world, registered } = await open(t)
   const alice = await registered('alice')
   await registered('bob')

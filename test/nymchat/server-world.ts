@@ -1,4 +1,4 @@
-/** A nymCHAT server, and users who are registered there. */
+/** Fixture of a nymCHAT server and users who are registered there. */
 import { NymchatClient } from '../../tools/fuzz/nymchat-client.js'
 import { openNymchatWorld, type WorldOptions } from '../../tools/fuzz/nymchat-world.js'
 

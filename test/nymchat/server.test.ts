@@ -1,4 +1,4 @@
-/** The nymCHAT server beyond what is recorded: bad input, registering, routes. */
+/** Tests invalid input, registration and routes of the nymCHAT server, beyond the recorded conversation. */
 import t from 'tap'
 import { RefusedError } from '../../proto/errors.js'
 import { findWork } from '../../proto/names/proof-of-work.js'
@@ -18,7 +18,7 @@ import { matches } from '../support/matches.js'
 import { differences } from './differences.js'
 import { minuteMs, open } from './server-world.js'
 
-t.test('bad input is answered or not, and nobody else notices', async (t) => {
+t.test('invalid input gets the documented reply or none, and affects no other user', async (t) => {
   const { world, registered } = await open(t)
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   for (const { what, frame, ours, why } of differences) {
@@ -45,7 +45,7 @@ t.test('bad input is answered or not, and nobody else notices', async (t) => {
   t.strictSame(world.faults, [])
 })
 
-t.test('each field of each action, missing and of every type', async (t) => {
+t.test('handles each field of each action being missing or of any type', async (t) => {
   const { world, registered } = await open(t)
   const alice = await registered('alice')
   await registered('bob')
@@ -81,7 +81,7 @@ t.test('each field of each action, missing and of every type', async (t) => {
         const replies = repliesTo(await world.hand(`{${[...others, ...own].join(',')}}`, tag), tag)
         const what = `${action} with ${field} ${value?.slice(0, 30) ?? 'missing'}`
         t.equal(replies.length, 1, what)
-        // The username of a response is ignored, as it always was.
+        // The username in a challenge response is ignored, as the original server does.
         if (field !== 'username' || action === 'query') {
           t.match(replies[0]?.content, /^error: |^No user found$/, what)
         }
@@ -92,7 +92,7 @@ t.test('each field of each action, missing and of every type', async (t) => {
   t.strictSame(world.faults, [])
 })
 
-t.test('bytes that are no text, frames without a sender, frames that are too long', async (t) => {
+t.test('drops frames that are not text, have no sender tag or are too long', async (t) => {
   const { world } = await open(t)
   const frames = [Uint8Array.of(), Uint8Array.of(0xff), Buffer.from('\ufeff{}'), Buffer.from('{}')]
   for (const frame of frames) t.strictSame(await world.hand(frame, 'tag'), [])
@@ -103,7 +103,7 @@ t.test('bytes that are no text, frames without a sender, frames that are too lon
   matches(t, world.server.counts, { dropped: { anonymous: 1, oversized: 1, unreadable: 5 } })
 })
 
-t.test('a registration is what its owner has signed, and is seen by everyone', async (t) => {
+t.test('a registration contains what its owner signed, and is visible to all users', async (t) => {
   const { world } = await open(t, { admissionBits: 12 })
   const carol = new NymchatClient(world, 'carol')
   const pem = pemOfKey(carol.signer.publicKey)
@@ -122,7 +122,7 @@ t.test('a registration is what its owner has signed, and is seen by everyone', a
 })
 
 t.test(
-  'a registration that is not decided in time is asked after by the same answer',
+  'repeating the response retrieves a registration that was not decided in time',
   async (t) => {
     const timeouts: (() => void)[] = []
     const held: (() => void)[] = []
@@ -162,7 +162,7 @@ t.test(
 )
 
 t.test(
-  'work that this node has no time for now is said to be too much, and may be tried again',
+  'refuses a registration while proof of work is busy, and allows a retry',
   async (t) => {
     let isBusy = true
     const { world } = await open(t, {
@@ -189,7 +189,7 @@ t.test(
   },
 )
 
-t.test('challenges expire, and the newest of a sender counts', async (t) => {
+t.test("challenges expire, and only a sender's newest one is valid", async (t) => {
   const clock = testClock()
   const { world, registered } = await open(t, { clock })
   const alice = await registered('alice')

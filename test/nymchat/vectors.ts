@@ -1,4 +1,6 @@
-/** The recorded conversation of the real server and clients (test/vectors/nymchat-transcript.json). */
+/**
+ * Loads the recorded conversation of the original nymCHAT server and clients (test/vectors/nymchat-transcript.json).
+ */
 import { createPrivateKey } from 'node:crypto'
 import { loadVectors } from '../support/vectors.js'
 
@@ -71,7 +73,7 @@ export interface Transcript {
 
 export const transcript = loadVectors('nymchat-transcript') as Transcript
 
-/** The scalar of a PKCS #8 key, 32 bytes. */
+/** Returns the 32-byte scalar of a PKCS #8 key. */
 export function privateKeyOf(pem: string): Uint8Array {
   const { d } = createPrivateKey(pem).export({ format: 'jwk' })
   return new Uint8Array(Buffer.from(d ?? '', 'base64url'))

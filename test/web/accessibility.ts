@@ -1,4 +1,4 @@
-/** Looks for what keeps people from using a page who see, hear or move otherwise: by the rules of axe-core. */
+/** Checks a page for accessibility problems with the rules of axe-core. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import type { Page } from 'playwright-core'
@@ -16,7 +16,7 @@ declare const axe: Axe
 
 const source = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
-/** @returns a line for each fault */
+/** Returns one line for each violation on the page. */
 export async function accessibilityFaults(page: Page): Promise<string[]> {
   await page.evaluate(source)
   const { violations } = await page.evaluate(() => axe.run(document))

@@ -1,4 +1,7 @@
-/** When a page asks other devices for what was written there: once for each look at it, and never by a timer. */
+/**
+ * Tests when a page asks the user's other devices for their messages: once each time it becomes visible, and never on a
+ * timer.
+ */
 import { mock } from 'node:test'
 import { signal } from '@preact/signals'
 import t from 'tap'
@@ -17,7 +20,7 @@ async function look(state: 'visible' | 'hidden'): Promise<void> {
   await settled()
 }
 
-t.test('a page asks when it comes into sight', async (t) => {
+t.test('a page asks the other devices when it becomes visible', async (t) => {
   mock.timers.enable({ apis: ['setTimeout', 'setInterval'] })
   t.teardown(() => mock.timers.reset())
   const done: string[] = []

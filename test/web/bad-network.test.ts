@@ -1,4 +1,4 @@
-/** The page on a network that takes questions and brings no answers, or late ones. */
+/** Tests the page on a network that accepts requests and answers them late or never. */
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import t, { type Test } from 'tap'
@@ -6,7 +6,7 @@ import { type Reach, ReachWatch } from '../../client/web/page/account/reach.js'
 import { answered, newestAnswer } from '../../client/web/page/answered.js'
 import { matches } from '../support/matches.js'
 
-/** A server that answers when the test says so. */
+/** Starts a server that leaves all requests open until the test answers them. */
 async function silentServer(t: Test) {
   const waiting: ServerResponse[] = []
   const server = createServer((_, response) => waiting.push(response))
@@ -19,7 +19,7 @@ async function silentServer(t: Test) {
   return { url: `http://127.0.0.1:${port}/configuration.json`, waiting }
 }
 
-t.test('a page that is kept opens without its server', async (t) => {
+t.test('a cached page opens without its server', async (t) => {
   const { url, waiting } = await silentServer(t)
   let kept: Response | undefined = new Response('kept')
   let onPut = () => {}
@@ -42,7 +42,7 @@ t.test('a page that is kept opens without its server', async (t) => {
   await t.rejects(newestAnswer(new Request(url), cache, 20), { name: 'TimeoutError' })
 })
 
-t.test('only the beginning of an answer has a limit', async (t) => {
+t.test('only the start of a response has a timeout', async (t) => {
   const { url, waiting } = await silentServer(t)
   await t.rejects(answered(url, 20), { name: 'TimeoutError', message: /does not answer/ })
   const coming = answered(url, 3_600_000)
@@ -53,7 +53,7 @@ t.test('only the beginning of an answer has a limit', async (t) => {
   t.equal(await response.text(), 'a long file')
 })
 
-t.test('online is said when nodes answer', async (t) => {
+t.test('reports being online when nodes answer', async (t) => {
   let isDeviceOffline = false
   let pinged = () => {}
   const watch = new ReachWatch({

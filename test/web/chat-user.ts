@@ -1,4 +1,7 @@
-/** Somebody who uses the chat page, by what is written on its buttons and fields: today's, and where a text gives two, also those of `2cf1d87`. */
+/**
+ * Drives the chat page like a user, by the labels of its buttons and fields. Where a pattern has two labels, the second
+ * is that of version `2cf1d87`.
+ */
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core'
 
 const tabsMax = 60
@@ -7,7 +10,7 @@ const scrollsMax = 5_000
 export class ChatUser {
   readonly context: BrowserContext
   readonly page: Page
-  /** Errors that the page did not handle, and files that it did not get. */
+  /** Unhandled errors of the page, and files that it failed to load. */
   readonly faults: string[] = []
 
   private constructor(context: BrowserContext, page: Page) {
@@ -15,13 +18,13 @@ export class ChatUser {
     this.page = page
   }
 
-  /** In a browser profile of its own, or one more tab in that of another. */
+  /** Opens the page in a new browser profile, or in a new tab if `where` is an existing context. */
   static async open(where: Browser | BrowserContext, url: string): Promise<ChatUser> {
     const context = 'newContext' in where ? await where.newContext() : where
     const page = await context.newPage()
     const user = new ChatUser(context, page)
     page.setDefaultTimeout(120_000)
-    // An animation draws frames for as long as a test waits.
+    // Turn animations off, because they would render frames for as long as a test waits.
     await page.emulateMedia({ reducedMotion: 'reduce' })
     page.on('pageerror', (error) => user.faults.push(String(error.stack ?? error.message)))
     page.on('console', (message) => {
@@ -38,7 +41,7 @@ export class ChatUser {
     await this.isHere(name)
   }
 
-  /** Waits until a name speaks in this browser. */
+  /** Waits until `name` is the active name in this browser. */
   async isHere(name: string): Promise<void> {
     await this.page.getByRole('heading', { name, exact: true, level: 1 }).waitFor()
   }
@@ -61,7 +64,10 @@ export class ChatUser {
     await this.page.getByRole('heading', { name: title, level: 2, exact: true }).waitFor()
   }
 
-  /** @param typed the name, or a link that somebody has passed on */
+  /**
+   * Starts a chat with `name`.
+   * @param typed The input for the search field: the name, or a link to it.
+   */
   async talkTo(name: string, typed = name): Promise<void> {
     await this.button('New chat')
     await this.fill(/^Name (or link|of the person)$/, typed)
@@ -75,7 +81,7 @@ export class ChatUser {
     await this.hears(text)
   }
 
-  /** By the keyboard alone, as fast as it goes. */
+  /** Types and sends messages with the keyboard alone, as fast as possible. */
   async type(...texts: readonly string[]): Promise<void> {
     await this.page.getByRole('textbox', { name: /^Message to/ }).focus()
     for (const text of texts) {
@@ -84,23 +90,23 @@ export class ChatUser {
     }
   }
 
-  /** Waits until what was written last would outlive the browser. */
+  /** Waits until the last message is stored durably. */
   async isSaved(): Promise<void> {
     await this.page.getByText('Saving …').last().waitFor({ state: 'detached' })
   }
 
-  /** What is typed and not sent. */
+  /** Returns the unsent input of the message field. */
   typed(): Promise<string> {
     return this.page.getByRole('textbox', { name: /^Message to/ }).inputValue()
   }
 
-  /** Waits until a text stands in the field. */
+  /** Waits until the message field contains exactly `text`. */
   async hasTyped(text: string): Promise<void> {
     const isThere = (typed: string) => document.querySelector('textarea')?.value === typed
     await this.page.waitForFunction(isThere, text)
   }
 
-  /** Waits until the end of the open chat is in view. */
+  /** Waits until the open chat is scrolled to its end. */
   async seesEnd(): Promise<void> {
     await this.page.waitForFunction(() => {
       const log = document.querySelector('.log')
@@ -108,7 +114,10 @@ export class ChatUser {
     })
   }
 
-  /** Goes on as long as the page goes back to the end, since something there has just grown. */
+  /**
+   * Scrolls up until `wanted` is visible. It keeps trying because the page jumps back to the end whenever content there
+   * grows.
+   */
   async scrollsUpTo(wanted: Locator): Promise<void> {
     for (let times = 0; times < scrollsMax && !(await wanted.isVisible()); times += 1) {
       await this.page.locator('.log').evaluate(async (log) => {
@@ -119,12 +128,12 @@ export class ChatUser {
     await wanted.waitFor()
   }
 
-  /** Waits until a text stands in the open chat. */
+  /** Waits until the open chat shows a message with `text`. */
   async hears(text: string): Promise<void> {
     await this.page.locator('.message .text').getByText(text, { exact: true }).first().waitFor()
   }
 
-  /** Goes there by the keyboard, as somebody who has no mouse. */
+  /** Presses Tab until the element labelled `name` has the focus. */
   async tabTo(name: string): Promise<void> {
     const focused = () =>
       this.page.evaluate(() => {
@@ -137,12 +146,12 @@ export class ChatUser {
     }
   }
 
-  /** Of the open chat, from the oldest to the newest. */
+  /** Returns the texts of the open chat, oldest first. */
   texts(): Promise<string[]> {
     return this.page.locator('.message .text').allTextContents()
   }
 
-  /** What one reads aloud to somebody, to be sure of him. */
+  /** Returns the safety number that the page shows for a contact. */
   async safetyNumberWith(name: string): Promise<string> {
     await this.page.getByRole('button', { name, exact: true }).click()
     const digits = this.page.locator('.digits')

@@ -1,4 +1,4 @@
-/** What the page knows of chats while another Rookery takes over, or a conversation has just begun. */
+/** Tests the page's list of chats when another `Rookery` instance takes over, or a conversation has just begun. */
 import { signal } from '@preact/signals'
 import t from 'tap'
 import type { Rookery } from '../../client/library/rookery.js'
@@ -23,7 +23,7 @@ function rookeryWith(texts: readonly string[], standing = 'open'): Rookery {
   } as unknown as Rookery
 }
 
-t.test('the first text of a new group is not taken for that of a stranger', async (t) => {
+t.test("does not mistake the first message of a new group for a stranger's", async (t) => {
   let rookery = rookeryWith([])
   const account = {
     name: signal('alice'),
@@ -49,7 +49,7 @@ t.test('the first text of a new group is not taken for that of a stranger', asyn
 })
 
 t.test(
-  'what is new in a muted chat is counted there alone, also as an earlier page noted it',
+  'leaves a muted chat out of the total unread count, and migrates the marks of an older page',
   async (t) => {
     const users = await openTogether(['alice', 'bob', 'carol'])
     t.teardown(() => users[Symbol.asyncDispose]())

@@ -1,11 +1,11 @@
-/** Runs the command line of `rookery` in the process of a test: a process of its own takes a second. */
+/** Runs the `rookery` command line inside the test's process, because starting a new process takes a second. */
 import { runToExitCode } from '../../client/cli/reporting.js'
 import type { Terminal } from '../../client/cli/terminal.js'
 import { silentTerminal } from '../support/silent-terminal.js'
 
 type Variables = Readonly<Record<string, string>>
 
-/** There is no home but the one that is named. */
+/** Starts a command. It has no data directory unless the arguments or variables name one. */
 export function begin(words: readonly string[], variables: Variables = {}) {
   const said = { stdout: '', stderr: '' }
   const stopped = new AbortController()

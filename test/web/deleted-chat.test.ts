@@ -1,4 +1,7 @@
-/** Texts that wait in a chat while it is deleted: in Node.js, with a messenger that only listens. */
+/**
+ * Tests unsent messages of a chat that is being deleted. Runs in Node.js, with a stub messenger that only records
+ * calls.
+ */
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery } from '../../client/library/index.js'
@@ -8,7 +11,7 @@ import { UnsentTexts } from '../../client/web/page/account/unsent-texts.js'
 import { emptyStorage } from './page-end.js'
 import { replaceGlobal } from './replace-global.js'
 
-// Other tabs tell of what they have written.
+// The page listens for storage events from other tabs, which Node.js does not have.
 for (const name of ['addEventListener', 'removeEventListener']) replaceGlobal(t, name, () => {})
 
 const vault = openVault(new Uint8Array(32).fill(7))
@@ -17,7 +20,7 @@ async function settled(): Promise<void> {
   for (let i = 0; i < 20; i++) await new Promise(setImmediate)
 }
 
-t.test('what waits in a deleted chat is never sent, and later texts are', async (t) => {
+t.test('never sends the queued messages of a deleted chat, but sends later ones', async (t) => {
   const sent: string[] = []
   let isTrusted = false
   const send = async (to: string, text: string) => {

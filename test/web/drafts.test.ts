@@ -1,4 +1,4 @@
-/** What somebody has typed for a new text, or in the place of an old one, while pages end and disks are full. */
+/** Tests that the unsent input for a new message or an edit survives closed pages and full disks. */
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Message, Rookery } from '../../client/library/index.js'
@@ -12,7 +12,7 @@ import { emptyStorage } from './page-end.js'
 const vault = openVault(new Uint8Array(32).fill(7))
 const message = { id: '01', key: '@bob/ann/01', text: 'Hello', conversation: '@bob' } as Message
 
-t.test('a draft and changes of a message outlive the page, sealed', async (t) => {
+t.test('drafts and edits in progress survive the page, encrypted', async (t) => {
   const storage = emptyStorage()
   const first = new Drafts(new SealedNotes(vault, storage)).of('@bob')
   first.text.value = 'a secret'
@@ -25,7 +25,7 @@ t.test('a draft and changes of a message outlive the page, sealed', async (t) =>
   matches(t, next.edited.value, { key: message.key, text: 'Hello' })
 })
 
-t.test('whoever changes a message that goes meanwhile keeps his words', async (t) => {
+t.test('keeps the typed text if the message being edited is deleted', async (t) => {
   const drafts = new Drafts(new SealedNotes(vault, emptyStorage()))
   const draft = drafts.of('@bob')
   draft.text.value = 'Tomorrow?'
@@ -41,7 +41,10 @@ t.test('whoever changes a message that goes meanwhile keeps his words', async (t
   t.strictSame([draft.edited.value, draft.answered.value], [undefined, undefined])
 })
 
-/** @param edit may refuse it */
+/**
+ * Returns a stub account whose messenger has only `edit`.
+ * @param edit May reject to refuse the edit.
+ */
 function accountThat(edit: (key: string, text: string) => Promise<unknown>) {
   const rookery = Promise.resolve({ messenger: async () => ({ edit }) } as unknown as Rookery)
   return { speaking: () => rookery }
@@ -55,7 +58,7 @@ function emptied({ all }: UnsavedEdits): Promise<void> {
   })
 }
 
-t.test('an edit that a page could not save is saved by the next one', async (t) => {
+t.test('the next page saves an edit that the previous one could not', async (t) => {
   const storage = emptyStorage()
   const notes = new SealedNotes(vault, storage)
   const hanging = accountThat(() => new Promise(() => {}))
@@ -72,7 +75,7 @@ t.test('an edit that a page could not save is saved by the next one', async (t) 
   t.strictSame(last.all.value, [], 'once')
 })
 
-t.test('an edit waits for room, and says so', async (t) => {
+t.test('an edit waits for free space, and reports the problem', async (t) => {
   let isFull = true
   const account = accountThat(async () => {
     if (isFull) throw new ClientError('memory', 'The disk is full.')
@@ -85,7 +88,7 @@ t.test('an edit waits for room, and says so', async (t) => {
   t.equal(edits.of(message.key), undefined)
 })
 
-t.test('words for a message that was deleted go back to their writer', async (t) => {
+t.test('returns the text of an edit to the user if its message was deleted', async (t) => {
   const account = accountThat(async () => {
     throw new ClientError('unknown-name', 'There is no such text.')
   })

@@ -1,17 +1,17 @@
-/** What a browser has to fetch before the chat page can do anything. */
+/** Limits how much a browser has to download before the chat page is usable. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { brotliCompressSync } from 'node:zlib'
 import t from 'tap'
 import { repositoryFile } from '../support/vectors.js'
 
 const limitKB = 250
-/** With the messenger, which the page fetches once it has a name. */
+/** The limit including the messenger, which the page loads once it has a name. */
 const chatLimitKB = 290
 
 const scriptOf = (name: string) =>
   readFileSync(repositoryFile(`dist/client/web/site/${name}`), 'utf8')
 
-/** With all that it imports at once; what `import()` fetches later is not in it. */
+/** Returns a script and all its static imports. Scripts that `import()` loads later are not included. */
 function scriptsFrom(first: string): ReadonlySet<string> {
   const names = new Set([first])
   for (const name of names) {
@@ -22,7 +22,7 @@ function scriptsFrom(first: string): ReadonlySet<string> {
   return names
 }
 
-t.test('the first load is small: seldom used parts come when they are opened', async (t) => {
+t.test('the first load is small, because rarely used parts are loaded on demand', async (t) => {
   const names = [...scriptsFrom('app.js'), 'worker.js']
   t.ok(names.length > 2, 'the parts that the page shares with later ones are found')
   const advice = 'fetch something later, as client/web/page/views/later.tsx does'

@@ -1,4 +1,7 @@
-/** A lock on a home: whatever interrupts it, one home counts afterwards, has everything, and is the only one. */
+/**
+ * Tests locking the page's storage with a passphrase. Whatever interrupts it, exactly one complete copy of the data
+ * remains afterwards.
+ */
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { IDBFactory as BrowserDatabases } from 'fake-indexeddb'
@@ -45,7 +48,7 @@ async function open({ home, secret }: OpenedHome): Promise<Place> {
   return openPageHome({ name: home, passphrase: secret, scryptCost: secretScryptCost })
 }
 
-/** As the page does it. */
+/** Finds the current storage and its secret, as the page does when it starts. */
 async function openedHere(id = federation, typed = passphrase): Promise<OpenedHome> {
   const home = await currentHome(id)
   const secret = (await isLocked(home))
@@ -54,7 +57,7 @@ async function openedHere(id = federation, typed = passphrase): Promise<OpenedHo
   return { home, secret }
 }
 
-/** All that a home holds, whoever sealed it. */
+/** Returns the decrypted content of a storage, which is the same whichever secret it is sealed with. */
 async function contentOf(place: Place): Promise<unknown> {
   const entries = await place.keys.list()
   const rows: unknown[] = []
@@ -63,7 +66,7 @@ async function contentOf(place: Place): Promise<unknown> {
     for (const table of tables) {
       const all = await memory.all(table)
       rows.push(all.toSorted((a, b) => (a.key < b.key ? -1 : 1)))
-      // Found by their shelf and place, too.
+      // Also read the rows through the index of partition and position.
       const shelves = new Set(all.flatMap((row) => row.shelf ?? []))
       for (const shelf of [...shelves].sort()) {
         rows.push(await memory.page(table, shelf, Number.MAX_SAFE_INTEGER, 1_000))
@@ -92,7 +95,7 @@ const noted = [
   ['unsent texts', 1_700_000_000_001, '{"text":"two"}'],
 ] as const
 
-/** Somebody has lived in it, has typed something, and made a backup. */
+/** Creates a used storage, with messages, unsent input and the record of a backup. */
 async function livedIn(): Promise<OpenedHome> {
   newBrowser()
   const opened = await openedHere()
@@ -125,14 +128,14 @@ async function isWhole(t: Test, content: unknown, when: string): Promise<OpenedH
   const names = (await indexedDB.databases()).map(({ name = '' }) => name)
   const homes = names.filter((name) => name.startsWith('rookery-home-'))
   t.strictSame(homes, [pageHomeDatabase(opened.home)], `no other home is left ${when}`)
-  // One more lists the names.
+  // One extra item holds the list of names.
   t.equal(Object.keys(localStorage).length, noted.length + 1, `nor anything noted ${when}`)
   return opened
 }
 
 for (const kind of ['closed', 'full'] as const) {
   const sentence = { closed: 'a page that is closed', full: 'a disk that is full' }[kind]
-  t.test(`${sentence} at any step of it`, async (t) => {
+  t.test(`locking survives ${sentence} at any step`, async (t) => {
     let lockedSteps = 0
     for (let steps = 0; ; steps++) {
       const former = await livedIn()
@@ -159,7 +162,7 @@ for (const kind of ['closed', 'full'] as const) {
   })
 }
 
-/** Another home, as a backup brings it. */
+/** Creates a second storage, as restoring a backup does. */
 async function makeOther({ home: name, secret: passphrase }: OpenedHome): Promise<void> {
   const options = { name, passphrase, scryptCost: secretScryptCost }
   await makePageHomeWhole(options, async (place) => place.saveSettings({ from: 'backup' }))
@@ -168,7 +171,7 @@ async function makeOther({ home: name, secret: passphrase }: OpenedHome): Promis
 const storedSecrets = async () =>
   (await factsNamed('secret ')).map(({ name }) => name.slice('secret '.length))
 
-t.test('a page that is closed at any step of a restore, and a lock afterwards', async (t) => {
+t.test('a restore survives a page that is closed at any step, and locking works afterwards', async (t) => {
   for (let steps = 0; ; steps++) {
     const former = await livedIn()
     const interruption = interruptAfter(steps, 'closed')
@@ -193,7 +196,7 @@ t.test('a page that is closed at any step of a restore, and a lock afterwards', 
   }
 })
 
-t.test('a lock removes what earlier versions have left of a restore', async (t) => {
+t.test('locking removes the leftovers of a restore by an older version', async (t) => {
   const former = await livedIn()
   const stray = {
     home: `chat-${federation}-abc`,
@@ -211,7 +214,7 @@ t.test('a lock removes what earlier versions have left of a restore', async (t) 
   t.strictSame((await storedSecrets()).sort(), left)
 })
 
-t.test('while another tab has the home, nothing changes', async (t) => {
+t.test('locking changes nothing while another tab has the storage open', async (t) => {
   const former = await livedIn()
   const other = await open(former)
   const content = await contentOf(other)
@@ -220,7 +223,7 @@ t.test('while another tab has the home, nothing changes', async (t) => {
   t.strictSame(await isWhole(t, content, 'afterwards'), former)
 })
 
-t.test('a lock that is taken away and set again has another secret', async (t) => {
+t.test('removing and setting the lock again creates a new secret', async (t) => {
   const first = await lockHome(federation, await livedIn(), seal)
   t.equal(await wasPlain(first.home), false)
   await savePlainSecret(first.home, first.secret)
@@ -233,7 +236,7 @@ t.test('a lock that is taken away and set again has another secret', async (t) =
   t.notOk(names.includes('rookery-page-2'), 'the former secret goes with its database')
 })
 
-t.test('what the page of 2cf1d87 has kept', async (t) => {
+t.test('locks the data that the page of 2cf1d87 stored', async (t) => {
   const folder = t.testdir()
   const archive = repositoryFile('test/fixtures/data-2cf1d87.tar.gz').pathname
   const files = ['page-karl.json.gz', 'page-paula.json.gz', 'pass.txt']

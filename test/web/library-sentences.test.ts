@@ -1,4 +1,7 @@
-/** The page finds the library's reasons by their English sentences. Whoever changes one has to change the tables too. */
+/**
+ * Tests the translation of error messages. The page matches the library's English sentences, so changing one requires
+ * changing the tables too.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -16,7 +19,7 @@ const sources = ['client/core', 'client/library', 'client/messaging', 'node']
   .join('\n')
   .replace(/\$\{[^}]*\}/g, '{}')
 
-t.test('each sentence of a table is one that the library or a node says', async (t) => {
+t.test('every sentence in a translation table occurs in the library or the node', async (t) => {
   const all = Object.keys({ ...english.sentences, ...german.sentences })
   t.strictSame(
     all.filter((sentence) => !sources.includes(sentence)),
@@ -28,7 +31,7 @@ t.test('each sentence of a table is one that the library or a node says', async 
   )
 })
 
-t.test('names and numbers move into the translation', async (t) => {
+t.test('carries names and numbers over into the translation', async (t) => {
   const say = (sentence: string) => reworded(sentence, german.sentences)
   t.equal(say("'ann.b' is not registered."), 'Niemand hat den Namen ann.b.')
   t.equal(
@@ -42,7 +45,7 @@ t.test('names and numbers move into the translation', async (t) => {
   t.equal(say('You are not in this group. Or are you?'), undefined)
 })
 
-t.test('a rare refusal is named in German, with its English reason', async (t) => {
+t.test('an untranslated refusal gets a German introduction and its English reason', async (t) => {
   t.equal(
     german.otherProblem('refused', 'The shelf is full.'),
     'Das wurde abgelehnt. Der Grund auf Englisch: The shelf is full.',

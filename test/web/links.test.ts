@@ -1,8 +1,8 @@
-/** Links in texts, as people write them: with a sentence around. */
+/** Tests detecting links inside the sentences of a message. */
 import t from 'tap'
 import { linked } from '../../client/web/page/views/message-text.js'
 
-/** What can be clicked. */
+/** Returns the targets of the clickable links in `text`. */
 function linksIn(text: string): string[] {
   const parts = linked(text)
   const shown = parts.map((part) => (typeof part === 'string' ? part : part.props.children))
@@ -10,7 +10,7 @@ function linksIn(text: string): string[] {
   return parts.flatMap((part) => (typeof part === 'string' ? [] : [part.props.href]))
 }
 
-t.test('a link ends where its address does', async (t) => {
+t.test('a link excludes the punctuation around it', async (t) => {
   const cases = [
     ['see https://example.org.', ['https://example.org']],
     ['(https://example.org/a)', ['https://example.org/a']],

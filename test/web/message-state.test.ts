@@ -1,4 +1,4 @@
-/** What the page says of a message: how far its newest words are, and who has reacted. */
+/** Tests what the page shows about a message: the delivery state of its latest version, and its reactions. */
 import t from 'tap'
 import type { Message } from '../../client/library/index.js'
 import { isFileStuck, progressOf } from '../../client/web/page/views/message-state.js'
@@ -7,7 +7,7 @@ import { matches } from '../support/matches.js'
 
 const message = { conversation: '@bob', state: 'delivered', deliveries: {} } as unknown as Message
 
-t.test('new words are not delivered because the old ones are', async (t) => {
+t.test('an edit does not count as delivered because the original was', async (t) => {
   t.equal(progressOf(message, undefined).state, 'delivered')
   const edited = { atMs: 1, earlier: [], state: 'sent', deliveries: {} } as const
   t.equal(progressOf({ ...message, edited }, undefined).state, 'sent')
@@ -17,7 +17,7 @@ t.test('new words are not delivered because the old ones are', async (t) => {
   matches(t, failed, { state: 'failed', deliveries: { '@bob': { reason: 'No room' } } })
 })
 
-t.test('a picture is not delivered because its words are', async (t) => {
+t.test('a picture does not count as delivered because its caption was', async (t) => {
   const waiting = progressOf({ ...message, upload: { state: 'waiting' } }, undefined)
   t.equal(waiting.state, 'waiting')
   const upload = { state: 'failed', reason: 'Stopped.' } as const
@@ -29,7 +29,7 @@ t.test('a picture is not delivered because its words are', async (t) => {
   t.notOk(isFileStuck({ ...message, upload, state: 'expired' }), 'the words come first')
 })
 
-t.test('each emoji has its place, whoever comes or goes', async (t) => {
+t.test('reactions keep their order when users add or withdraw theirs', async (t) => {
   const bob = { name: 'bob', emoji: '👍' }
   const carol = { name: 'carol', emoji: '❤️' }
   const ours = { name: 'dora', emoji: '👍' }

@@ -1,4 +1,4 @@
-/** What the browser is given to show, and keeps on the disk. */
+/** Tests the content of notifications, which the browser both shows and stores on disk. */
 import { signal } from '@preact/signals'
 import t, { type Test } from 'tap'
 import type { Chats } from '../../client/web/page/account/chats.js'
@@ -15,7 +15,7 @@ const message = {
 
 type Shown = [title: string, options: NotificationOptions]
 
-/** Nobody looks at the page. @returns the notifications that are open */
+/** Simulates a hidden page, and returns the live list of open notifications. */
 function shownFromNow(t: Test): Shown[] {
   const shown: Shown[] = []
   const registration = {
@@ -46,13 +46,13 @@ function chatsThat(isMuted: boolean): Chats {
   return { isRead: signal(false), isMuted: () => isMuted } as unknown as Chats
 }
 
-t.test('a muted chat tells nothing', async (t) => {
+t.test('a muted chat causes no notification', async (t) => {
   const shown = shownFromNow(t)
   await notify(message, chatsThat(true), false)
   t.strictSame(shown, [])
 })
 
-t.test('with a lock, nothing of a text is in a notification', async (t) => {
+t.test('with a passphrase lock, a notification shows neither sender nor text', async (t) => {
   const shown = shownFromNow(t)
   const chats = chatsThat(false)
   await notify(message, chats, false)

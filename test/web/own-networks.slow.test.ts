@@ -9,11 +9,11 @@ import { pushNotifications } from './stories/waking.js'
 
 t.test('Chromium and special networks', { skip }, (t) =>
   runBrowserStories(t, {
-    'a German reads German at once, also without the server': offlineLanguage,
-    'a page that came without https says what to open': insecureOrigin,
+    'shows German from the start, also without the server': offlineLanguage,
+    'a page served without https asks for a secure connection': insecureOrigin,
     'the security policies of the page': securityPolicies,
-    'a printed link opens the page, and gives a name': printedInvitation,
+    'a printed invitation link registers a name': printedInvitation,
     'a member invites a friend, whose first chat is with her': invitationByMember,
-    'a closed page is woken': pushNotifications,
+    'a closed page gets push notifications': pushNotifications,
   }),
 )

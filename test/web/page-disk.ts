@@ -1,11 +1,11 @@
-/** The disk below a page, as somebody has it whose computer is slow or full. */
+/** Simulates a slow or full disk underneath a page. */
 import type { Page } from 'playwright-core'
 
 declare global {
   var releaseDisk: (() => void) | undefined
 }
 
-/** Nothing is saved in the home until `freeDisk`, or the page ends. */
+/** Blocks all writes to the page's storage until `freeDisk` is called or the page closes. */
 export function holdDisk(page: Page): Promise<void> {
   return page.evaluate(async () => {
     let isHeld = true
@@ -18,7 +18,7 @@ export function holdDisk(page: Page): Promise<void> {
         const request = indexedDB.open(name)
         request.onsuccess = () => resolve(request.result)
       })
-      // Others wait for a transaction that always has something left to do.
+      // Keep one transaction busy with endless requests, so that all others wait for it.
       const store = database.transaction(['messages'], 'readwrite').objectStore('messages')
       await new Promise<void>((resolve) => {
         const hold = () => {
@@ -34,7 +34,7 @@ export function holdDisk(page: Page): Promise<void> {
   })
 }
 
-/** Within a page: what is to be saved is refused, until `freeDisk`. */
+/** Makes all writes fail until `freeDisk` is called. This function runs inside the page. */
 export function fillDiskNow(): void {
   const { put } = IDBObjectStore.prototype
   const { setItem } = Storage.prototype

@@ -1,6 +1,9 @@
-/** A page that ends at some moment, or finds the disk full from then on: in Node.js, where fake-indexeddb stands for the browser's. */
+/**
+ * Simulates a page that is closed at some point, or whose disk is full from then on. Runs in Node.js, with
+ * fake-indexeddb in place of the browser's database.
+ */
 
-/** As `localStorage`: its items are its own properties. */
+/** Returns a fake `localStorage`. As in browsers, its items are its own properties. */
 export function emptyStorage(): Storage {
   const methods = {
     getItem(this: Record<string, string>, key: string) {
@@ -20,13 +23,14 @@ const writing = ['put', 'add', 'delete', 'clear'] as const
 
 export interface Interruption {
   readonly hasCome: boolean
-  /** The next page has everything again. */
+  /** Ends the interruption, so that the next page can use the storage normally. */
   end(): void
 }
 
 /**
- * @param steps so many writes happen before it
- * @param kind closed: nothing at all happens any more; full: nothing new is saved
+ * Interrupts the page's storage after a number of writes.
+ * @param steps The number of writes that still succeed.
+ * @param kind With `closed`, no further operation completes. With `full`, nothing new can be saved.
  */
 export function interruptAfter(steps: number, kind: 'closed' | 'full'): Interruption {
   const { prototype: store } = IDBObjectStore
@@ -43,7 +47,10 @@ export function interruptAfter(steps: number, kind: 'closed' | 'full'): Interrup
     if (kind === 'full') throw new DOMException('There is no space left.', 'QuotaExceededError')
     throw new Error('This page has ended')
   }
-  /** @param isNew whether it needs room */
+  /**
+   * Wraps a storage method so that it can be interrupted.
+   * @param isNew Whether the method needs free space.
+   */
   const watch = <Key extends string>(
     owner: { [K in Key]: unknown },
     key: Key,

@@ -1,4 +1,4 @@
-/** Which pictures of other people are decoded. */
+/** Tests the limits on which pictures from other users the page decodes. */
 import { readFileSync } from 'node:fs'
 import png from 'pngjs'
 import t from 'tap'
@@ -69,7 +69,7 @@ t.test('the output of real encoders is measured and shown', async (t) => {
   t.equal(pictureOf([photo('webp')])?.type, 'image/webp')
 })
 
-t.test('each limit holds to the row, in every format', async (t) => {
+t.test('each limit is exact to one row of pixels, in every format', async (t) => {
   const padding = new Uint8Array(300_000)
   for (const [format, still] of Object.entries(stills)) {
     const decoded = (extra: number) => [

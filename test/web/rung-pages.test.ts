@@ -1,8 +1,11 @@
-/** What the service worker does with a ring while pages are open. */
+/** Tests how the service worker handles a push notification while pages are open. */
 import t from 'tap'
 import { havePagesFetch, type RungPage } from '../../client/web/page/account/rung-pages.js'
 
-/** @param answers whether it is awake enough to fetch */
+/**
+ * Creates a fake page.
+ * @param answers Whether the page is awake enough to fetch its messages.
+ */
 function page(visibilityState: DocumentVisibilityState, answers: boolean) {
   const told: unknown[] = []
   const one: RungPage = {
@@ -17,7 +20,7 @@ function page(visibilityState: DocumentVisibilityState, answers: boolean) {
 }
 
 t.test(
-  'who sees the page needs no notification, and a page that fetches tells by itself',
+  'shows no notification if a page is visible, or if a hidden page fetches and notifies by itself',
   async (t) => {
     const seen = page('visible', false)
     t.equal(await havePagesFetch([seen.one], 10), true)
@@ -26,7 +29,7 @@ t.test(
   },
 )
 
-t.test('where no page can fetch, a notification says so', async (t) => {
+t.test('shows a notification if no page can fetch', async (t) => {
   t.equal(await havePagesFetch([], 60_000), false)
   t.equal(await havePagesFetch([page('hidden', false).one], 10), false, 'the browser has frozen it')
 })

@@ -1,4 +1,7 @@
-/** What counts as a way back to a name: only what holds the key that it has now, whatever was noted of a loss. */
+/**
+ * Tests when a name counts as recoverable: only if a backup or recovery phrase holds its current owner key, whatever
+ * was recorded about a lost device.
+ */
 import { signal } from '@preact/signals'
 import t from 'tap'
 import 'fake-indexeddb/auto'
@@ -14,7 +17,7 @@ replaceGlobal(t, 'indexedDB', new IDBFactory())
 
 const newKey = () => p256Signer(p256PrivateKey(systemRandom(48))).publicKey
 
-/** A browser; `key` is undefined while the owner key is elsewhere. */
+/** Simulates a browser. Its `key` is undefined while the owner key is on another device. */
 function browser(home: string) {
   let key: Uint8Array | undefined = newKey()
   const account = {
@@ -28,13 +31,13 @@ function browser(home: string) {
     replaceKey(isHere = true) {
       key = isHere ? newKey() : undefined
     },
-    /** As the next page does it, after one that has ended. */
+    /** Loads the state as a newly opened page would, and asserts what it shows. */
     async shows(t: Test, isSafe: boolean, reminder: Reminder | undefined, why: string) {
       const keeping = new SafeKeeping(account, home)
       const isAsExpected = () => {
         return keeping.isSafe.value === isSafe && keeping.reminder.value === reminder
       }
-      // It reads some facts first, and nothing tells when it has.
+      // The class under test first reads stored records, and gives no signal when it has finished, so poll.
       for (let rounds = 0; rounds < 100 && (rounds < 30 || !isAsExpected()); rounds++) {
         await new Promise((resolve) => setTimeout(resolve, 5))
       }
@@ -46,12 +49,12 @@ function browser(home: string) {
 }
 type Test = Pick<typeof t, 'equal'>
 
-t.test('a backup holds the key of its day', async (t) => {
+t.test('a backup counts only while its owner key is the current one', async (t) => {
   const { shows, replaceKey } = browser('one')
   const keeping = await shows(t, false, 'words', 'nothing is there yet')
   await keeping.backupMade(await keeping.keyHere())
   await shows(t, true, undefined, 'a backup')
-  // The page ends before anything is noted.
+  // The page closes before it has recorded the key change.
   replaceKey()
   const after = await shows(t, false, 'new-words', 'the name has a new key')
   await after.later()
@@ -62,7 +65,7 @@ t.test('a backup holds the key of its day', async (t) => {
   await shows(t, false, 'backup', 'the key is elsewhere now')
 })
 
-t.test('a backup that an earlier version has noted', async (t) => {
+t.test('a backup recorded by an older version counts until the key is replaced', async (t) => {
   const { shows, replaceKey } = browser('two')
   await saveFact('backup two', 1_700_000_000_000)
   await shows(t, true, undefined, 'it counts')
@@ -70,7 +73,7 @@ t.test('a backup that an earlier version has noted', async (t) => {
   await shows(t, false, 'new-words', 'until the key is replaced')
 })
 
-t.test('a loss that an earlier visit began', async (t) => {
+t.test('asks for a new recovery phrase after finishing a key change from an earlier visit', async (t) => {
   const { shows, account } = browser('three')
   account.keysFinished.value = 1
   await shows(t, false, 'new-words', 'whoever has old words hears of it')

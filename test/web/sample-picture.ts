@@ -1,8 +1,11 @@
-/** Pictures as cameras write them, for people in tests to send. */
+/** Creates pictures like those of cameras, for test users to send. */
 import { Buffer } from 'node:buffer'
 import type { Page } from 'playwright-core'
 
-/** A JPEG of an evening at the sea. @param page draws it */
+/**
+ * Returns a JPEG of an evening at the sea.
+ * @param page The page whose canvas draws it.
+ */
 export async function drawnPicture(page: Page, width: number, height: number): Promise<Buffer> {
   const size = { width, height }
   const text = await page.evaluate(({ width, height }) => {
@@ -30,7 +33,7 @@ export async function drawnPicture(page: Page, width: number, height: number): P
   return Buffer.from(text.slice(text.indexOf(',') + 1), 'base64')
 }
 
-/** What a camera writes that was held upright: its name, and that the picture is to be turned by a quarter. */
+/** Adds the EXIF data of a camera that was held upright: its make, and an orientation of a quarter turn. */
 export function heldUpright(jpeg: Buffer): Buffer {
   const facts = Buffer.from(
     ['457869660000', '49492a0008000000', '0200', '0f01020004000000', '43616d00']

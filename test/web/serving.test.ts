@@ -1,4 +1,4 @@
-/** The chat page as `rookery web` serves and exports it. */
+/** Tests how `rookery web` serves and exports the chat page. */
 import { createHash } from 'node:crypto'
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer, type IncomingHttpHeaders, request } from 'node:http'
@@ -41,7 +41,7 @@ interface Answer {
   readonly body: string
 }
 
-/** `fetch` would not say that it is for another host. */
+/** Makes a request with `node:http`, because `fetch` does not allow setting the Host header. */
 function ask(url: string, { method = 'GET', headers = {} }: Asked = {}): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const asked = request(url, { method, headers, agent: false }, async (response) => {
@@ -58,7 +58,7 @@ async function served(t: Test, configuration: SiteConfiguration, port = 0): Prom
   return server.url
 }
 
-t.test('every file comes whole, with its type and its policy', async (t) => {
+t.test('serves every file completely, with its content type and security policy', async (t) => {
   const configuration = { invite, mixnet: local }
   const url = await served(t, configuration)
   const page = await ask(url)
@@ -111,7 +111,7 @@ t.test(
   },
 )
 
-t.test('what a browser has is not sent again, unless its headers are others', async (t) => {
+t.test('answers 304 for a cached file, unless its headers have changed', async (t) => {
   const url = `${await served(t, { mixnet: local })}worker.js`
   const { etag = '' } = (await ask(url)).headers
   const again = await ask(url, { headers: { 'if-none-match': `"other", W/${etag}` } })
@@ -122,7 +122,7 @@ t.test('what a browser has is not sent again, unless its headers are others', as
   })
 })
 
-t.test('only this machine is answered, and only about files', async (t) => {
+t.test("answers only requests for this machine's host names, and only for files", async (t) => {
   const url = await served(t, { invite, mixnet: local })
   const { port } = new URL(url)
   for (const host of ['localhost', `LOCALHOST:${port}`, `127.0.0.1:${port}`, `[::1]:${port}`]) {
@@ -147,7 +147,7 @@ t.test('only this machine is answered, and only about files', async (t) => {
   }
 })
 
-/** A home of the federation, open. */
+/** Creates and opens a data directory with the federation's settings. */
 function homeIn(folder: string) {
   const passphrase = async () => 'unused'
   const home = openHome({ folder: join(folder, 'home'), create: true, passphrase })
@@ -155,7 +155,7 @@ function homeIn(folder: string) {
   return home
 }
 
-/** Starts `rookery web`, and gives what its page is told. */
+/** Runs `rookery web`, and returns the configuration that it serves to the page. */
 async function told(words: readonly string[], variables?: Record<string, string>) {
   const serving = begin(['web', '--json', '--port', '0', ...words], variables)
   await Promise.race([serving.printed, serving.ended])
@@ -167,7 +167,7 @@ async function told(words: readonly string[], variables?: Record<string, string>
   return { event, exitCode, stderr: serving.said.stderr, configuration: JSON.parse(body) }
 }
 
-t.test('the command takes invite and mixnet from the home, also while that is open', async (t) => {
+t.test('the command takes invite and mixnet from the data directory, even while that is open', async (t) => {
   const folder = t.testdir()
   const home = homeIn(folder)
   const words = ['--home', join(folder, 'home')]
@@ -191,7 +191,7 @@ t.test('the command takes invite and mixnet from the home, also while that is op
   t.match(nowhere.stderr, /cannot use your nym-client/)
 })
 
-t.test('a port that is taken, and other mistakes', async (t) => {
+t.test('reports a port in use, and other usage errors', async (t) => {
   const other = createServer()
   await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve))
   t.teardown(() => other.close())
@@ -214,7 +214,7 @@ t.test('a port that is taken, and other mistakes', async (t) => {
 })
 
 t.test(
-  '--open gives the address to the browser',
+  '--open passes the address to the browser',
   { skip: process.platform !== 'linux' },
   async (t) => {
     const folder = t.testdir({ 'xdg-open': `#!/bin/sh\necho "$1" > "$0.asked"\n` })
@@ -269,7 +269,7 @@ t.test('--export writes what would be served, with headers and hashes', async (t
   t.equal(sha256(readFileSync(join(site, 'app.js'))), files.get('app.js')?.sha256)
 })
 
-t.test('--export leaves alone what is none of its own', async (t) => {
+t.test('--export does not overwrite files that it did not create', async (t) => {
   const folder = t.testdir({
     site: { 'index.html': 'mine' },
     sums: { SHA256SUMS: 'ab  release.tgz' },

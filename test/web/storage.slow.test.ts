@@ -1,4 +1,4 @@
-/** Browser stories about what a page stores, and how a user gets it back. */
+/** Browser stories about the data that a page stores, and how a user recovers it. */
 import t from 'tap'
 import { skip } from '../support/chromium.js'
 import { runStories } from './stage.js'
@@ -15,10 +15,10 @@ t.test('storage and recovery in Chromium', { skip }, (t) =>
     { nodes: 1 },
     {
       'a new browser gets the chats of the other one': historyTransfer,
-      'a name on paper': recoveryPhrase,
+      'a recovery phrase restores a name': recoveryPhrase,
       'a browser has the key of a name, but is not its device': interruptedRecovery,
-      'a copy of the profile of a locked home': lockedProfile,
-      'messages that are sent and not saved yet': unsentTexts,
+      'a copied profile cannot open locked storage': lockedProfile,
+      'messages survive before they are saved': unsentTexts,
       'pictures and other files': files,
     },
   ),

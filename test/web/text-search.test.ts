@@ -1,4 +1,4 @@
-/** What the search of the page finds, and how much it reads for that. */
+/** Tests the results of the page's search, and how many messages it reads for them. */
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
@@ -6,7 +6,7 @@ import type { Message } from '../../client/messaging/events.js'
 import { resultsAfter } from '../../client/web/page/account/search.js'
 import { TextSearch } from '../../client/web/page/account/text-search.js'
 
-/** An account whose chats are these texts; it counts what is read of them. */
+/** Returns a stub account with the given chats, which counts how many messages are read. */
 function accountOf(chats: Record<string, readonly (readonly [place: number, text: string])[]>) {
   const messages = new Map<string, Message>()
   const put = (conversation: string, place: number, text: string, kind = 'text') => {
@@ -46,11 +46,11 @@ function accountOf(chats: Record<string, readonly (readonly [place: number, text
 const options = (countMax = 100) => ({ countMax, signal: new AbortController().signal })
 const textsOf = (messages: readonly Message[]) => messages.map(({ text }) => text)
 
-/** Texts at the places from `first` on, every second one. */
+/** Returns `count` messages at every second position, starting at `first`. */
 const talk = (count: number, first: number, about: string) =>
   Array.from({ length: count }, (_, i) => [first + 2 * i, `${about} ${i}`] as const)
 
-t.test('texts are read once, and what happens to them later is followed', async (t) => {
+t.test('reads messages once, and follows later changes through events', async (t) => {
   const { account, messages, put, tell, counts } = accountOf({
     '@jon': talk(1_000, 2, 'Bridge'),
     '#club': talk(300, 1, 'boat'),
@@ -81,14 +81,14 @@ t.test('texts are read once, and what happens to them later is followed', async 
   tell({ kind: 'conversation-deleted', conversation: '#club' })
   t.strictSame(textsOf(await search.find('boat', options())), [])
 
-  // Another device of the user brings them without naming each.
+  // A history transfer from another device adds messages without an event for each.
   put('@jon', 1, 'a bridge of 1999')
   tell({ kind: 'history-progress', direction: 'in' })
   t.strictSame(textsOf(await search.find('1999', options())), ['a bridge of 1999'])
   search.close()
 })
 
-t.test('of many texts the newest of all chats are found, and no older ones are read', async (t) => {
+t.test('finds the newest matches across all chats without reading older messages', async (t) => {
   const { account, counts } = accountOf({
     '@jon': talk(10_000, 2, 'word'),
     '#club': talk(10_000, 1, 'word'),
@@ -103,7 +103,7 @@ t.test('of many texts the newest of all chats are found, and no older ones are r
   search.close()
 })
 
-t.test('what is found is shown while the search goes on', async (t) => {
+t.test('reports results while the search is still running', async (t) => {
   const { account } = accountOf({
     '@jon': [[1, 'an old boat'], ...talk(600, 10, 'word'), [9_000, 'a new boat']],
   })
@@ -116,7 +116,7 @@ t.test('what is found is shown while the search goes on', async (t) => {
   search.close()
 })
 
-t.test('a text that changes while it is read is found as it is then', async (t) => {
+t.test('a message that changes while it is being read is found in its new form', async (t) => {
   const { account, rookery, put, tell } = accountOf({ '@jon': [[1, 'a boat']] })
   const changing: Rookery = {
     ...rookery,
@@ -133,7 +133,7 @@ t.test('a text that changes while it is read is found as it is then', async (t) 
   search.close()
 })
 
-t.test('a search goes on when another Rookery takes over', async (t) => {
+t.test('a search continues when another Rookery instance takes over', async (t) => {
   const { account, rookery: next } = accountOf({ '@jon': [[1, 'a boat']] })
   const closed = (sentence: string) => async () => {
     current = next

@@ -1,4 +1,4 @@
-/** Moments and notes, as the page shows them. */
+/** Tests how the page formats times and system messages. */
 import { effect } from '@preact/signals'
 import t from 'tap'
 import type { Message } from '../../client/messaging/events.js'
@@ -11,7 +11,7 @@ import { noteText, shortTimeText } from '../../client/web/page/views/titles.js'
 
 const dayMs = 86_400_000
 
-t.test('what was the time of today is a date on the next day', async (t) => {
+t.test('a time of today turns into a date on the next day', async (t) => {
   const writtenMs = Date.now()
   lookAtClock(writtenMs)
   const shown: string[] = []
@@ -28,7 +28,7 @@ t.test('what was the time of today is a date on the next day', async (t) => {
   t.notMatch(shown[1], /:/)
 })
 
-t.test('notes are sentences, also about the reader', async (t) => {
+t.test('system messages are full sentences, also when they are about the reader', async (t) => {
   const told = (note: Message['note'], sender: string, names: readonly string[] = [], text = '') =>
     noteText({ kind: 'note', note, sender, names, text } as Message, 'ann')
   const original = settings.value

@@ -1,4 +1,4 @@
-/** How the page steers its cover traffic, and counts the data used today. */
+/** Tests how the page controls its cover traffic and counts the data used today. */
 import { mock } from 'node:test'
 import t, { type Test } from 'tap'
 import { settings } from '../../client/web/page/account/settings.js'
@@ -39,7 +39,7 @@ for (const [browser, kind, mode] of [
   })
 }
 
-t.test('dummies begin with the name, and follow the setting at once', async (t) => {
+t.test('cover traffic starts once there is a name, and follows the setting immediately', async (t) => {
   setUpBrowser(t)
   settings.value = { ...initialSettings, trafficMode: 'maximum' }
   const traffic = new PageTraffic(publicNetwork)
@@ -52,7 +52,7 @@ t.test('dummies begin with the name, and follow the setting at once', async (t) 
   traffic.close()
 })
 
-t.test('input is activity, and a hidden page sends no dummies', async (t) => {
+t.test('input counts as activity, and a hidden page sends no cover traffic', async (t) => {
   const document = setUpBrowser(t)
   document.visibilityState = 'hidden'
   const traffic = new PageTraffic(publicNetwork)
@@ -76,7 +76,7 @@ t.test('input is activity, and a hidden page sends no dummies', async (t) => {
   t.equal(reportsOf('keydown'), 0)
 })
 
-t.test('the data used today survives a reload, and ends at local midnight', async (t) => {
+t.test('the data used today survives a reload, and is reset at local midnight', async (t) => {
   setUpBrowser(t)
   mock.timers.enable({ apis: ['Date'], now: new Date(2027, 2, 27, 23, 59, 59) })
   t.teardown(() => mock.timers.reset())

@@ -1,4 +1,4 @@
-/** What people type, as the page understands it. */
+/** Tests how the page interprets typed input. */
 import t from 'tap'
 import { folded, isSearchable } from '../../client/web/page/account/search.js'
 import { linkIn } from '../../client/web/page/links.js'
@@ -14,7 +14,7 @@ import {
 import { isSendingKey } from '../../client/web/page/views/sending-key.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 
-t.test('Enter sends, unless it ends the composing of letters', async (t) => {
+t.test('Enter sends, unless it ends an IME composition', async (t) => {
   const enter = { key: 'Enter', keyCode: 13, isComposing: false, shiftKey: false }
   t.ok(isSendingKey(enter))
   t.notOk(isSendingKey({ ...enter, shiftKey: true }), 'a new line')
@@ -23,7 +23,7 @@ t.test('Enter sends, unless it ends the composing of letters', async (t) => {
   t.notOk(isSendingKey({ ...enter, key: 'a', keyCode: 65 }))
 })
 
-t.test('a search finds a word as people compare words', async (t) => {
+t.test('search ignores case, accents and character width', async (t) => {
   const same = [
     ['GRÖSSE', 'größe'],
     ['schon', 'schön'],
@@ -47,7 +47,7 @@ t.test('a search finds a word as people compare words', async (t) => {
   for (const typed of ['', ' ', 'a', ' a ', 'é', 'я', '7']) t.notOk(isSearchable(typed), typed)
 })
 
-t.test('a name is understood as it is typed or pasted', async (t) => {
+t.test('extracts a name from typed or pasted input', async (t) => {
   const bob = [
     '@Bob',
     ' bob\n',
@@ -68,7 +68,7 @@ t.test('a name is understood as it is typed or pasted', async (t) => {
   t.equal(linkIn(ours)?.conversation, '@bob')
 })
 
-t.test('what is wrong with a name is said as soon as it is sure', async (t) => {
+t.test('reports an invalid name as soon as further typing cannot fix it', async (t) => {
   const soFar = (name: string) => faultSoFar(name, defaultNameGrammar)
   for (const name of ['', 'a', 'bob', 'bob-', 'a'.repeat(32)]) t.equal(soFar(name), undefined, name)
   t.match(soFar('a'.repeat(33)), /at most 32 characters. This name has 33/)
@@ -84,7 +84,7 @@ t.test('what is wrong with a name is said as soon as it is sure', async (t) => {
   t.equal(expectPerson('a'.repeat(40)), 'a'.repeat(40), 'a name of before the limit')
 })
 
-t.test('a new passphrase that others find by trying is refused, in any language', async (t) => {
+t.test('rejects a guessable passphrase, in any language', async (t) => {
   const bad = [
     ...['', ' ', 'a', 'battery', 'battery staple', 'P@ssw0rd2024!', 'qwertzuiopasdfghjkl'],
     ...['Schmetterling', 'Schmetterling!', 'Schmetterling Regenbogen', 'пароль', '19.04.1987'],

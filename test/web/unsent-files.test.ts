@@ -1,4 +1,7 @@
-/** Files that were sent, and recordings that were not, whatever becomes of the page: in Node.js, with a Rookery that only listens. */
+/**
+ * Tests that queued files and unsent recordings survive whatever happens to the page. Runs in Node.js, with a stub
+ * `Rookery` that only records calls.
+ */
 import { setTimeout } from 'node:timers/promises'
 import t from 'tap'
 import 'fake-indexeddb/auto'
@@ -26,7 +29,7 @@ replaceGlobal(t, 'indexedDB', new IDBFactory())
 const picture = new Uint8Array(5_000).fill(7)
 const facts = { name: '', text: 'Look', preview: new Uint8Array([1, 2, 3]) }
 
-/** What a page does that opens the home. */
+/** Opens the unsent files as a page does when it opens its storage. */
 async function openFiles(
   { home, secret }: OpenedHome,
   rookery: Promise<Partial<Rookery>>,
@@ -48,7 +51,7 @@ async function settled(files: UnsentFiles): Promise<void> {
   while (files.all.value.some(({ isHeld }) => !isHeld)) await setTimeout(5)
 }
 
-t.test('a file goes along with a lock, and leaves once', async (t) => {
+t.test('a queued file survives locking the storage, and is sent once', async (t) => {
   const home = await currentHome(federation)
   const former: OpenedHome = { home, secret: await plainSecret(home) }
   const first = await openFiles(former, nobody)
@@ -66,7 +69,7 @@ t.test('a file goes along with a lock, and leaves once', async (t) => {
     const file = { size: content.length, preview: facts.preview }
     const message = { direction: 'out', conversation: '@bob', file, sentAtMs: Date.now() }
     saved.push(message as unknown as Message)
-    // The page ends before it hears that the home has it.
+    // The page closes before it learns that the library has saved the file.
     return nobody
   }
   const rookery = { sendFile, history: async () => saved } as unknown as Partial<Rookery>
@@ -86,7 +89,7 @@ t.test('a file goes along with a lock, and leaves once', async (t) => {
   third.close()
 })
 
-t.test('without room nothing is sent, and nothing is left', async (t) => {
+t.test('without free space nothing is sent, and nothing is left behind', async (t) => {
   const home = await currentHome(federation)
   const opened: OpenedHome = { home: `${home}-2`, secret: await plainSecret(`${home}-2`) }
   const files = await openFiles(opened, nobody)

@@ -1,4 +1,7 @@
-/** Messages that are written faster than they are saved keep their order, also when the page ends in between. */
+/**
+ * Tests that messages which are written faster than they are saved keep their order, even if the page closes in
+ * between.
+ */
 import t from 'tap'
 import type { Rookery } from '../../client/library/index.js'
 import { openVault } from '../../client/store/vault.js'

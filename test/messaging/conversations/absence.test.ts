@@ -1,4 +1,4 @@
-/** Whoever was away for weeks or months is in each conversation again, without anybody's help. */
+/** Tests that a user who was offline for weeks or months gets back into every conversation without manual help. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { one, world } from './people.js'
@@ -6,12 +6,12 @@ import { one, world } from './people.js'
 const dayMs = 86_400_000
 
 for (const days of [31, 91, 180, 400]) {
-  t.test(`somebody away for ${days} days gets a first text, and is in a new group`, async (t) => {
+  t.test(`a user who is offline for ${days} days can get a first message and join a new group`, async (t) => {
     const place = world(300 + days)
     const { clock } = place
     const alice = await one(place, 'alice')
     const bob = await one(place, 'bob')
-    // The last resort is not of the day on which he leaves.
+    // Let bob's last-resort key package age before he goes offline.
     await clock.pass(20 * dayMs)
     await bob.messenger.close()
     await clock.pass(days * dayMs)
@@ -28,7 +28,7 @@ for (const days of [31, 91, 180, 400]) {
   })
 }
 
-t.test('somebody away for two years cannot be written to, and the reason is true', async (t) => {
+t.test('sending to a user who has been offline for two years fails with the right reason', async (t) => {
   const place = world(301)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -50,7 +50,7 @@ t.test('somebody away for two years cannot be written to, and the reason is true
 
 for (const placesKnown of ['14 days', 'a year'] as const) {
   t.test(
-    `a group changes while somebody is away, nodes know places for ${placesKnown}`,
+    `a member catches up on group changes when nodes keep commit slots for ${placesKnown}`,
     async (t) => {
       const place = world(310)
       const { clock, office } = place
@@ -83,7 +83,7 @@ for (const placesKnown of ['14 days', 'a year'] as const) {
       const since = ['Hello', 'I am back', 'Welcome back', 'Thanks']
       for (const each of [alice, bob])
         t.strictSame((await each.texts(group)).slice(-4), since, each.name)
-      // Carol did not know yet that he was there when she wrote that she was back.
+      // Carol wrote that she was back before she knew that dave had joined.
       t.strictSame(await dave.texts(group), ['Hello', 'Welcome back', 'Thanks'])
       const lost = placesKnown === 'a year' ? 0 : 1
       t.strictSame((await carol.texts(group)).slice(lost - 4), since.slice(lost))
@@ -97,7 +97,7 @@ for (const placesKnown of ['14 days', 'a year'] as const) {
   )
 }
 
-t.test('whoever comes back to a quiet group changes it only when all can follow', async (t) => {
+t.test('a member who returns to a quiet group commits only once her state is current', async (t) => {
   const place = world(320)
   const { clock } = place
   const [alice, bob, carol] = [
@@ -126,7 +126,7 @@ t.test('whoever comes back to a quiet group changes it only when all can follow'
 })
 
 t.test(
-  'whoever leaves a group is not told that a text came to somebody who was never in it',
+  'a sender who leaves a group does not see a message as delivered to a user who never joined',
   async (t) => {
     const place = world(320)
     const { clock } = place
@@ -148,7 +148,7 @@ t.test(
     }
     matches(t, await stateAtCarol(), { state: 'stored' })
     await bob.messenger.close()
-    // The invitation of carol has expired, the text has not.
+    // Carol's invitation has expired, but the message has not.
     await clock.pass(5 * dayMs)
     await carol.open()
     // By now alice asks the home node only every three to six hours.

@@ -1,4 +1,7 @@
-/** Groups with admins: what honest clients allow, and what they do when another client ignores the roles. */
+/**
+ * Tests groups with admins: the actions that honest clients allow, and how they react when another client ignores the
+ * roles.
+ */
 import t from 'tap'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
@@ -168,7 +171,7 @@ t.test('a member who ignores the roles changes nothing, and can be removed', asy
   }
 })
 
-t.test('contents of a member who ignores the roles are dropped', async (t) => {
+t.test('drops forbidden content from a member who ignores the roles', async (t) => {
   const place = world(5104)
   const { clock, random } = place
   const [alice, bob, mallory] = await people(t, place, 'alice', 'bob', 'mallory')
@@ -399,7 +402,7 @@ t.test('the longest-standing member succeeds the last admin', async (t) => {
   }
 })
 
-t.test('a member cannot succeed an admin who is only away', async (t) => {
+t.test('a member cannot succeed an admin who is only offline', async (t) => {
   const place = world(5107)
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
   const key = await groupOf(place, alice, bob, carol)
@@ -410,7 +413,7 @@ t.test('a member cannot succeed an admin who is only away', async (t) => {
   t.strictSame(adminsAt(carol, key), ['alice'])
 })
 
-t.test('an admin who has missed commits for good is added again by a member', async (t) => {
+t.test('a member re-adds an admin whose missed commits are no longer available', async (t) => {
   const place = world(5108)
   const { clock } = place
   const [alice, bob, carol, dave] = await people(t, place, 'alice', 'bob', 'carol', 'dave')
@@ -425,7 +428,7 @@ t.test('an admin who has missed commits for good is added again by a member', as
   t.strictSame(adminsAt(alice, key), ['alice'])
 })
 
-t.test('a group with admins and a client of f24a687', async (t) => {
+t.test('an older client (f24a687) in a group with admins', async (t) => {
   const place = world(5109)
   const { clock } = place
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
@@ -437,7 +440,7 @@ t.test('a group with admins and a client of f24a687', async (t) => {
   t.strictSame(bob.messenger.conversation(key)?.roles?.olderClients, ['olga'])
   t.strictSame(await unheard(place, key, [alice, bob, olga]), [])
 
-  await t.test("an admin's deletion is not sent to it", async (t) => {
+  await t.test("is not sent an admin's deletion", async (t) => {
     const spam = await bob.messenger.sendGroup(key, 'Spam')
     await clock.pass(hourMs)
     await alice.messenger.deleteForAll(spam.key)
@@ -446,14 +449,14 @@ t.test('a group with admins and a client of f24a687', async (t) => {
     t.strictSame(olga.warnings(), [])
   })
 
-  await t.test('its removal of a member is refused, and it is brought back', async (t) => {
+  await t.test('has its removal of a member refused, and is added again', async (t) => {
     await olga.messenger.remove(key, 'bob')
     await clock.pass(6 * hourMs)
     t.strictSame(olga.messenger.conversation(key)?.members, ['alice', 'bob'])
     t.strictSame(await unheard(place, key, [alice, bob, olga]), [])
   })
 
-  await t.test('a member whom it invites gets the roles from an admin', async (t) => {
+  await t.test('can invite a member, who gets the roles from an admin', async (t) => {
     await olga.messenger.invite(key, ['carol'])
     await clock.pass(hourMs)
     await carol.messenger.acceptRequest(key)
@@ -462,7 +465,7 @@ t.test('a group with admins and a client of f24a687', async (t) => {
     t.strictSame(await unheard(place, key, [alice, bob, carol, olga]), [])
   })
 
-  await t.test('after its update, it gets the roles', async (t) => {
+  await t.test('gets the roles after it is upgraded', async (t) => {
     await update(olga)
     await clock.pass(6 * hourMs)
     t.strictSame(olga.messenger.conversation(key)?.roles, {

@@ -1,4 +1,4 @@
-/** A removal takes effect before its commit, which waits while the sequencer is down. */
+/** Tests that an announced removal takes effect before its commit, which has to wait while the sequencer is down. */
 import t, { type Test } from 'tap'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
 import { type Device, one, world } from './people.js'

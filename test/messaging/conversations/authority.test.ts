@@ -1,4 +1,4 @@
-/** A receiver checks who may send which content, whatever the sender's client does. */
+/** Tests that a receiver checks who may send which content, whatever the sender's client does. */
 import t from 'tap'
 import type { Content } from '../../../client/messaging/content/content.js'
 import { encodeKnock, linkProof } from '../../../client/messaging/content/knock.js'
@@ -93,7 +93,7 @@ t.test('a stolen device changes nothing once its name has dropped it', async (t)
 })
 
 t.test(
-  'a contact who has missed the time of a loss marks all texts of the lost device',
+  'a contact who cannot tell when a device was lost marks all its messages',
   async (t) => {
     const place = world(5020)
     const { clock } = place
@@ -178,7 +178,7 @@ t.test('an old copy of a former member changes nothing', async (t) => {
   }
 })
 
-t.test('a member who has said that she leaves is refused before she is removed', async (t) => {
+t.test('a member who has announced that she leaves is refused before she is removed', async (t) => {
   const place = world(5004)
   const { alice, bob, carol, key } = await three(place)
   closeAtEnd(t, bob)
@@ -232,7 +232,7 @@ t.test('a removal from a recreated group also applies to the old one', async (t)
   t.strictSame(await bob.texts(key), ['Still a member'])
 })
 
-t.test('a member cannot set an invisible title, or a successor that is not hers', async (t) => {
+t.test('a member cannot set an invisible title, or name a successor group that she did not create', async (t) => {
   const place = world(5007)
   const { clock } = place
   const { alice, bob, carol, key } = await three(place)
@@ -256,7 +256,7 @@ t.test('a member cannot set an invisible title, or a successor that is not hers'
   t.equal(bob.messenger.conversation(key)?.title, 'x'.repeat(64))
 })
 
-t.test('a backdated timer erases nothing, and its note names the sender', async (t) => {
+t.test('a backdated timer erases nothing, and its system message names the sender', async (t) => {
   for (const via of ['text', 'report', 'announcement'] as const) {
     const place = world(5008)
     const { clock, random } = place
@@ -290,7 +290,7 @@ t.test('a backdated timer erases nothing, and its note names the sender', async 
   }
 })
 
-t.test('a blocked person', async (t) => {
+t.test('a blocked user', async (t) => {
   const place = world(5009)
   const { clock } = place
   const { alice, bob, carol, key } = await three(place)
@@ -308,7 +308,7 @@ t.test('a blocked person', async (t) => {
     matches(t, alice.messenger.conversation(key)?.knocks, [{ name: 'dave' }])
   })
 
-  await t.test('cannot put notes into the direct conversation', async (t) => {
+  await t.test('cannot put system messages into the direct conversation', async (t) => {
     const hostile = await takeOver(dave, '@bob')
     const before = await shown(bob, '@dave')
     await hostile(bob, { kind: 'history-note', note: 'messages-lost', text: 'Call me' })
@@ -316,7 +316,7 @@ t.test('a blocked person', async (t) => {
     t.strictSame(await shown(bob, '@dave'), before)
   })
 
-  await t.test('cannot reopen a group that the user has left, but a friend can', async (t) => {
+  await t.test('cannot reopen a group that the user has left, but a contact can', async (t) => {
     await bob.messenger.block('carol')
     await bob.messenger.leave(key)
     await clock.pass(hourMs)
@@ -412,7 +412,7 @@ t.test('a poll cannot be edited', async (t) => {
   t.strictSame(await bob.texts(key), [original, 'React with 1️⃣', original])
 })
 
-t.test("the owner's other device does not pass on a thief's marked text", async (t) => {
+t.test("the owner's other device does not pass on a thief's marked message", async (t) => {
   const place = world(5021)
   const { clock } = place
   const [laptop, phone] = (await person(place, 'alice', 2)) as [Device, Device]

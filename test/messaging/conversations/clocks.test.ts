@@ -1,4 +1,4 @@
-/** Who answers stands below what was answered, at everybody's, whatever the clocks show. */
+/** Tests that on every device a reply is shown after the message it answers, however wrong the clocks are. */
 import t from 'tap'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
 import { type Device, one, type World, world } from './people.js'
@@ -8,7 +8,7 @@ const second = 1_000
 const hour = 3_600 * second
 const day = 24 * hour
 
-/** Somebody whose clock is off by so much, and by something else later. */
+/** Opens a user whose clock is off by `skewMs`. The test can change the offset later through `skew.ms`. */
 async function withClock(place: World, name: string, skewMs: number) {
   const device = await one(place, name)
   await device.messenger.close()
@@ -22,7 +22,10 @@ async function arrives(place: World, device: Device, key: string, text: string):
   await place.clock.until(async () => (await device.texts(key)).includes(text), text)
 }
 
-/** Each answers the other, twice. @param write has one of them send a text */
+/**
+ * Has alice and bob answer each other twice.
+ * @param write Sends one message.
+ */
 async function talk(
   place: World,
   [alice, bob]: readonly [Device, Device],
@@ -41,7 +44,7 @@ async function talk(
 
 const inOrder = [0, 1, 2, 3].map((number) => `text ${number}`)
 
-t.test('two who answer each other, by clocks that nobody sets right', async (t) => {
+t.test('replies stay in order between two users with permanently wrong clocks', async (t) => {
   const skews = [0, -100 * second, 10 * hour]
   for (const [ofAlice, ofBob] of skews.flatMap((one) => skews.map((other) => [one, other]))) {
     const place = world(71)
@@ -54,7 +57,7 @@ t.test('two who answer each other, by clocks that nobody sets right', async (t) 
   }
 })
 
-t.test('what is written offline, when only this computer can say what time it is', async (t) => {
+t.test('messages written offline with a wrong clock stay in order', async (t) => {
   for (const skewMs of [
     -20_000 * day,
     -20 * hour,
@@ -81,12 +84,12 @@ t.test('what is written offline, when only this computer can say what time it is
   }
 })
 
-/** Letters overtake each other, unless everybody waits for them. */
+/** The test cases. Envelopes may overtake each other unless the members pause between messages. */
 for (const { what, hoursMax, faults, pauseMs } of [
   { what: 'clocks behind, letters overtake', hoursMax: 0, pauseMs: 0, faults: { reorder: 0.3 } },
   { what: 'clocks behind and ahead', hoursMax: 20, pauseMs: 15 * second, faults: {} },
 ]) {
-  t.test(`in a group: ${what}`, async (t) => {
+  t.test(`group messages stay in causal order: ${what}`, async (t) => {
     for (const seed of [1, 2]) {
       const place = world(73 + seed)
       const source = seededRandom(seed)
@@ -101,13 +104,13 @@ for (const { what, hoursMax, faults, pauseMs } of [
         await each.messenger.acceptRequest(key)
       }
       place.office.faults = { ...noFaults, delayMsMax: 2_000, ...faults }
-      /** What each text's writer had. */
+      /** For each message, the messages that its sender had received when writing it. */
       const had = new Map<string, readonly string[]>()
       for (let number = 0; number < 30; number++) {
         const by = devices[draw(3)]
         if (by === undefined) throw new Error('nobody')
         had.set(`text ${number}`, await by.texts(key))
-        // Now and then somebody writes offline.
+        // Sometimes the sender writes with an uncorrected clock, as when offline.
         if (draw(3) === 0) by.skew.ms = (draw(21 + hoursMax) - 20) * hour
         await by.messenger.sendGroup(key, `text ${number}`)
         by.skew.ms = 0
@@ -121,7 +124,7 @@ for (const { what, hoursMax, faults, pauseMs } of [
         })
         t.strictSame(wrong, [], `${each.name}, seed ${seed}`)
       }
-      // Whoever closes waits for what is on its way.
+      // Let envelopes in flight arrive first, because closing waits for them.
       place.office.faults = noFaults
       await place.clock.pass(60_000)
       for (const each of devices) await each.messenger.close()

@@ -1,4 +1,7 @@
-/** Friends learn the word by which home nodes keep room for them; strangers and earlier programs do not. */
+/**
+ * Tests contact tokens, by which home nodes reserve mailbox space for contacts. Contacts learn the token; strangers and
+ * older clients do not.
+ */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
@@ -8,7 +11,10 @@ const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 const earlier = await earlierMessenger()
 
-/** Of the letters to a name that came since: who is a contact, by the home node. */
+/**
+ * Runs `work`, and returns for each resulting envelope to `name` whether the home node counts it as coming from a
+ * contact.
+ */
 async function contactsIn(
   { office, clock }: World,
   name: string,
@@ -21,7 +27,7 @@ async function contactsIn(
   return since.map((letter) => office.isByContact(letter))
 }
 
-t.test('whoever is written to can get through', async (t) => {
+t.test('the recipient of a message learns the token and counts as a contact', async (t) => {
   const place = world(601)
   const { clock } = place
   const [alice, bob, eve] = [
@@ -31,12 +37,12 @@ t.test('whoever is written to can get through', async (t) => {
   ]
   const first = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Tea?'))
   t.notOk(first.includes(true), 'bob does not know her yet')
-  // His first leaf update follows the acceptance, and is repeated with his first text.
+  // Accepting triggers bob's first leaf update, which is repeated with his first message.
   await bob.messenger.acceptRequest('@alice')
   await clock.pass(hourMs)
   const answer = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'At five'))
   t.strictSame(answer, [true, true], 'the text, and a repeat of his leaf update')
-  // Her receipt leaves in this time, and is not counted below.
+  // Alice's receipt is sent during this hour, so it is not counted below.
   await clock.pass(hourMs)
   const next = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Fine'))
   t.strictSame(next, [true])
@@ -52,7 +58,7 @@ t.test('whoever is written to can get through', async (t) => {
   for (const each of [alice, bob, eve]) await each.messenger.close()
 })
 
-t.test('in a group, and on all devices of a name', async (t) => {
+t.test('tokens reach group members and all devices of a name', async (t) => {
   const place = world(602)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -80,13 +86,13 @@ t.test('in a group, and on all devices of a name', async (t) => {
   for (const each of [alice, laptop, phone, carol, dora]) await each.messenger.close()
 })
 
-t.test('a flood that uses the word brings a new one, and friends hear of it', async (t) => {
+t.test('a flood that uses the token causes a new one, which contacts learn', async (t) => {
   const place = world(603)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
-  // His first leaf update follows the acceptance, and is repeated with his first text.
+  // Accepting triggers bob's first leaf update, which is repeated with his first message.
   await bob.messenger.acceptRequest('@alice')
   const numbers = () => (office.words.get('alice') ?? []).map(({ number }) => number)
   t.strictSame(numbers(), [1])
@@ -111,7 +117,7 @@ t.test('a flood that uses the word brings a new one, and friends hear of it', as
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a home that is made anew learns the word from its home node', async (t) => {
+t.test('a restored device learns the token from its home node', async (t) => {
   const place = world(604)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -129,7 +135,7 @@ t.test('a home that is made anew learns the word from its home node', async (t) 
   for (const each of [restored, bob]) await each.messenger.close()
 })
 
-t.test('a program of an earlier version gets texts as before', async (t) => {
+t.test('an older client still receives messages', async (t) => {
   const place = world(605)
   const alice = await one(place, 'alice')
   const [bob] = await earlierPerson(place, 'bob', earlier)

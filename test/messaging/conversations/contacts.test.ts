@@ -1,4 +1,4 @@
-/** Whom one believes: pinned keys, strangers, and what they can make us keep. */
+/** Tests trust in contacts: pinned keys, direct mode, and envelopes from senders that cannot be verified. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { type Device, one, register, world } from './people.js'
@@ -11,7 +11,7 @@ async function told(place: ReturnType<typeof world>, from: Device, to: Device, t
 
 for (const isAnswered of [true, false]) {
   const which = isAnswered ? 'who has answered' : 'who has said nothing yet'
-  t.test(`a text that was read is not called failed for a new key: ${which}`, async (t) => {
+  t.test(`a delivered message is not marked as failed after a key change of a contact ${which}`, async (t) => {
     const place = world(62)
     const { clock } = place
     const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -40,7 +40,7 @@ for (const isAnswered of [true, false]) {
   })
 }
 
-t.test('a changed key is a warning; nothing is sent until it is accepted', async (t) => {
+t.test('warns about a changed key, and sends nothing until it is accepted', async (t) => {
   const place = world(61)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -73,7 +73,7 @@ t.test('a changed key is a warning; nothing is sent until it is accepted', async
   await bob.messenger.close()
 })
 
-t.test('a key that changes while a text is on its way stops it', async (t) => {
+t.test('a key change stops a message that is still being sent', async (t) => {
   const place = world(62)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -97,13 +97,13 @@ t.test('a key that changes while a text is on its way stops it', async (t) => {
   await bob.messenger.close()
 })
 
-t.test('a member whose device no registration lists cannot come into a group', async (t) => {
+t.test('refuses a Welcome from a device that no registration lists', async (t) => {
   const place = world(63)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
   const mallory = await one(place, 'mallory')
   await mallory.messenger.send('bob', 'hi')
-  // Before bob asks, the name has lost the device that wrote.
+  // Before bob looks mallory up, her name drops the device that sent the message.
   register(place, 'mallory', [alice], 2)
   await place.clock.until(() => bob.warnings().length > 0, 'bob refuses')
   matches(t, bob.warnings(), [/^not-joined/])
@@ -112,7 +112,7 @@ t.test('a member whose device no registration lists cannot come into a group', a
 })
 
 t.test(
-  'direct mode: a text goes straight to its contact, and by post when it does not come',
+  'direct mode sends straight to the contact, and falls back to the home node',
   async (t) => {
     const place = world(65)
     const alice = await one(place, 'alice')
@@ -124,7 +124,7 @@ t.test(
     }
     await told(place, alice, bob, 'a1')
     await told(place, bob, alice, 'b1')
-    // Addresses are told, and the receipts of texts before them have left.
+    // Wait until addresses are exchanged and the receipts for earlier messages are sent.
     await place.clock.pass(3_600_000)
     const posted = () => place.office.accepted.filter(({ recipient }) => recipient === 'bob').length
     const before = posted()
@@ -140,7 +140,7 @@ t.test(
     await alice.messenger.send('bob', 'by post')
     await place.clock.until(async () => (await bob.texts('@alice')).includes('by post'), 'by post')
     t.equal(posted(), before + 1)
-    // What was late comes directly now, once more.
+    // The delayed direct copy now arrives as a duplicate.
     const letter = place.office.accepted.filter(({ recipient }) => recipient === 'bob').at(-1)
     if (letter === undefined || take === undefined) throw new Error('No letter.')
     await take({ ...letter, storedAtMs: undefined })
@@ -160,7 +160,7 @@ t.test(
   },
 )
 
-t.test('garbage changes nothing and holds nothing up', async (t) => {
+t.test('corrupted and replayed envelopes change nothing and block nothing', async (t) => {
   const place = world(66)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -173,7 +173,7 @@ t.test('garbage changes nothing and holds nothing up', async (t) => {
       damaged[at] = (damaged[at] ?? 0) ^ 1
       await take?.({ messageId: place.random(16), envelope: damaged, storedAtMs: undefined })
     }
-    // The very bytes under another id: a replay, known by MLS.
+    // The same bytes under another id are a replay, which MLS detects.
     await take?.({ messageId: place.random(16), envelope, storedAtMs: undefined })
   }
   t.strictSame(await bob.texts('@alice'), ['one'])

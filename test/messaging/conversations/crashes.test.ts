@@ -1,13 +1,13 @@
 /**
- * A crash between any two steps: a device is cut off at its commits in turn, before one is durable or just after, and
- * opened again. Nothing is lost, nothing comes twice, and nothing is encrypted with one key twice:
- * that would be dropped as a replay, and missing.
+ * Tests crashes between any two steps. A device is killed at each of its store commits in turn, just before or just
+ * after the commit is durable, and is reopened. No message may be lost or duplicated. No key may encrypt twice, because
+ * the second message would be dropped as a replay and so be missing.
  */
 import t from 'tap'
 import { type Device, one, reopened, sayUntilSaid, type World, world } from './people.js'
 
 interface Outcome {
-  /** The device that was to be cut off was. */
+  /** Whether the device reached the planned crash point. */
   readonly wasCut: boolean
   readonly fault: string | undefined
 }
@@ -63,7 +63,7 @@ async function talk(place: World, alice: Device, bob: Device): Promise<string | 
   const ofBob = 'a1 , a2 , a3 , b1 delivered'
   await until(alice, '@bob', ofAlice)
   await until(bob, '@alice', ofBob)
-  // Receipts leave, and what a repeat would bring has come.
+  // Allow time for receipts to be sent, and for any resent duplicates to arrive.
   for (let hour = 0; hour < 2; hour++) {
     await place.clock.pass(3_600_000)
     await reopenAll()
@@ -75,9 +75,10 @@ async function talk(place: World, alice: Device, bob: Device): Promise<string | 
 for (const name of ['alice', 'bob'] as const) {
   for (const isDurable of [false, true]) {
     const when = isDurable ? 'just after' : 'just before'
-    t.test(`${name} is cut off ${when} a commit of a conversation`, async (t) => {
+    t.test(`a conversation survives when ${name} crashes ${when} a store commit`, async (t) => {
       let cuts = 0
-      // Just before one commit is just after the last one, but for what left in between: each is cut once.
+      // A crash just before a commit equals one just after the previous commit, except for envelopes sent in between.
+      // So each commit is tested in only one of the two ways.
       const first = isDurable ? 2 : 1
       for (let at = first; ; at += 2) {
         const { wasCut, fault } = await cutAt(name, at, isDurable, talk)

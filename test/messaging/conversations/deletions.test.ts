@@ -1,11 +1,11 @@
-/** Deleted conversations where clocks differ, devices were away, and old messages are on their way. */
+/** Tests deleting conversations when clocks differ, devices were offline, or a history transfer is running. */
 import t from 'tap'
 import { type Device, one, person, type World, world } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
-/** Bob, who has two devices, and carol have written to each other. */
+/** Sets up a conversation in which bob, who has two devices, and carol have both written. */
 async function friends(seed: number) {
   const place = world(seed)
   const [phone, laptop] = await person(place, 'bob', 2)
@@ -39,7 +39,7 @@ const noMailbox: NonNullable<Device['options']['openMailbox']> = async () => ({
   close: async () => {},
 })
 
-t.test('the clock of one device is behind, which nobody notices', async (t) => {
+t.test('deletes on both devices although one clock is slightly behind', async (t) => {
   const { place, clock, phone, laptop, carol } = await friends(436)
   await reopen(phone, { timeMs: () => clock.elapsedMs() - 1_500 })
   await carol.messenger.send('bob', 'are you there?')
@@ -50,7 +50,7 @@ t.test('the clock of one device is behind, which nobody notices', async (t) => {
   await closeAll(place, phone, laptop, carol)
 })
 
-t.test('a text that has disappeared on one device goes from the other one, too', async (t) => {
+t.test('also deletes a message that has already expired on the deleting device', async (t) => {
   const { place, clock, phone, laptop, carol } = await friends(437)
   await phone.messenger.setLifetime('@carol', hourMs)
   await clock.pass(hourMs)
@@ -70,7 +70,7 @@ t.test('a text that has disappeared on one device goes from the other one, too',
   await closeAll(place, phone, laptop, carol)
 })
 
-t.test('what is written afterwards reaches the other device, wherever clocks are', async (t) => {
+t.test('a message sent after the deletion reaches the other device despite clock skew', async (t) => {
   const { place, clock, phone, laptop, carol } = await friends(438)
   await reopen(carol, { timeMs: () => clock.elapsedMs() + 10 * hourMs })
   await carol.messenger.send('bob', 'good evening')
@@ -84,12 +84,12 @@ t.test('what is written afterwards reaches the other device, wherever clocks are
   await closeAll(place, phone, laptop, carol)
 })
 
-t.test('nothing that is gone counts as new', async (t) => {
+t.test('deleted messages do not count as unread', async (t) => {
   const { place, clock, phone, laptop, carol } = await friends(439)
   await clock.pass(40 * dayMs)
   await carol.messenger.send('bob', 'long ago')
   await clock.pass(hourMs)
-  // Nobody can tell the phone what comes now.
+  // Without a mailbox, the phone does not receive the next message.
   await reopen(phone, { openMailbox: noMailbox })
   await carol.messenger.send('bob', 'news')
   await clock.pass(hourMs)
@@ -104,7 +104,7 @@ t.test('nothing that is gone counts as new', async (t) => {
   await closeAll(place, phone, laptop, carol)
 })
 
-t.test('old messages that are on their way stay away', async (t) => {
+t.test('a running history transfer does not bring deleted messages back', async (t) => {
   const { place, clock, phone, laptop, carol } = await friends(440)
   await clock.pass(40 * dayMs)
   const messages = await phone.memory.all('history')

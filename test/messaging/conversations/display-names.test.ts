@@ -5,7 +5,7 @@ import {
   typedDisplayName,
 } from '../../../client/messaging/contacts/display-names.js'
 
-t.test('names of people everywhere are shown', async (t) => {
+t.test('accepts display names in many scripts', async (t) => {
   for (const name of [
     'Anna Bell',
     'Dr. Søren O’Neill, Jr.',
@@ -24,7 +24,7 @@ t.test('names of people everywhere are shown', async (t) => {
   }
 })
 
-t.test('what could deceive is not', async (t) => {
+t.test('rejects display names that could deceive', async (t) => {
   const odd = {
     characters: [
       '',
@@ -52,7 +52,7 @@ t.test('what could deceive is not', async (t) => {
   }
 })
 
-t.test('names that look alike, in whatever letters', async (t) => {
+t.test('detects look-alike names across scripts', async (t) => {
   const isAlike = (one: string, other: string) =>
     looksOf(one).some((look) => looksOf(other).includes(look))
   for (const [one, other] of [

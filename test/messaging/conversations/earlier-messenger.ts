@@ -1,4 +1,4 @@
-/** The messengers of released versions, for devices of people who have not updated. */
+/** Loads the messengers of released versions, to simulate users who have not upgraded. */
 import { randomUUID } from 'node:crypto'
 import { createReadStream, existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
@@ -14,7 +14,7 @@ type Version = '2cf1d87' | 'f24a687'
 export async function earlierMessenger(
   version: Version = '2cf1d87',
 ): Promise<typeof openMessenger> {
-  // Below node_modules, the earlier code finds the packages that are installed here, so these tests need no registry.
+  // Below node_modules, the released code finds the packages that are installed here, so these tests need no registry.
   const unpacked = repositoryFile(`node_modules/.cache/rookery-${version}/`)
   const complete = new URL('complete', unpacked)
   if (!existsSync(complete)) {
@@ -24,7 +24,7 @@ export async function earlierMessenger(
   const load = (path: string) => import(new URL(`package/dist/client/${path}`, unpacked).href)
   const open: typeof openMessenger = (await load('messaging/talk/messenger.js')).openMessenger
   const EarlierError: typeof ClientError = (await load('core/errors.js')).ClientError
-  // The earlier code recognises a sequencer's refusal only by its own error class.
+  // The released code recognises a sequencer's refusal only by its own error class.
   const convert = (error: unknown): never => {
     throw error instanceof ClientError
       ? new EarlierError(error.code, error.message, error.details)
@@ -37,7 +37,10 @@ export async function earlierMessenger(
     })
 }
 
-/** Each file appears whole, because another test process may be unpacking or importing at the same time. */
+/**
+ * Unpacks a release. Each file is written atomically, because another test process may be unpacking or importing at the
+ * same time.
+ */
 async function unpack(version: Version, unpacked: URL): Promise<void> {
   const archive = createReadStream(repositoryFile(`test/fixtures/rookery-${version}.tgz`))
   const temporary = new URL(randomUUID(), unpacked)
@@ -47,13 +50,13 @@ async function unpack(version: Version, unpacked: URL): Promise<void> {
       continue
     const file = new URL(entry.header.name, unpacked)
     mkdirSync(new URL('.', file), { recursive: true })
-    // protobufjs has one global table of schemas, in which the earlier schema must not replace the current one.
+    // protobufjs has one global table of schemas, in which the released schema must not replace the current one.
     writeFileSync(temporary, String(content).replaceAll('roots["rookery"]', `roots["${version}"]`))
     renameSync(temporary, file)
   }
 }
 
-/** Registers a name whose devices all run it, and opens them. */
+/** Registers a name with `count` devices that all run `program`, and opens them. */
 export async function earlierPerson(
   place: World,
   name: string,
@@ -69,7 +72,7 @@ export async function earlierPerson(
   return devices
 }
 
-/** The same home with today's program. */
+/** Restarts the device with the current messenger, keeping its store. */
 export async function update(device: Device): Promise<void> {
   await device.messenger.close()
   device.program = (await import('../../../client/messaging/messenger.js')).openMessenger

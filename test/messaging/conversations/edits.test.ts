@@ -1,4 +1,4 @@
-/** Texts that their writer edits or deletes are the same for everybody in the end, in whichever order all of that comes. */
+/** Tests that edited and deleted messages end up the same on all devices, in whatever order the updates arrive. */
 import t from 'tap'
 import { textVersionsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
@@ -8,7 +8,10 @@ import { type Device, one, person, world } from './people.js'
 const hourMs = 3_600_000
 const earlier = await earlierMessenger()
 
-/** What somebody sees: texts with what they were, and notes. */
+/**
+ * Returns the history as the user sees it: each text with its earlier versions in brackets, and the kinds of system
+ * messages.
+ */
 async function seen(device: Device, conversation: string): Promise<string[]> {
   const all = await device.messenger.history(conversation, { limit: 200 })
   return all.map(({ text, note, edited }) => {
@@ -27,7 +30,7 @@ async function closeAll(...devices: readonly Device[]): Promise<void> {
   for (const each of devices) await each.messenger.close()
 }
 
-/** Alice with two devices and bob have written to each other. */
+/** Sets up a conversation between bob and alice, who has two devices. */
 async function friends(seed: number) {
   const place = world(seed)
   const bob = await one(place, 'bob')
@@ -40,7 +43,7 @@ async function friends(seed: number) {
   return { place, clock: place.clock, office: place.office, bob, laptop, phone }
 }
 
-t.test('an edited text is another one everywhere, and what it was stays readable', async (t) => {
+t.test('an edit replaces the text on all devices, and earlier versions stay readable', async (t) => {
   const { clock, bob, laptop, phone } = await friends(321)
   const { key } = await lastOf(laptop, '@bob')
   matches(t, await laptop.messenger.edit(key, 'two'), { text: 'two', edited: { state: 'waiting' } })
@@ -48,7 +51,7 @@ t.test('an edited text is another one everywhere, and what it was stays readable
   t.strictSame(await seen(bob, '@alice'), ['two (one)'], 'it leaves at once')
   await clock.pass(hourMs)
   matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
-  // Both at once.
+  // Both devices edit concurrently.
   await Promise.all([laptop.messenger.edit(key, 'three'), phone.messenger.edit(key, 'four')])
   await clock.pass(2 * hourMs)
   const all = await Promise.all([seen(bob, '@alice'), seen(laptop, '@bob'), seen(phone, '@bob')])
@@ -60,7 +63,7 @@ t.test('an edited text is another one everywhere, and what it was stays readable
   await closeAll(bob, laptop, phone)
 })
 
-t.test('an edit overtakes its text, or finds it lost or held', async (t) => {
+t.test('handles an edit that overtakes its message, or whose message is lost or withheld', async (t) => {
   const { clock, office, bob, laptop, phone } = await friends(322)
   await bob.messenger.close()
   const { key } = await laptop.messenger.send('bob', 'two')
@@ -94,7 +97,7 @@ t.test('an edit overtakes its text, or finds it lost or held', async (t) => {
   await closeAll(bob, laptop, phone)
 })
 
-t.test('a deleted text is a note, and does not come back', async (t) => {
+t.test('a deleted message becomes a system message and does not reappear', async (t) => {
   const { clock, office, bob, laptop, phone } = await friends(323)
   const { key } = await laptop.messenger.send('bob', 'secret')
   await laptop.messenger.edit(key, 'still secret')
@@ -115,7 +118,7 @@ t.test('a deleted text is a note, and does not come back', async (t) => {
   t.equal((await bob.memory.all('news')).length, 1, 'the first text')
   await t.rejects(laptop.messenger.edit(key, 'again'), { code: 'unknown-name' })
 
-  // The deletion comes first, or the text never leaves.
+  // The deletion arrives before the message, or the message is never sent.
   await bob.messenger.close()
   const early = await laptop.messenger.send('bob', 'typo')
   await clock.pass(60_000)
@@ -165,7 +168,7 @@ for (const ending of ['deleted', 'deleted on another device', 'expired'] as cons
   })
 }
 
-t.test('an earlier program gets an edit as a text, and no deletion', async (t) => {
+t.test('an older client gets an edit as a new message, and no deletion', async (t) => {
   const place = world(324)
   const { clock } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]

@@ -1,11 +1,14 @@
-/** When texts with a lifetime go, where answers come late, clocks are set, and somebody wants to have them gone. */
+/**
+ * Tests when disappearing messages expire if responses are late, clocks are wrong, or an attacker tries to make them
+ * expire.
+ */
 import t from 'tap'
 import { type Device, one, register, type World, world } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
-/** Alice and bob have written to each other, and texts stay for an hour. */
+/** Sets up a conversation between alice and bob with a message lifetime of one hour. */
 async function friends(seed: number) {
   const place = world(seed)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -29,7 +32,7 @@ async function closeAll({ clock }: World, ...devices: readonly Device[]): Promis
   await clock.settle()
 }
 
-t.test('a receipt is faster than the answer of the node', async (t) => {
+t.test('the lifetime starts when a receipt arrives before the node has answered', async (t) => {
   const { place, clock, alice, bob } = await friends(431)
   const mail = place.office.mail(alice.address, () => true)
   let isSlow = false
@@ -52,7 +55,7 @@ t.test('a receipt is faster than the answer of the node', async (t) => {
   await closeAll(place, alice, bob)
 })
 
-t.test('a text waits for its file to leave', async (t) => {
+t.test('the lifetime starts only when the file has been uploaded', async (t) => {
   const { place, clock, alice, bob } = await friends(432)
   const filled = (byte: number) => new Uint8Array(32).fill(byte)
   const facts = { id: filled(1), key: filled(2), node: filled(3), size: 90_000, pieces: 2 }
@@ -70,11 +73,11 @@ t.test('a text waits for its file to leave', async (t) => {
   await closeAll(place, alice, bob)
 })
 
-t.test('a time that was set by a clock of the future can be changed', async (t) => {
+t.test('a lifetime set with a timestamp far in the future can still be changed', async (t) => {
   const { place, clock, alice, bob } = await friends(434)
   let aheadMs = 0
   await reopen(bob, { timeMs: () => clock.elapsedMs() + aheadMs })
-  // A minute before the last moment of a Date, since this clock goes on.
+  // Use one minute less than the latest possible Date, because the clock keeps running.
   aheadMs = 8_640_000_000_000_000 - 60_000 - clock.elapsedMs()
   await bob.messenger.setLifetime('@alice', dayMs)
   aheadMs = 0
@@ -93,7 +96,7 @@ t.test('a time that was set by a clock of the future can be changed', async (t) 
   await closeAll(place, alice, bob)
 })
 
-t.test('somebody else who has the name now changes nothing', async (t) => {
+t.test('ignores a lifetime set by a contact whose changed key is not accepted', async (t) => {
   const { place, clock, alice, bob } = await friends(435)
   await alice.messenger.setLifetime('@bob', 0)
   await clock.pass(hourMs)

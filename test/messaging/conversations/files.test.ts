@@ -1,4 +1,7 @@
-/** A text with a file that waits at a node: whoever can fetch it learns how, the others that there is one. */
+/**
+ * Tests messages that refer to a file at a node. Current clients learn how to fetch it; older clients only learn that
+ * there is one.
+ */
 import t from 'tap'
 import type { openMessenger } from '../../../client/messaging/messenger.js'
 import { matches } from '../../support/matches.js'
@@ -23,7 +26,7 @@ const photo = {
   height: 30,
 }
 
-t.test('a text with a file, and without words', async (t) => {
+t.test('sends a file without a caption', async (t) => {
   const place = world(331)
   const { clock } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -45,7 +48,7 @@ t.test('a text with a file, and without words', async (t) => {
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('an earlier program reads that there is one', { skip }, async (t) => {
+t.test('an older client gets a placeholder text for the file', { skip }, async (t) => {
   const place = world(332)
   const { clock } = place
   const alice = await one(place, 'alice')

@@ -1,4 +1,4 @@
-/** Checks which recorded envelopes a thief can decrypt with a stolen home, and when devices replace their keys. */
+/** Checks which recorded envelopes a thief can decrypt with a stolen store, and when devices replace their keys. */
 import t from 'tap'
 import { decodeContent } from '../../../client/messaging/content/content.js'
 import { decodeInner } from '../../../client/messaging/content/envelope-content.js'
@@ -16,7 +16,7 @@ const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
 
-/** Returns a person whose one-time key packages are used up, and a function that copies the home as a thief would. */
+/** Returns a device whose one-time key packages are used up, and a function that copies its store as a thief would. */
 async function victim(place: World, name: string) {
   const device = new Device(place, name)
   register(place, name, [device], 1)
@@ -26,7 +26,10 @@ async function victim(place: World, name: string) {
   return { device, steal: () => stealHome(place, device, options) }
 }
 
-/** @returns a function that lists the texts which the copy can decrypt, of all envelopes that nodes have ever stored */
+/**
+ * Copies a device's store. Returns a function that tries the copy on all envelopes that nodes have ever stored, and
+ * lists the texts it can decrypt.
+ */
 async function stealHome(
   { office, random }: World,
   { memory, name }: Device,
@@ -65,7 +68,7 @@ const epochsOf = async ({ memory }: Device) =>
 const lastResortsOf = async ({ memory }: Device) =>
   (await memory.all('packages')).filter(({ isLastResort }) => isLastResort)
 
-t.test('a chat that began with the last resort is closed to a thief, step by step', async (t) => {
+t.test('a thief gradually loses access to a chat that began with the last-resort key package', async (t) => {
   const place = world(701)
   const alice = await one(place, 'alice')
   const { device: bob, steal } = await victim(place, 'bob')
@@ -91,7 +94,7 @@ t.test('a chat that began with the last resort is closed to a thief, step by ste
   t.strictSame([alice.warnings(), bob.warnings()], [[], []])
 })
 
-t.test('a Welcome to the replaced last resort still opens after 27 days on its way', async (t) => {
+t.test('a Welcome for a replaced last-resort key package still opens after 27 days in transit', async (t) => {
   const place = world(702)
   const [alice, carol] = [await one(place, 'alice'), await one(place, 'carol')]
   const { device: bob } = await victim(place, 'bob')
@@ -108,7 +111,7 @@ t.test('a Welcome to the replaced last resort still opens after 27 days on its w
   t.strictSame(await bob.texts('@carol'), ['late'])
 })
 
-t.test('the old secret stays while a home node may still give the package out', async (t) => {
+t.test('keeps the old secret while a home node may still serve its key package', async (t) => {
   const place = world(703)
   const alice = await one(place, 'alice')
   const bob = new Device(place, 'bob')
@@ -147,7 +150,7 @@ t.test('the old secret stays while a home node may still give the package out', 
   t.equal(await hasUsedSecret(), false)
 })
 
-t.test('strangers cause at most one new last resort a day', async (t) => {
+t.test('strangers cause at most one new last-resort key package a day', async (t) => {
   const place = world(704)
   const { device: bob } = await victim(place, 'bob')
   await place.clock.pass(dayMs + minuteMs)
@@ -164,7 +167,7 @@ t.test('strangers cause at most one new last resort a day', async (t) => {
   )
 })
 
-t.test('a request and a blocked name see no commit', async (t) => {
+t.test('makes no leaf update in a message request or for a blocked name', async (t) => {
   const place = world(705)
   const bob = await one(place, 'bob')
   await (await one(place, 'mallory')).messenger.send('bob', 'hi')
@@ -179,7 +182,7 @@ t.test('a request and a blocked name see no commit', async (t) => {
   t.strictSame((await epochsOf(bob)).sort(), [1, 2], 'the update follows the acceptance')
 })
 
-t.test('each member updates after joining, then monthly while it is in use', async (t) => {
+t.test('each member updates its leaf after joining, then monthly while the group is in use', async (t) => {
   const place = world(706)
   const alice = await one(place, 'alice')
   const others = [await one(place, 'bob'), await one(place, 'carol')]

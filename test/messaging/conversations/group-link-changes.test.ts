@@ -1,4 +1,7 @@
-/** What members know of a group's link, however late they came or heard of it: nobody comes in who should not. */
+/**
+ * Tests that changes to a group's join link also bind members who joined later or learn of them late, so that no
+ * unwanted user gets in.
+ */
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { matches } from '../../support/matches.js'
@@ -17,7 +20,7 @@ async function close(...devices: readonly Device[]): Promise<void> {
   for (const device of devices) await device.messenger.close()
 }
 
-/** alice and bob in a group whose link lets anybody in. */
+/** Sets up a group of alice and bob with a join link, which by default admits anyone. */
 async function walks(place: World, entry: 'by-hand' | 'anybody' = 'anybody') {
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -30,7 +33,7 @@ async function walks(place: World, entry: 'by-hand' | 'anybody' = 'anybody') {
   return { alice, bob, group, link }
 }
 
-t.test('whoever came later does not let in who was taken out before', async (t) => {
+t.test('a member who joined later does not admit a user who was removed earlier', async (t) => {
   const place = world(3721)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place)
@@ -51,7 +54,7 @@ t.test('whoever came later does not let in who was taken out before', async (t) 
   await close(alice, bob, eve, frank)
 })
 
-t.test('nor does a group that is made anew', async (t) => {
+t.test('a recreated group does not admit a user who was removed from the old one', async (t) => {
   const place = world(3725)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place)
@@ -71,7 +74,7 @@ t.test('nor does a group that is made anew', async (t) => {
   await close(alice, bob, eve)
 })
 
-t.test('a member who was away for weeks hears that the link has ended', async (t) => {
+t.test('a member who was offline for weeks learns that the link is turned off', async (t) => {
   const place = world(3722)
   const { clock } = place
   const { alice, bob, group } = await walks(place)
@@ -84,7 +87,7 @@ t.test('a member who was away for weeks hears that the link has ended', async (t
   await close(alice, bob)
 })
 
-t.test('a link that was set by a clock of the future can be ended', async (t) => {
+t.test('a link set with a timestamp far in the future can still be turned off', async (t) => {
   const place = world(3723)
   const { clock } = place
   const { alice, bob, group } = await walks(place)
@@ -92,7 +95,7 @@ t.test('a link that was set by a clock of the future can be ended', async (t) =>
   await bob.messenger.close()
   bob.options = { timeMs: () => clock.elapsedMs() + aheadMs }
   await bob.open()
-  // A minute before the last moment of a Date, since this clock goes on.
+  // Use one minute less than the latest possible Date, because the clock keeps running.
   aheadMs = 8_640_000_000_000_000 - 60_000 - clock.elapsedMs()
   await bob.messenger.changeLink(group, { entry: 'by-hand' })
   aheadMs = 0
@@ -103,7 +106,7 @@ t.test('a link that was set by a clock of the future can be ended', async (t) =>
   await close(alice, bob)
 })
 
-t.test('who came with the link of before does not come in by the new one', async (t) => {
+t.test('a request made with the old link is not admitted under the rule of the new one', async (t) => {
   const place = world(3724)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'by-hand')
@@ -127,7 +130,7 @@ t.test('who came with the link of before does not come in by the new one', async
   await close(alice, bob, eve)
 })
 
-t.test('a member says that the group goes on in one that nobody is in', async (t) => {
+t.test('the link keeps working when a member names a successor group that the others are not in', async (t) => {
   const place = world(3726)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place)
@@ -136,7 +139,7 @@ t.test('a member says that the group goes on in one that nobody is in', async (t
   const mail = place.office.mail(bob.address, () => true)
   const withheld = new Set(['alice'])
   const post: typeof mail.post = async (letter, deadline) => {
-    // The first letter to alice is her Welcome.
+    // Drop the first envelope to alice, which is her Welcome.
     const posted = { outcome: 'stored', node: bob.signer.publicKey, untilMs: 0 } as const
     return withheld.delete(letter.recipient) ? posted : mail.post(letter, deadline)
   }
@@ -151,14 +154,14 @@ t.test('a member says that the group goes on in one that nobody is in', async (t
   await close(alice, bob, eve)
 })
 
-t.test('who has deleted a group, and is invited again, sees it', async (t) => {
+t.test('a deleted group reappears when the user is invited again', async (t) => {
   const place = world(3727)
   const { clock } = place
   const { alice, bob, group } = await walks(place)
   await alice.messenger.remove(group, 'bob')
   await clock.until(() => !isIn(bob, group), 'bob is out')
   await bob.messenger.close()
-  // As a backup has it that was made before the others had taken him out.
+  // This is the state of a backup that was made before the others removed bob.
   const row = await bob.memory.get('conversations', group)
   if (row === undefined) throw new Error('No group.')
   await bob.memory.commit([{ table: 'conversations', put: { ...row, isDeleted: true } }])

@@ -1,4 +1,6 @@
-/** People come into groups by links: who lets them in, and what becomes of links that serve no more. */
+/**
+ * Tests joining groups through links: how requests are admitted, and what happens with links that are no longer valid.
+ */
 import t from 'tap'
 import { noteText } from '../../../client/cli/messaging/show-messages.js'
 import { deadlineIn } from '../../../client/core/waiting.js'
@@ -23,7 +25,7 @@ async function close(...devices: readonly Device[]): Promise<void> {
   for (const device of devices) if (device.isAlive) await device.messenger.close()
 }
 
-/** Somebody of whom there is nothing but a letter. */
+/** Sends a join request from a newly registered name that runs no messenger. */
 async function knockAs(place: World, name: string, to: Device, link: string): Promise<void> {
   const { clock, office, random } = place
   const stranger = new Device(place, name)
@@ -46,7 +48,7 @@ async function knockAs(place: World, name: string, to: Device, link: string): Pr
   await office.mail(stranger.address, () => true).post(letter, deadlineIn(clock, 60_000))
 }
 
-/** alice and bob in a group that has a link. */
+/** Sets up a group of alice and bob with a join link. */
 async function walks(place: World, entry: 'by-hand' | 'known' | 'anybody') {
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -60,7 +62,7 @@ async function walks(place: World, entry: 'by-hand' | 'known' | 'anybody') {
   return { alice, bob, group, link }
 }
 
-t.test('who has the link asks, a member lets her in, and she reads the next text', async (t) => {
+t.test('a link holder asks to join, a member approves, and she receives the next message', async (t) => {
   const place = world(3701)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'by-hand')
@@ -85,7 +87,7 @@ t.test('who has the link asks, a member lets her in, and she reads the next text
   await close(alice, bob, eve)
 })
 
-t.test('contacts of a member come in at once, strangers wait for a tap', async (t) => {
+t.test('contacts of a member are admitted automatically, and strangers wait for approval', async (t) => {
   const place = world(3702)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'known')
@@ -93,7 +95,7 @@ t.test('contacts of a member come in at once, strangers wait for a tap', async (
   const stranger = await one(place, 'stranger')
   await bob.messenger.send('friend', 'Come along')
   await clock.until(async () => (await friend.texts('@bob')).length === 1, 'they know each other')
-  // alice is asked, who knows neither.
+  // The requests go to alice, who knows neither user.
   await friend.messenger.join(link)
   await stranger.messenger.join(link)
   await clock.until(() => isIn(friend, group), 'the friend is in')
@@ -111,7 +113,7 @@ t.test('contacts of a member come in at once, strangers wait for a tap', async (
 })
 
 t.test(
-  'everybody reads how somebody came in, and a newcomer whether she knows anybody',
+  'members see how each user joined, and a newcomer sees whether she knows any member',
   async (t) => {
     const place = world(3720)
     const { clock } = place
@@ -158,7 +160,7 @@ t.test(
   },
 )
 
-t.test('whom nobody answers hears so after a week, and can still come in', async (t) => {
+t.test('a request shows as unanswered after a week, and can still be approved', async (t) => {
   const place = world(3721)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'by-hand')
@@ -178,7 +180,7 @@ t.test('whom nobody answers hears so after a week, and can still come in', async
   await close(alice, bob, eve)
 })
 
-t.test('anybody comes in, but whoever was taken out comes back by hand only', async (t) => {
+t.test('an open link admits anyone, but a removed user needs approval', async (t) => {
   const place = world(3703)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'anybody')
@@ -197,7 +199,7 @@ t.test('anybody comes in, but whoever was taken out comes back by hand only', as
   await close(alice, bob, eve, tablet)
 })
 
-t.test('a link that was replaced or ended says so', async (t) => {
+t.test('tells the requester that the link was replaced or turned off', async (t) => {
   const place = world(3704)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'anybody')
@@ -221,7 +223,7 @@ t.test('a link that was replaced or ended says so', async (t) => {
   await close(alice, bob, eve)
 })
 
-t.test('whoever is named in a link has left: the next one is asked', async (t) => {
+t.test('asks the next member if the first one named in the link has left', async (t) => {
   const place = world(3705)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'anybody')
@@ -240,7 +242,7 @@ t.test('whoever is named in a link has left: the next one is asked', async (t) =
   await close(alice, bob, eve, carol)
 })
 
-t.test('two members let somebody in at the same time', async (t) => {
+t.test('two members can approve the same request concurrently', async (t) => {
   const place = world(3706)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'by-hand')
@@ -248,7 +250,7 @@ t.test('two members let somebody in at the same time', async (t) => {
   await eve.messenger.join(link)
   const isSeen = () => [alice, bob].every((each) => knocking(each, group).includes('eve'))
   await clock.until(isSeen, 'both see her')
-  // What was asked outlives a restart.
+  // Join requests survive a restart.
   await alice.messenger.close()
   await alice.open()
   await Promise.all([alice, bob].map((each) => each.messenger.letIn(group, 'eve')))
@@ -268,7 +270,7 @@ t.test('two members let somebody in at the same time', async (t) => {
   await close(alice, bob, eve)
 })
 
-t.test('a link that is cut off, or has a slip in it, asks nobody', async (t) => {
+t.test('a truncated or mistyped link sends no request', async (t) => {
   const place = world(3707)
   const { alice, bob, link } = await walks(place, 'anybody')
   const eve = await one(place, 'eve')
@@ -282,7 +284,7 @@ t.test('a link that is cut off, or has a slip in it, asks nobody', async (t) => 
   await close(alice, bob, eve)
 })
 
-t.test('strangers who try a published link keep out no friend', async (t) => {
+t.test('a flood of requests from strangers does not keep a contact out', async (t) => {
   const place = world(3708)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'known')
@@ -297,7 +299,7 @@ t.test('strangers who try a published link keep out no friend', async (t) => {
   await close(alice, bob, friend)
 })
 
-t.test('a device that the name does not list asks in vain', async (t) => {
+t.test('ignores a request from a device that its name does not list', async (t) => {
   const place = world(3709)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'anybody')
@@ -312,7 +314,7 @@ t.test('a device that the name does not list asks in vain', async (t) => {
   await close(alice, bob, eve, thief)
 })
 
-t.test('a member with an earlier program notices nothing but who comes', { skip }, async (t) => {
+t.test('a member with an older client sees only that a user has joined', { skip }, async (t) => {
   if (typeof found === 'string') return
   const place = world(3710)
   const { clock } = place

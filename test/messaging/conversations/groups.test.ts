@@ -1,4 +1,4 @@
-/** Groups: who is in them, in what order they change, and what is left when somebody goes. */
+/** Tests groups: membership, the order of commits, and what happens when members leave. */
 import t from 'tap'
 import { openEngine } from '../../../client/messaging/mls/engine.js'
 import { decodeGroup } from '../../../client/messaging/mls/group.js'
@@ -9,7 +9,7 @@ import { Device, one, person, register, world } from './people.js'
 import { noFaults } from './post-office.js'
 import { closeAll, joined, three } from './three-members.js'
 
-t.test('a text to a group is delivered by member', async (t) => {
+t.test('tracks the delivery of a group message per member', async (t) => {
   const place = world(21)
   const { alice, bob, carol, key } = await three(place)
   t.strictSame(bob.messenger.conversation(key)?.title, 'Walks')
@@ -29,7 +29,7 @@ t.test('a text to a group is delivered by member', async (t) => {
   await closeAll([alice, bob, carol])
 })
 
-t.test('what is said at once in a new group stands below the coming of who reads it', async (t) => {
+t.test('the first message of a new group is shown after the note that the reader joined', async (t) => {
   const place = world(30)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   place.office.faults = { ...noFaults, delayMsMax: 2_000 }
@@ -46,13 +46,13 @@ t.test('what is said at once in a new group stands below the coming of who reads
     shown.map(({ note, text }) => note ?? text),
     ['joined', 'To the lake?'],
   )
-  // Whoever closes waits for what is on its way.
+  // Let envelopes in flight arrive first, because closing waits for them.
   place.office.faults = noFaults
   await place.clock.pass(60_000)
   await closeAll([alice, bob])
 })
 
-t.test('letters to several leave one by one, the first at once', async (t) => {
+t.test('envelopes to several members are sent one by one, the first without delay', async (t) => {
   const place = world(29)
   const { alice, bob, carol, key } = await three(place)
   await place.clock.pass(60_000)
@@ -78,7 +78,7 @@ t.test('letters to several leave one by one, the first at once', async (t) => {
   await closeAll([alice, bob, carol])
 })
 
-t.test('two changes at once: one is placed, the other is made anew on top of it', async (t) => {
+t.test('if two changes race, one wins the commit slot and the other is redone on top of it', async (t) => {
   const place = world(22)
   const { alice, bob, carol, key } = await three(place)
   const dave = await one(place, 'dave')
@@ -97,7 +97,7 @@ t.test('two changes at once: one is placed, the other is made anew on top of it'
   await closeAll([alice, bob, carol, dave, erin])
 })
 
-t.test('a member that is cut off while it changes a group goes on where it was', async (t) => {
+t.test('a member that crashes while changing a group resumes the change', async (t) => {
   for (const isDurable of [false, true]) {
     for (let at = 1; at <= 4; at++) {
       const place = world(40 + at)
@@ -116,14 +116,14 @@ t.test('a member that is cut off while it changes a group goes on where it was',
   }
 })
 
-t.test('a commit whose maker is gone is shown by the sequencer, and followed', async (t) => {
+t.test('follows a commit that only the sequencer has because its sender crashed', async (t) => {
   const place = world(29)
   const { alice, bob, carol, key } = await three(place)
   await one(place, 'dave')
   const erin = await one(place, 'erin')
   await place.clock.pass(60_000)
   await bob.messenger.invite(key, ['dave'])
-  // The commit is durable and has its place; then nothing more comes from bob.
+  // Bob crashes after the commit is durable and has won its slot, so he sends it to no other member.
   bob.cut = { afterCommits: bob.commits + 2, isDurable: false }
   await place.clock.until(() => !bob.isAlive, 'bob is gone')
   await place.clock.until(joined(alice.messenger, key, ['bob', 'carol', 'dave']), 'alice has it')
@@ -136,7 +136,7 @@ t.test('a commit whose maker is gone is shown by the sequencer, and followed', a
   await closeAll([alice, carol, erin])
 })
 
-t.test('who missed a commit keeps what comes after it, asks, and reads it', async (t) => {
+t.test('a member that missed a commit buffers later messages, fetches the commit and reads them', async (t) => {
   const place = world(30)
   const { alice, bob, carol, key } = await three(place)
   const dave = await one(place, 'dave')
@@ -155,7 +155,7 @@ t.test('who missed a commit keeps what comes after it, asks, and reads it', asyn
   await closeAll([alice, bob, carol, dave])
 })
 
-t.test('who is removed reads no more; who leaves is removed by another', async (t) => {
+t.test('a removed member reads nothing further, and a leaving member is removed by another', async (t) => {
   const place = world(23)
   const { alice, bob, carol, key } = await three(place)
   await alice.messenger.sendGroup(key, 'Hello')
@@ -191,7 +191,7 @@ t.test('who is removed reads no more; who leaves is removed by another', async (
   await closeAll([alice, bob, carol])
 })
 
-t.test('who was away, removed and invited again reads what was said to him before', async (t) => {
+t.test('a member who was offline, removed and invited again reads the messages from before the removal', async (t) => {
   const place = world(27)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -204,7 +204,7 @@ t.test('who was away, removed and invited again reads what was said to him befor
   await carol.messenger.sendGroup(key, 'Are you back?')
   await place.clock.pass(60_000)
   await alice.messenger.remove(key, 'bob')
-  // His first invitation expires.
+  // Bob's first invitation expires.
   await place.clock.pass(5 * 86_400_000)
   await alice.messenger.invite(key, ['bob'])
   await place.clock.pass(60_000)
@@ -214,7 +214,7 @@ t.test('who was away, removed and invited again reads what was said to him befor
   await closeAll([alice, bob, carol])
 })
 
-t.test('a new title is told to all', async (t) => {
+t.test('a new title reaches all members', async (t) => {
   const place = world(24)
   const { alice, bob, carol, key } = await three(place)
   await carol.messenger.rename(key, 'Long walks')
@@ -228,7 +228,7 @@ t.test('a new title is told to all', async (t) => {
   await closeAll([alice, bob, carol])
 })
 
-t.test('a group whose sequencer is gone is made anew, and the old one says so', async (t) => {
+t.test('a group whose sequencer is gone can be recreated, and the old group names its successor', async (t) => {
   const place = world(25)
   const { alice, bob, carol, key } = await three(place)
   const next = await bob.messenger.recreate(key, 'The home of alice is gone.')
@@ -242,7 +242,7 @@ t.test('a group whose sequencer is gone is made anew, and the old one says so', 
   await closeAll([alice, bob, carol])
 })
 
-t.test('a group with somebody who cannot be written to is not made at all', async (t) => {
+t.test('creates no group if one of the members cannot be reached', async (t) => {
   const place = world(26)
   const alice = await one(place, 'alice')
   await one(place, 'bob')
@@ -252,7 +252,7 @@ t.test('a group with somebody who cannot be written to is not made at all', asyn
 })
 
 t.test(
-  'its creator has left the node that orders a pair: a new device comes in all the same',
+  'a new device joins a direct conversation whose creator has left the sequencer',
   async (t) => {
     const place = world(54)
     const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -283,7 +283,7 @@ t.test(
   },
 )
 
-t.test('a device of a contact that is listed no more is removed by others', async (t) => {
+t.test('removes a device of a contact that is no longer listed', async (t) => {
   const place = world(28)
   const [laptop, phone] = await person(place, 'alice', 2)
   const bob = await one(place, 'bob')
@@ -309,7 +309,7 @@ t.test('a device of a contact that is listed no more is removed by others', asyn
   await closeAll([laptop, bob])
 })
 
-t.test('a node that calls an invitation expired takes nobody out who speaks', async (t) => {
+t.test('does not remove an active member when a node reports the invitation as expired', async (t) => {
   const place = world(36)
   const { alice, bob, carol, key } = await three(place)
   const dave = await one(place, 'dave')
@@ -333,7 +333,7 @@ t.test('a node that calls an invitation expired takes nobody out who speaks', as
 })
 
 t.test(
-  'an invited device that copies a member’s key stays out, and the others come in',
+  'an invited device that copies a member’s key is left out, and the others join',
   async (t) => {
     const place = world(27)
     const { alice, bob, carol, key } = await three(place)

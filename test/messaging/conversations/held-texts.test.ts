@@ -1,4 +1,6 @@
-/** Texts that somebody holds back come once their sender is wanted, whatever gets lost or late on the way. */
+/**
+ * Tests that withheld messages appear once their sender is accepted or unblocked, even if envelopes are lost or late.
+ */
 import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/runtime/limits.js'
 import { Device, one, register, type World, world } from './people.js'
@@ -18,7 +20,7 @@ async function said(place: World, from: Device, to: Device, text: string): Promi
   await place.clock.until(isThere, text)
 }
 
-/** Bob and eve have written to each other, and nothing is on its way any more. */
+/** Sets up a conversation in which bob and eve have both written, with nothing left in flight. */
 async function friends(seed: number) {
   const place = world(seed)
   const [bob, eve] = [await one(place, 'bob'), await one(place, 'eve')]
@@ -32,14 +34,14 @@ async function closeAll(...devices: readonly Device[]): Promise<void> {
   for (const each of devices) await each.messenger.close()
 }
 
-/** More than is kept of a stranger. */
+/** Sends more text than a recipient stores from a stranger. */
 async function writeTooMuch(from: Device, to: string): Promise<void> {
   const long = 'x'.repeat(requestCharactersMax / 20 - 10)
   for (let i = 0; i < 24; i++) await from.messenger.send(to, `${`${i}`.padEnd(8)}${long}`)
 }
 
 for (const seed of [201, 202]) {
-  t.test(`accepted before its sender heard that texts are held (seed ${seed})`, async (t) => {
+  t.test(`delivers withheld messages if the sender is accepted before it learns of them (seed ${seed})`, async (t) => {
     const place = world(seed)
     const [bob, bot] = [await one(place, 'bob'), await one(place, 'bot')]
     await writeTooMuch(bot, 'bob')
@@ -54,7 +56,7 @@ for (const seed of [201, 202]) {
     await closeAll(bob, bot)
   })
 
-  t.test(`blocked for half a minute only (seed ${seed})`, async (t) => {
+  t.test(`delivers a message that was sent during a block of half a minute (seed ${seed})`, async (t) => {
     const { clock, bob, eve } = await friends(seed)
     await bob.messenger.block('eve')
     await eve.messenger.send('bob', 'three')
@@ -67,7 +69,7 @@ for (const seed of [201, 202]) {
   })
 }
 
-t.test('the two letters come the other way round', async (t) => {
+t.test('delivers a withheld message if the resend request overtakes the held notice', async (t) => {
   const { place, clock, bob, eve } = await friends(204)
   await bob.messenger.block('eve')
   await eve.messenger.send('bob', 'three')
@@ -85,7 +87,7 @@ t.test('the two letters come the other way round', async (t) => {
   await closeAll(bob, eve)
 })
 
-t.test('whoever is away for months is asked again', async (t) => {
+t.test('repeats the resend request for a sender who is offline for months', async (t) => {
   const { clock, bob, eve } = await friends(205)
   await bob.messenger.block('eve')
   await eve.messenger.send('bob', 'three')
@@ -102,7 +104,7 @@ t.test('whoever is away for months is asked again', async (t) => {
   await closeAll(bob, eve)
 })
 
-t.test('the device that held a text is gone: the next one brings it along', async (t) => {
+t.test('resends a withheld message with the next one after the recipient has replaced its device', async (t) => {
   const { place, clock, bob, eve } = await friends(206)
   await bob.messenger.block('eve')
   await eve.messenger.send('bob', 'three')
@@ -124,7 +126,7 @@ t.test('the device that held a text is gone: the next one brings it along', asyn
   await closeAll(next, eve)
 })
 
-t.test('a deleted stranger: what was held comes when he is accepted later', async (t) => {
+t.test('delivers the withheld messages of a dismissed stranger who is accepted later', async (t) => {
   const place = world(207)
   const { clock } = place
   const [bob, bot] = [await one(place, 'bob'), await one(place, 'bot')]

@@ -20,8 +20,8 @@ import { type Device, federationId } from './people.js'
 export type Forger = (victim: Device, content: Content, storedAtMs?: number) => Promise<void>
 
 /**
- * Stops the device's own client, and takes over the keys that it has for a conversation. The forger never follows a commit, like
- * an old copy of a home.
+ * Stops the device's own client, and takes over the keys that it has for a conversation. The forger never follows a
+ * commit, like an old copy of a data directory.
  */
 export async function takeOver(device: Device, conversation: string): Promise<Forger> {
   await device.messenger.close()

@@ -1,4 +1,7 @@
-/** Invitations that nobody fetches in time are repeated: whoever comes back is in the group by himself. */
+/**
+ * Tests that invitations which expire unfetched are repeated, so that the invited user is in the group after coming
+ * back online.
+ */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { type Device, one, person, world } from './people.js'
@@ -6,7 +9,7 @@ import { type Device, one, person, world } from './people.js'
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
-/** What a writer is told of each of its texts to a name. */
+/** Returns the sender's view of its own messages in a conversation: each text with its delivery state for `name`. */
 async function toldBy(writer: Device, conversation: string, name: string) {
   const all = await writer.messenger.history(conversation, { limit: 200 })
   return all.flatMap(({ direction, kind, text, deliveries }) => {
@@ -23,7 +26,7 @@ for (const [what, isInvitedLater] of [
   ['made with', false],
   ['that invites', true],
 ] as const) {
-  t.test(`a group ${what} somebody who is away for 43 days`, async (t) => {
+  t.test(`a group ${what} a user who is offline for 43 days repeats the invitation`, async (t) => {
     const place = world(501)
     const { clock } = place
     const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -71,7 +74,7 @@ for (const [what, isInvitedLater] of [
   })
 }
 
-t.test('an invitation is repeated whose node is silent when it expires', async (t) => {
+t.test('repeats an invitation whose home node is unresponsive when it expires', async (t) => {
   const place = world(506)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -90,7 +93,7 @@ t.test('an invitation is repeated whose node is silent when it expires', async (
   await closeAll(alice, bob)
 })
 
-t.test('an invitation of two devices is repeated for both', async (t) => {
+t.test('repeats an invitation for both devices of a name', async (t) => {
   const place = world(508)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -108,7 +111,7 @@ t.test('an invitation of two devices is repeated for both', async (t) => {
   await closeAll(alice, ...bobs)
 })
 
-t.test('who was away learns from nodes what somebody has read who was invited again', async (t) => {
+t.test('a sender who was offline learns from nodes that a re-invited member got her message', async (t) => {
   const place = world(509)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -124,7 +127,7 @@ t.test('who was away learns from nodes what somebody has read who was invited ag
   await bob.messenger.remove(group, 'carol')
   await clock.pass(hourMs)
   await bob.messenger.invite(group, ['carol'])
-  // Her receipt is lost by then, and the node answers later than the mailbox is read.
+  // By then carol's receipt has expired. The node's status answer arrives only after alice has read her mailbox.
   await clock.pass(10 * dayMs)
   const mail = office.mail(alice.address, () => true)
   const stateOf: typeof mail.stateOf = async (...asked) => {
@@ -140,7 +143,7 @@ t.test('who was away learns from nodes what somebody has read who was invited ag
   await closeAll(alice, bob, carol)
 })
 
-t.test('a node gives out old key packages first, since its clock was wrong', async (t) => {
+t.test('an invitation succeeds although a node with a wrong clock serves outdated key packages first', async (t) => {
   const place = world(505)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -161,7 +164,7 @@ t.test('a node gives out old key packages first, since its clock was wrong', asy
   await closeAll(alice, bob)
 })
 
-t.test('whoever is away for more than a year is taken out, and can be invited again', async (t) => {
+t.test('removes an invited user who is offline for more than a year, and allows a new invitation', async (t) => {
   const place = world(503)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -188,7 +191,7 @@ t.test('whoever is away for more than a year is taken out, and can be invited ag
   await closeAll(alice, dave)
 })
 
-t.test('a node that wrongly calls an invitation expired cuts nobody off', async (t) => {
+t.test('a node that wrongly reports an invitation as expired locks no member out', async (t) => {
   const place = world(504)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -223,7 +226,7 @@ t.test('a node that wrongly calls an invitation expired cuts nobody off', async 
   await closeAll(alice, bob, dave)
 })
 
-t.test('a tablet comes out of its drawer into what began without it', async (t) => {
+t.test('a long-unused tablet joins the conversations that began without it', async (t) => {
   const place = world(505)
   const { clock } = place
   const [phone, tablet] = await person(place, 'alice', 2)
@@ -269,7 +272,7 @@ t.test('a tablet comes out of its drawer into what began without it', async (t) 
   await closeAll(phone, tablet, bob, carol)
 })
 
-t.test('who invited leaves, and another member repeats the invitation', async (t) => {
+t.test('another member repeats the invitation after the inviter has left', async (t) => {
   const place = world(506)
   const { clock } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -297,7 +300,7 @@ t.test('who invited leaves, and another member repeats the invitation', async (t
   await closeAll(alice, bob, dave)
 })
 
-t.test('who leaves and is away for weeks is not told that her last text failed', async (t) => {
+t.test('the last message of a member who leaves and is offline for weeks is not marked as failed', async (t) => {
   const place = world(507)
   const { clock } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]

@@ -1,4 +1,4 @@
-/** The last admin's own device, after she has left. */
+/** Tests the last admin's own device after she has left the group. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
 import { one, world } from './people.js'

@@ -1,4 +1,6 @@
-/** Texts of a conversation with a lifetime go everywhere, no sooner and not much later, and nothing of them is left. */
+/**
+ * Tests that disappearing messages expire on all devices, neither early nor much too late, and leave nothing behind.
+ */
 import t from 'tap'
 import { unreadMsMax } from '../../../client/messaging/conversations/endings.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
@@ -9,7 +11,7 @@ const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
 const earlier = await earlierMessenger()
 
-/** Alice with two devices and bob have written to each other. */
+/** Sets up a conversation between bob and alice, who has two devices. */
 async function friends(seed: number) {
   const place = world(seed)
   const bob = await one(place, 'bob')
@@ -22,7 +24,7 @@ async function friends(seed: number) {
   return { place, clock: place.clock, bob, laptop, phone }
 }
 
-/** Somebody looks at a conversation. */
+/** Marks all messages of a conversation as read. */
 async function read({ messenger }: Device, conversation: string): Promise<void> {
   const all = await messenger.history(conversation, { limit: 200 })
   await messenger.noteShown(all.map(({ key }) => key))
@@ -41,7 +43,7 @@ async function closeAll({ clock }: World, ...devices: readonly Device[]): Promis
   await clock.settle()
 }
 
-t.test('a text goes after it was sent, or read, with all that was said of it', async (t) => {
+t.test('a message expires with its edits and reactions, counted from sending or reading', async (t) => {
   const { place, clock, bob, laptop, phone } = await friends(421)
   await bob.messenger.setLifetime('@alice', dayMs)
   await clock.pass(hourMs)
@@ -90,7 +92,7 @@ t.test('a text goes after it was sent, or read, with all that was said of it', a
   await closeAll(place, bob, laptop, phone)
 })
 
-t.test('who is away finds the text, and an unread one goes in the end', async (t) => {
+t.test('an offline device still gets the message, and an unread message expires eventually', async (t) => {
   const { place, clock, bob, laptop, phone } = await friends(422)
   await laptop.messenger.setLifetime('@bob', hourMs)
   await clock.pass(hourMs)
@@ -111,7 +113,7 @@ t.test('who is away finds the text, and an unread one goes in the end', async (t
   await closeAll(place, bob, laptop, phone)
 })
 
-t.test('a device that was away removes what was answered on another one long ago', async (t) => {
+t.test('a device that was offline removes messages that another device answered long ago', async (t) => {
   const { place, clock, bob, laptop, phone } = await friends(428)
   await laptop.messenger.setLifetime('@bob', hourMs)
   await clock.pass(hourMs)
@@ -130,7 +132,7 @@ t.test('a device that was away removes what was answered on another one long ago
 })
 
 t.test(
-  'a text goes or stays everywhere, though its writer or reader has not heard of it yet',
+  'all devices agree on which messages expire, even if some learn of the lifetime late',
   async (t) => {
     const { place, clock, bob, laptop, phone } = await friends(429)
     await bob.messenger.close()
@@ -154,7 +156,7 @@ t.test(
   },
 )
 
-t.test('two people who set it at once end with the same', async (t) => {
+t.test('concurrent lifetime changes converge on one value', async (t) => {
   const { place, clock, bob, laptop, phone } = await friends(423)
   await Promise.all([
     laptop.messenger.setLifetime('@bob', dayMs),
@@ -168,7 +170,7 @@ t.test('two people who set it at once end with the same', async (t) => {
 })
 
 t.test(
-  'a text that was written just before its conversation got a lifetime stays for all',
+  'a message written just before the lifetime was set stays on all devices',
   async (t) => {
     const { place, clock, bob, laptop, phone } = await friends(430)
     await laptop.messenger.send('bob', 'two')
@@ -189,9 +191,9 @@ t.test(
   },
 )
 
-t.test('no wrong clock keeps a text, or removes it early', async (t) => {
+t.test('a wrong clock neither keeps a message nor removes it early', async (t) => {
   const { place, clock, bob, laptop, phone } = await friends(424)
-  // What the nodes say, whatever this computer does.
+  // The time according to the nodes, which does not depend on this computer's clock.
   const timeMs = () => clock.elapsedMs()
   for (const device of [bob, laptop]) {
     await device.messenger.close()
@@ -209,7 +211,7 @@ t.test('no wrong clock keeps a text, or removes it early', async (t) => {
     t.strictSame(await bob.texts('@alice'), ['one', 'two'])
     t.strictSame(await laptop.texts('@bob'), ['one', 'two'])
   }
-  // Nobody can be reached, and the clock is ahead: it is hidden, and not lost.
+  // Offline and with a clock that is ahead, the device hides the message but does not delete it.
   await bob.messenger.close()
   bob.options = { timeMs: () => clock.elapsedMs() + 20 * dayMs, openMailbox: noMailbox }
   await bob.open()
@@ -226,7 +228,7 @@ t.test('no wrong clock keeps a text, or removes it early', async (t) => {
   await closeAll(place, bob, laptop, phone)
 })
 
-t.test('a program that runs waits for a node when its clock leaps by weeks', async (t) => {
+t.test('a running client waits for a node to confirm the time when its clock jumps by weeks', async (t) => {
   const { place, clock, bob, laptop, phone } = await friends(427)
   const leap = { ms: 0 }
   const earliestTimeMs = () => clock.elapsedMs()
@@ -265,7 +267,7 @@ const noMailbox: NonNullable<Device['options']['openMailbox']> = async () => ({
   close: async () => {},
 })
 
-t.test('who comes into a group writes as the others do', async (t) => {
+t.test("a new group member uses the group's lifetime", async (t) => {
   const { place, clock, bob, laptop, phone } = await friends(425)
   const carol = await one(place, 'carol')
   const key = await bob.messenger.createGroup('Walks', ['alice'])
@@ -287,7 +289,7 @@ t.test('who comes into a group writes as the others do', async (t) => {
   await closeAll(place, bob, laptop, phone, carol)
 })
 
-t.test('an earlier program keeps the texts', async (t) => {
+t.test('an older client keeps disappearing messages', async (t) => {
   const place = world(426)
   const { clock } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]

@@ -2,7 +2,7 @@ import t from 'tap'
 import { isLookAlike, lookAlikesOf } from '../../../client/messaging/contacts/look-alikes.js'
 import type { Contact, Conversation } from '../../../client/messaging/events.js'
 
-t.test('names that look alike, and names that do not', async (t) => {
+t.test('tells look-alike names from distinct ones', async (t) => {
   const alike = [
     ['anna.bell', 'anna-bell'],
     ['anna.bell', 'annabell'],
@@ -35,7 +35,7 @@ t.test('names that look alike, and names that do not', async (t) => {
   }
 })
 
-t.test('who could be meant', async (t) => {
+t.test('finds the contacts that an unfamiliar name resembles', async (t) => {
   const contact = (name: string, isBlocked = false): Contact => ({
     name,
     state: 'known',

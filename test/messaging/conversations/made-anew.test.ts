@@ -1,10 +1,10 @@
-/** A conversation of two that is made anew goes on where it was, on each device. */
+/** Tests that a recreated direct conversation continues where it left off, on every device. */
 import t from 'tap'
 import { Device, one, person, register, world } from './people.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
-t.test('a device that comes back then has what was said to the others just before', async (t) => {
+t.test('a returning device gets the messages that arrived just before the conversation was recreated', async (t) => {
   const place = world(690)
   const { clock } = place
   const [phone, tablet] = await person(place, 'bob', 2)
@@ -15,7 +15,7 @@ t.test('a device that comes back then has what was said to the others just befor
   await phone.messenger.send('carol', 'Hello yourself')
   await clock.pass(dayMs)
   await tablet.messenger.close()
-  // A change of the conversation that the tablet never gets.
+  // Cause a commit that the tablet never receives.
   const laptop = new Device(place, 'carol')
   register(place, 'carol', [carol, laptop], 2, carol.signer.publicKey)
   await laptop.open()
@@ -35,7 +35,7 @@ t.test('a device that comes back then has what was said to the others just befor
   const all = ['Hello', 'Hello yourself', 'Is the tablet there?', 'Not yet', 'And now?']
   t.strictSame(await phone.texts('@carol'), all)
   t.strictSame(await carol.texts('@bob'), all)
-  // What he has written himself stays on the phone.
+  // The message that bob sent from the phone meanwhile does not reach the tablet.
   t.strictSame(
     await tablet.texts('@carol'),
     all.filter((text) => text !== 'Not yet'),

@@ -1,4 +1,4 @@
-/** The manual's example of a messenger does what it says. */
+/** Tests that the manual's example of `openMessenger` works as described. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -7,7 +7,7 @@ import { exampleOf } from '../../support/manual.js'
 import { repositoryFile } from '../../support/vectors.js'
 import { Device, register, world } from './people.js'
 
-t.test('two people greet each other', async (t) => {
+t.test('the two users of the example greet each other', async (t) => {
   const example = exampleOf('docs/library.md', 'await openMessenger(')
   const dist = repositoryFile('dist/').href
   const folder = mkdtempSync(join(fileURLToPath(repositoryFile('dist/')), 'example-'))

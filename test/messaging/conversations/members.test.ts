@@ -1,9 +1,9 @@
-/** Members whom nobody here knows are looked up when they speak or are written to, not before. */
+/** Tests that a device looks up unknown group members only when they write or are written to. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { type Device, one, register, type World, world } from './people.js'
 
-/** Opens a device again that notes for which names it asks nodes. */
+/** Reopens a device, and returns a set that collects the names it looks up. */
 async function withNotes(place: World, device: Device): Promise<Set<string>> {
   const asked = new Set<string>()
   if (device.isAlive) await device.messenger.close()
@@ -22,7 +22,7 @@ async function withNotes(place: World, device: Device): Promise<Set<string>> {
 }
 
 t.test(
-  'who is invited looks up who invites, then who speaks, then whom she writes to',
+  'a new member looks up the inviter first, then senders, then her own recipients',
   async (t) => {
     const place = world(101)
     const { clock } = place
@@ -58,7 +58,7 @@ t.test(
   },
 )
 
-t.test('a device that its name does not list is not heard, and taken out', async (t) => {
+t.test('hides messages from a device that its name does not list, and removes the device', async (t) => {
   const place = world(102)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -68,7 +68,7 @@ t.test('a device that its name does not list is not heard, and taken out', async
   const walks = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
   await clock.until(() => stolen.messenger.conversation(walks) !== undefined, 'carol joined')
   await alice.messenger.close()
-  // Carol has lost a device, and lists another one.
+  // Carol has lost her device, and her name lists another one instead.
   register(place, 'carol', [bob], 2, stolen.signer.publicKey)
   await bob.open()
   await clock.until(() => bob.messenger.conversation(walks) !== undefined, 'bob joined')

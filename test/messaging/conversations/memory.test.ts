@@ -1,4 +1,7 @@
-/** All memories of a messenger keep what their port promises; those of homes also keep it from others. */
+/**
+ * Conformance tests for all implementations of the message store. The persistent ones must also keep their content
+ * secret.
+ */
 import { chmodSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
@@ -49,7 +52,7 @@ function said(key: string, place: number, text = key): HistoryRow {
 
 function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): void {
   edges(name, make)
-  t.test(`${name}: texts are read page by page, also where rows share a place`, async (t) => {
+  t.test(`${name}: reads texts page by page, also when rows share a position`, async (t) => {
     const memory = await make(t)
     const rows = Array.from({ length: 450 }, (_, i) => said(`row ${i}`, Math.floor(i / 7)))
     const others = [{ ...said('note', 3), kind: 'note' } as const, said('deleted', 4, '')]
@@ -67,7 +70,7 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
     t.strictSame(await textPage(memory, '@bob', 0), { texts: [], from: 0 })
   })
 
-  t.test(`${name}: what is put comes back, equal and not the same`, async (t) => {
+  t.test(`${name}: returns an equal copy of a stored row`, async (t) => {
     const memory = await make(t)
     const state: StateRow = { key: 'g', state: Uint8Array.of(1, 2, 3) }
     await memory.commit([{ table: 'states', put: state }])
@@ -82,7 +85,7 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
     t.strictSame(await memory.all('states'), [{ key: 'g', state: new Uint8Array() }])
   })
 
-  t.test(`${name}: shelves are read by falling place`, async (t) => {
+  t.test(`${name}: reads a partition by descending position`, async (t) => {
     const memory = await make(t)
     const rows = [5, 1, 9, 7, 3].map((place) => said(`row ${place}`, place))
     await memory.commit(rows.map((put) => ({ table: 'history', put })))
@@ -98,7 +101,7 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
     t.strictSame(await memory.page('history', '@carol', 100, 10), [other])
   })
 
-  t.test(`${name}: all changes or none`, async (t) => {
+  t.test(`${name}: commits are atomic`, async (t) => {
     const memory = await make(t)
     await memory.commit([{ table: 'history', put: said('kept', 1) }])
     const broken = { ...said('broken', 2), text: () => 'no row' } as unknown as HistoryRow
@@ -126,11 +129,11 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
   })
 }
 
-/** Where databases differ: numbers at and beyond their edges, and rows that have not everything. */
+/** Declares tests for cases in which databases differ: extreme numbers, and rows that lack optional fields. */
 function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
   const max = Number.MAX_SAFE_INTEGER
 
-  t.test(`${name}: any number may bound a page, or what is removed`, async (t) => {
+  t.test(`${name}: accepts any number as the bound of a page or a removal`, async (t) => {
     const memory = await make(t)
     const keysBelow = async (before: number, limit = 10) =>
       (await memory.page('history', '@bob', before, limit)).map(({ key }) => key)
@@ -154,7 +157,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     }
   })
 
-  t.test(`${name}: a page has as many rows as were asked for`, async (t) => {
+  t.test(`${name}: a page has at most the requested number of rows`, async (t) => {
     const memory = await make(t)
     await memory.commit([1, 2, 3].map((place) => ({ table: 'history', put: said('x', place) })))
     t.equal((await memory.page('history', '@bob', max, 9)).length, 1, 'one key, one row')
@@ -173,7 +176,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     }
   })
 
-  t.test(`${name}: a place at which nobody would find a row is refused`, async (t) => {
+  t.test(`${name}: rejects a position at which the row could not be found again`, async (t) => {
     const memory = await make(t)
     const { NaN: none, POSITIVE_INFINITY } = Number
     for (const place of [-1, 0.5, max, 2 ** 60, none, POSITIVE_INFINITY]) {
@@ -189,7 +192,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     await memory.commit([])
   })
 
-  t.test(`${name}: rows without a shelf or a place, and several at one place`, async (t) => {
+  t.test(`${name}: handles rows without a partition or position, and rows that share a position`, async (t) => {
     const memory = await make(t)
     const put = (row: SeenRow): Change => ({ table: 'seen', put: row })
     await memory.commit([
@@ -212,7 +215,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     t.equal((await memory.page('seen', 's', 8, 9)).length, 5, 'it has left the shelf')
   })
 
-  t.test(`${name}: changes of one transaction are made one after the other`, async (t) => {
+  t.test(`${name}: applies the changes of a transaction in order`, async (t) => {
     const memory = await make(t)
     const put = (place: number): Change => ({ table: 'history', put: said(`${place}`, place) })
     const removeBelow = (place: number): Change => ({
@@ -229,7 +232,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     t.strictSame(await places(), [9, 1])
   })
 
-  t.test(`${name}: any text, id, and length`, async (t) => {
+  t.test(`${name}: stores texts and ids of any content and length`, async (t) => {
     const memory = await make(t)
     const odd = [
       '',
@@ -273,7 +276,7 @@ conformance('forgetful', async () => forgetfulMessageMemory())
 conformance('page', async (t) => {
   const database = await openPageDatabase(indexedDB, t.name)
   t.teardown(() => database.close())
-  // Another account in the same home, which nobody may see.
+  // Add a row of another account to the same database. It must stay invisible.
   const vault = pageVault(new Uint8Array(32).fill(7))
   await pageMessages(database, vault, 'other').commit([{ table: 'history', put: said('x', 1) }])
   return pageMessages(database, vault, 'alice')
@@ -286,7 +289,7 @@ conformance('home', async (t) => {
   return home.messages('alice', device)
 })
 
-t.test('a home keeps messages through a restart, from others, and from other names', async (t) => {
+t.test('a data directory keeps messages across a restart, encrypted and separate for each name', async (t) => {
   const folder = t.testdir()
   chmodSync(folder, 0o700)
   const openWith = (passphrase = 'horse') =>
@@ -317,7 +320,7 @@ t.test('a home keeps messages through a restart, from others, and from other nam
   damaged.close()
 })
 
-t.test('a home whose disk is full says that nothing was saved, and goes on later', async (t) => {
+t.test('a full disk reports that nothing was saved, and later commits succeed', async (t) => {
   const database = openDatabase(join(t.testdir(), 'rookery.db'))
   t.teardown(() => database.close())
   const memory = sqliteMessageMemory(database, pageVault(new Uint8Array(32).fill(7)), 'alice')
@@ -336,7 +339,7 @@ t.test('a home whose disk is full says that nothing was saved, and goes on later
   t.equal(await memory.get('history', 'kept'), undefined)
 })
 
-t.test('a conversation in two homes goes on after both were closed', async (t) => {
+t.test('a conversation between two data directories continues after both are reopened', async (t) => {
   const place = world(81)
   const homes = new Map<string, ReturnType<typeof openHome>>()
   const openAt = async (name: string, folder: string) => {
@@ -380,7 +383,7 @@ t.test('a conversation in two homes goes on after both were closed', async (t) =
   await end()
 })
 
-t.test('a device key of a home opens what is sealed for it', async (t) => {
+t.test('a device key in a data directory opens envelopes that are sealed for it', async (t) => {
   const folder = t.testdir()
   chmodSync(folder, 0o700)
   const home = openHome({ folder, create: true, passphrase: async () => 'horse', scryptCost })

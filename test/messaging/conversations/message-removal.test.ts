@@ -1,4 +1,4 @@
-/** However a message goes, no table keeps a row of it. */
+/** Tests that no table keeps a row of a removed message, whichever way it was removed. */
 import t from 'tap'
 import { KeptFiles } from '../../../client/messaging/files/kept-files.js'
 import {
@@ -13,7 +13,10 @@ import { closeAll } from './three-members.js'
 const hourMs = 3_600_000
 const weekMs = 7 * 24 * hourMs
 
-/** Other tables hold keys, people, ids and unopened envelopes, which outlast messages. */
+/**
+ * The tables whose rows belong to messages. The others hold keys, contacts, ids and unopened envelopes, which outlast
+ * messages.
+ */
 const messageTables: readonly Table[] = [
   ...(['history', 'news', 'endings', 'files', 'pieces'] as const),
   ...(['drafts', 'outbox', 'owed'] as const),
@@ -63,7 +66,9 @@ async function setUp(seed: number) {
   return { place, phone, laptop, eve: await one(place, 'eve') }
 }
 
-/** Eve writes a disappearing message with a file, edits it and reacts to it. @returns her key of it */
+/**
+ * Has eve send a disappearing message with a file, edit it and react to it. Returns the message's key on her device.
+ */
 async function write({ clock }: World, eve: Device, conversation: string): Promise<string> {
   const { messenger } = eve
   const { key } = await (conversation === '@bob'
@@ -102,7 +107,7 @@ for (const [way, refuse] of Object.entries(refusals)) {
   }
 }
 
-t.test('a device that hears of a dismissal late keeps only what came since', async (t) => {
+t.test('a device that learns of a dismissal late keeps only the messages that arrived since', async (t) => {
   const { place, phone, laptop, eve } = await setUp(502)
   await eve.messenger.send('bob', 'hello')
   await eve.messenger.setLifetime('@bob', weekMs)
@@ -124,7 +129,7 @@ t.test('a device that hears of a dismissal late keeps only what came since', asy
   await closeAll([phone, laptop, eve])
 })
 
-/** Bob is the admin of a group with eve. Her message has his reactions, and is the only new one. */
+/** Sets up a group of eve and bob, who is the admin. Her message has his reactions, and is the only new one. */
 async function withMessage(seed: number) {
   const { place, phone, laptop, eve } = await setUp(seed)
   const all = [phone, laptop, eve]
@@ -170,7 +175,7 @@ for (const by of ['author', 'admin']) {
   })
 }
 
-t.test('a reaction that arrived before its message goes with it', async (t) => {
+t.test('a reaction that arrived before its message is removed with it', async (t) => {
   const place = world(507)
   const [bob, eve] = [await one(place, 'bob'), await one(place, 'eve')]
   const id = '01'.repeat(16)

@@ -1,4 +1,4 @@
-/** Members whose client breaks the rules. The tests get such a client by editing what a device has stored. */
+/** Tests members whose client breaks the rules. The tests get such a client by editing what a device has stored. */
 import t from 'tap'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
 import { encodeRemovalNotice } from '../../../client/messaging/content/removal-notice.js'
@@ -67,7 +67,7 @@ t.test('a new member cannot ask for a message from before it joined', async (t) 
   t.strictSame(await dave.texts(key), ['Welcome'])
 })
 
-t.test('a removal notice that answers no current request removes nobody', async (t) => {
+t.test('ignores a removal notice that answers no current request', async (t) => {
   const place = world(913)
   const { clock, office, random } = place
   const { alice, bob, carol, key } = await three(place)

@@ -1,4 +1,4 @@
-/** Ways in which a text could vanish while its sender believes that it is on its way. */
+/** Tests situations in which a message could be lost while its sender believes that it is being delivered. */
 import t from 'tap'
 import { encodeMlsMessage } from 'ts-mls'
 import { ClientError } from '../../../client/core/errors.js'
@@ -19,7 +19,7 @@ async function stateOf(device: Device, conversation: string) {
 }
 
 t.test(
-  'whoever has a new device only, as after a restored backup, can be written to',
+  'reaches a contact who has only a new device, as after restoring a backup',
   async (t) => {
     for (const isNoticed of [true, false]) {
       const place = world(isNoticed ? 81 : 82)
@@ -33,7 +33,7 @@ t.test(
       register(place, 'bob', [restored], 2, bob.signer.publicKey)
       await restored.open()
       await alice.messenger.checkContact('bob')
-      // The lost device is taken out of the group, or not yet.
+      // Test both cases: the lost device has been removed from the group, or not yet.
       if (isNoticed) await clock.pass(3_600_000)
       await alice.messenger.send('bob', 'Are you back?')
       await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'delivered')
@@ -46,7 +46,7 @@ t.test(
   },
 )
 
-t.test('a first text that expired with its Welcome arrives when it is tried again', async (t) => {
+t.test('a first message that expired with its Welcome arrives when it is retried', async (t) => {
   const place = world(83)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -63,7 +63,7 @@ t.test('a first text that expired with its Welcome arrives when it is tried agai
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a node that takes a letter and never hands it on does not keep it for ever', async (t) => {
+t.test('resends an envelope that a relay accepted but never forwarded', async (t) => {
   const place = world(84)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -82,7 +82,7 @@ t.test('a node that takes a letter and never hands it on does not keep it for ev
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('runs that follow each other offer the same last resort', async (t) => {
+t.test('reuses the last-resort key package across restarts', async (t) => {
   const place = world(85)
   const bob = await one(place, 'bob')
   const lastResorts = async () =>
@@ -101,7 +101,7 @@ t.test('runs that follow each other offer the same last resort', async (t) => {
   await bob.messenger.close()
 })
 
-t.test('what was written before a restart leaves before what was written after it', async (t) => {
+t.test('sends messages written before a restart ahead of those written after it', async (t) => {
   const place = world(86)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -120,7 +120,7 @@ t.test('what was written before a restart leaves before what was written after i
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-/** Anybody can make it who knows the device key. */
+/** Seals arbitrary bytes for a device, which requires only its public device key. */
 async function junk(
   { random }: World,
   { name, signer }: Device,
@@ -144,7 +144,7 @@ function noMessage({ random }: World, epoch: bigint, groupId = random(32)): Uint
   })
 }
 
-t.test('another envelope under the id of a letter does not take its place', async (t) => {
+t.test('a forged envelope with the same id does not displace the real one', async (t) => {
   const place = world(87)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -155,7 +155,7 @@ t.test('another envelope under the id of a letter does not take its place', asyn
     mail: {
       ...mail,
       async post(letter, deadline) {
-        // Whoever is asked first tells bob something else.
+        // The first node that sees the id delivers a forged envelope to bob under it.
         const forged = await junk(place, bob, noMessage(place, 0n), letter.messageId)
         await office.direct.get(bob.address)?.(forged)
         return mail.post(letter, deadline)
@@ -169,7 +169,7 @@ t.test('another envelope under the id of a letter does not take its place', asyn
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('messages of groups that nobody knows make room before those of our own', async (t) => {
+t.test('evicts buffered messages of unknown groups before those of known ones', async (t) => {
   const place = world(88)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -189,7 +189,7 @@ t.test('messages of groups that nobody knows make room before those of our own',
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a change that loses its place each time is given up aloud', async (t) => {
+t.test('gives up with a warning on a change that loses its commit slot every time', async (t) => {
   const place = world(89)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -212,7 +212,7 @@ t.test('a change that loses its place each time is given up aloud', async (t) =>
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a group that is said to go on where we are not can still be written in', async (t) => {
+t.test('a group stays usable if its announced successor does not include this device', async (t) => {
   const place = world(90)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -229,7 +229,7 @@ t.test('a group that is said to go on where we are not can still be written in',
     mail: {
       ...mail,
       async post(letter, deadline) {
-        // The first letter to each is its Welcome.
+        // Drop the first envelope to each member, which is the Welcome.
         const posted = { outcome: 'stored', node: mallory.signer.publicKey, untilMs: 0 } as const
         return withheld.delete(letter.recipient) ? posted : mail.post(letter, deadline)
       },
@@ -246,7 +246,7 @@ t.test('a group that is said to go on where we are not can still be written in',
   for (const each of [alice, bob, mallory]) await each.messenger.close()
 })
 
-t.test('an invitation by somebody unknown holds up nothing that comes after it', async (t) => {
+t.test('an invitation from an unknown name does not delay later messages', async (t) => {
   const place = world(91)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -277,7 +277,7 @@ t.test('an invitation by somebody unknown holds up nothing that comes after it',
   for (const each of [alice, bob, mallory]) await each.messenger.close()
 })
 
-t.test('whoever fetches has read what came, though its sender was to be looked up', async (t) => {
+t.test('fetch() resolves only after processing messages whose sender had to be looked up', async (t) => {
   const place = world(92)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -287,7 +287,7 @@ t.test('whoever fetches has read what came, though its sender was to be looked u
   await clock.until(async () => (await stateOf(alice, '@bob')) === 'stored', 'stored')
   office.faults = { ...noFaults, delayMsMax: 2_000 }
   await bob.open()
-  // Both are in the mailbox: the Welcome of somebody unknown, and the text.
+  // Wait until both envelopes are buffered: the Welcome from an unknown name, and the message.
   await clock.until(async () => (await bob.memory.all('waiting')).length === 2, 'taken')
   t.strictSame(await bob.texts('@alice'), [])
   const fetched = bob.messenger.fetch()
@@ -300,7 +300,7 @@ t.test('whoever fetches has read what came, though its sender was to be looked u
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a clock that was far ahead and is set back leaves no text waiting', async (t) => {
+t.test('no message is left waiting after a clock that was far ahead is set back', async (t) => {
   const place = world(93)
   const { clock, office } = place
   const aheadMs = 300 * 86_400_000
@@ -320,7 +320,7 @@ t.test('a clock that was far ahead and is set back leaves no text waiting', asyn
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('closing ends letters that are on their way, and starts none again', async (t) => {
+t.test('closing aborts envelopes in flight and starts no new ones', async (t) => {
   const place = world(94)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -334,19 +334,19 @@ t.test('closing ends letters that are on their way, and starts none again', asyn
   await alice.messenger.close()
   let posts = 0
   alice.options = {
-    // As the mail does: what is under way ends when the messenger closes, and nothing begins then.
+    // Like the real `Mail`, abort running requests when the messenger closes, and reject new ones.
     mail: {
       ...office.mail(alice.address, () => true),
       post: (_letter, { signal }) => {
         posts += 1
         const error = new ClientError('aborted', 'Stopped.')
-        // Rather than an event loop that never comes to its end.
+        // Hang instead of spinning for ever if the messenger keeps retrying.
         if (posts > 1_000) return new Promise(() => {})
         if (signal?.aborted) return Promise.reject(error)
         return new Promise((_, reject) => signal?.addEventListener('abort', () => reject(error)))
       },
     },
-    // The mailbox takes its time to say farewell.
+    // Make the mailbox close slowly.
     openMailbox: async (options) => {
       const mailbox = await office.openMailbox(options)
       const close = async () => {

@@ -1,4 +1,4 @@
-/** Checks that leaf updates cost nobody a message: neither members who were away, nor anybody while the sequencer is down. */
+/** Checks that leaf updates lose no message, neither for members who were offline nor while the sequencer is down. */
 import t, { type Test } from 'tap'
 import { keptUpdatesMax, pastEpochsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
@@ -45,7 +45,7 @@ for (const isReleased of [false, true]) {
   const client = isReleased ? 'f24a687' : 'this version'
 
   t.test(
-    `a peer on ${client} reads a text after an expired update, with its sender offline`,
+    `a peer on ${client} reads a message after an expired update, with its sender offline`,
     async (t) => {
       const place = world(801)
       const { clock } = place
@@ -106,7 +106,7 @@ for (const isReleased of [false, true]) {
   })
 }
 
-t.test('a second device that was away reads what the first one has confirmed', async (t) => {
+t.test('a second device that was offline reads the messages that the first one has confirmed', async (t) => {
   const place = world(803)
   const { clock } = place
   const [phone, tablet] = (await person(place, 'alice', 2)) as [Device, Device]
@@ -155,7 +155,10 @@ t.test('an update is repeated at most hourly, and only until another name answer
   t.strictSame(counts, [2, 1, 2, 1])
 })
 
-/** Returns a group whose member carol is back, and still offline, after she has missed updates that are so many days old. */
+/**
+ * Returns a group whose member carol has restarted, still offline, after missing `missed` updates that are `awayDays`
+ * days old.
+ */
 async function afterAbsence(t: Test, missed: number, awayDays: number) {
   const place = world(805)
   const members = await three(place)
@@ -176,7 +179,7 @@ for (const [missed, awayDays] of [
   [keptUpdatesMax, 15],
   [keptUpdatesMax + 1, 15],
 ] as const) {
-  t.test(`a member writes before she has read ${missed} updates of day -${awayDays}`, async (t) => {
+  t.test(`a member writes before she has read ${missed} updates from ${awayDays} days ago`, async (t) => {
     const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
     const epoch = await epochOf(alice)
     await carol.messenger.sendGroup(key, 'Back again')
@@ -199,7 +202,7 @@ for (const [missed, awayDays] of [
   [pastEpochsMax + 1, 15],
   [keptUpdatesMax + 1, 15],
 ] as const) {
-  t.test(`a member leaves before she has read ${missed} updates of day -${awayDays}`, async (t) => {
+  t.test(`a member leaves before she has read ${missed} updates from ${awayDays} days ago`, async (t) => {
     const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
     await carol.messenger.leave(key)
     office.isDown = false
@@ -211,7 +214,7 @@ for (const [missed, awayDays] of [
   })
 }
 
-t.test('an update that waits for the sequencer delays no text, and warns nobody', async (t) => {
+t.test('an update that waits for the sequencer delays no message and causes no warning', async (t) => {
   const place = world(807)
   const { clock, office } = place
   const { alice, bob, carol, key } = await three(place)

@@ -1,4 +1,7 @@
-/** What steps read of the answers that the mail remembers: no name is asked for twice, and contacts know it first. */
+/**
+ * Tests the name cache on top of the lookups that `Mail` remembers: no name is looked up twice, and contacts are
+ * updated before a result is used.
+ */
 import t from 'tap'
 import { deadlineIn } from '../../../client/core/waiting.js'
 import { RememberedNames } from '../../../client/messaging/mail/addressees.js'
@@ -39,7 +42,7 @@ function rig() {
   return { place, cache, lookUp, ask, pass }
 }
 
-t.test('a name that was looked up for a letter is not asked for again, but followed', async (t) => {
+t.test('reuses a lookup made for an envelope, but updates the contacts first', async (t) => {
   const { place, cache, lookUp, ask, pass } = rig()
   t.throws(() => cache.known('alice'), NotAsked)
   lookUp()
@@ -63,7 +66,7 @@ t.test('a name that was looked up for a letter is not asked for again, but follo
   t.throws(() => cache.known('alice'), NotAsked, 'too old')
 })
 
-t.test('a device that was added seconds ago is found', async (t) => {
+t.test('finds a device that was added seconds ago', async (t) => {
   const { place, cache, ask, pass } = rig()
   await ask(false)
   place.truth = alice(1, [phone, laptop])
@@ -76,7 +79,7 @@ t.test('a device that was added seconds ago is found', async (t) => {
   t.throws(() => cache.isListed('alice', unknown), new NotAsked('alice', { isFresh: true }))
 })
 
-t.test('a device that is added right after the first text to its name is found, too', async (t) => {
+t.test('finds a device that is added right after the first message to its name', async (t) => {
   const { place, cache, ask } = rig()
   await ask(true)
   t.notOk(cache.isListed('alice', laptop))

@@ -1,9 +1,9 @@
-/** New devices of a name: they come into its conversations, and get what was written for them. */
+/** Tests that new devices of a name join its conversations and receive the messages meant for them. */
 import t from 'tap'
 import { Device, one, register, world } from './people.js'
 import { closeAll, joined, three } from './three-members.js'
 
-t.test('a new device of a name comes into every conversation, and a lost one goes', async (t) => {
+t.test('a new device joins every conversation, and a lost one is removed', async (t) => {
   const place = world(27)
   const { alice, bob, carol, key } = await three(place)
   await alice.messenger.send('bob', 'before')
@@ -40,7 +40,7 @@ t.test('a new device of a name comes into every conversation, and a lost one goe
   await closeAll([alice, second, bob, carol])
 })
 
-t.test('a text to a name that got a device just now reaches that device', async (t) => {
+t.test('a message reaches a device that the recipient has just added', async (t) => {
   const place = world(28)
   const { clock } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -60,7 +60,7 @@ t.test('a text to a name that got a device just now reaches that device', async 
   await closeAll([alice, bob, tablet])
 })
 
-t.test('a new device comes in by others while those of its name are away', async (t) => {
+t.test("other members add a new device while the name's own devices are offline", async (t) => {
   const place = world(31)
   const { alice, bob, carol, key } = await three(place)
   await alice.messenger.send('bob', 'before')
@@ -70,7 +70,7 @@ t.test('a new device comes in by others while those of its name are away', async
   const second = new Device(place, 'alice')
   register(place, 'alice', [alice, second], 2)
   await bob.messenger.checkContact('alice')
-  // It has not logged in yet, which nobody gives up for, or holds anything up for.
+  // The new device has not logged in yet. Members must neither give up on it nor delay other changes.
   await bob.messenger.rename(key, 'Long walks')
   await place.clock.pass(600_000)
   await second.open()
@@ -88,7 +88,7 @@ t.test('a new device comes in by others while those of its name are away', async
   await closeAll([second, bob, carol])
 })
 
-t.test('an imported home, a new device in place of the old one, stays in its groups', async (t) => {
+t.test('a restored device that replaces the old one stays in its groups', async (t) => {
   const place = world(32)
   const { alice, bob, carol, key } = await three(place)
   alice.kill()
@@ -106,7 +106,7 @@ t.test('an imported home, a new device in place of the old one, stays in its gro
   await closeAll([second, bob, carol])
 })
 
-t.test('a new device of somebody whose key has changed waits until that is accepted', async (t) => {
+t.test('a new device of a contact with a changed key is added only once the key is accepted', async (t) => {
   const place = world(33)
   const { alice, bob, carol, key } = await three(place)
   alice.kill()
@@ -121,7 +121,7 @@ t.test('a new device of somebody whose key has changed waits until that is accep
   await closeAll([second, bob, carol])
 })
 
-t.test('who was taken out does not come in again with a new device', async (t) => {
+t.test('a removed member does not get back in with a new device', async (t) => {
   const place = world(34)
   const { alice, bob, carol, key } = await three(place)
   carol.kill()
@@ -137,14 +137,14 @@ t.test('who was taken out does not come in again with a new device', async (t) =
   await closeAll([alice, bob, second])
 })
 
-t.test('a text that was written offline reaches a device that was off', async (t) => {
+t.test("a message written offline reaches a recipient's device that was switched off", async (t) => {
   const place = world(41)
   const alice = await one(place, 'alice')
   const phone = new Device(place, 'bob')
   const tablet = new Device(place, 'bob')
   register(place, 'bob', [phone, tablet], 1)
   await phone.open()
-  // She writes before her program has looked him up.
+  // Alice writes before her client has looked bob up.
   place.office.isDown = true
   await alice.messenger.send('bob', 'Hello')
   await place.clock.pass(60_000)

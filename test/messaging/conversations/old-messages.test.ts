@@ -1,4 +1,4 @@
-/** What a device makes of old messages that another one of its name has packed for it. */
+/** Tests how a device imports the history that another device of its name has packed for it. */
 import t from 'tap'
 import { packPart } from '../../../client/library/history/pack-part.js'
 import {
@@ -16,7 +16,9 @@ import { Device, one, register, type World, world } from './people.js'
 const hourMs = 3_600_000
 const bytes = (length: number) => new Uint8Array(length).fill(7)
 
-/** All of it, and what has come since. */
+/**
+ * Packs and decodes all parts of a device's history, including the last one with the messages that arrived meanwhile.
+ */
 async function packed({ memory, name, world }: Device): Promise<readonly OldMessages[]> {
   const parts: OldMessages[] = []
   let rounds = { before: Number.MAX_SAFE_INTEGER, until: 0 }
@@ -34,7 +36,7 @@ async function bring(from: Device, to: Device): Promise<void> {
   for (const part of await packed(from)) await to.messenger.transfers.add(part)
 }
 
-/** A second device that its name lists, and no conversation has let in yet. */
+/** Opens a second device that the name lists, but that no conversation has added yet. */
 async function listed(place: World, first: Device): Promise<Device> {
   const laptop = new Device(place, first.name)
   register(place, first.name, [first, laptop], 2)
@@ -42,7 +44,7 @@ async function listed(place: World, first: Device): Promise<Device> {
   return laptop
 }
 
-/** A second device of a name, which its conversations have let in. */
+/** Opens a second device, and waits until the name's conversations have added it. */
 async function further(place: World, first: Device): Promise<Device> {
   const laptop = await listed(place, first)
   await first.messenger.syncDevices()
@@ -51,7 +53,7 @@ async function further(place: World, first: Device): Promise<Device> {
 }
 
 t.test(
-  'a text that was under way arrives, though its device has given way to a new one',
+  'a message in transit arrives although a new device has replaced its sender',
   async (t) => {
     const place = world(909)
     const [phone, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -77,7 +79,7 @@ t.test(
   },
 )
 
-t.test('groups, and people whose key has changed, show as on the other device', async (t) => {
+t.test('groups and contacts with a changed key appear as on the other device', async (t) => {
   const place = world(901)
   const [alice, bob, carol] = [
     await one(place, 'alice'),
@@ -95,7 +97,7 @@ t.test('groups, and people whose key has changed, show as on the other device', 
   await alice.messenger.leave(trip)
   await alice.messenger.block('carol')
   await place.clock.pass(2 * hourMs)
-  // Perhaps it is somebody else now.
+  // Change bob's owner key, so the name might belong to another person.
   register(place, 'bob', [bob], 2, carol.signer.publicKey)
   await alice.messenger.checkContact('bob')
   const states = alice.messenger.contacts().map(({ name, state }) => `${name} ${state}`)
@@ -130,7 +132,7 @@ t.test('groups, and people whose key has changed, show as on the other device', 
   for (const each of [alice, bob, carol, laptop]) await each.messenger.close()
 })
 
-t.test('what came by itself stays as it came, and what was deleted stays away', async (t) => {
+t.test('a transfer neither changes messages that the device received itself nor restores deleted ones', async (t) => {
   const place = world(902)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'one')
@@ -148,7 +150,7 @@ t.test('what came by itself stays as it came, and what was deleted stays away', 
   for (const part of parts) await laptop.messenger.transfers.add(part)
   t.strictSame(await laptop.texts('@bob'), ['one', 'two', 'three'])
 
-  // As a stolen device could claim it.
+  // Forge the texts, as a stolen device could.
   const forged = (await packed(alice)).map((part) => ({
     ...part,
     messages: part.messages.map((row) => ({ ...row, text: `not ${row.text}` })),
@@ -170,7 +172,7 @@ t.test('what came by itself stays as it came, and what was deleted stays away', 
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
-t.test('what its writer says himself counts more than what was brought before', async (t) => {
+t.test('a message received from its author replaces the transferred copy', async (t) => {
   const place = world(912)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'one')
@@ -185,7 +187,7 @@ t.test('what its writer says himself counts more than what was brought before', 
     await laptop.messenger.transfers.add({ ...part, messages })
   }
   t.strictSame(await laptop.texts('@bob'), ['not one', 'not two'])
-  // He says again what he wrote since the name has that device.
+  // Bob resends the messages that he wrote since alice's name has listed the laptop.
   await alice.messenger.syncDevices()
   await place.clock.pass(3 * hourMs)
   const said = await laptop.messenger.history('@bob')
@@ -193,7 +195,7 @@ t.test('what its writer says himself counts more than what was brought before', 
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
-t.test('a message that is brought again as deleted loses its file', async (t) => {
+t.test('a message that is transferred again as deleted loses its file', async (t) => {
   const place = world(930)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   const keys = { id: bytes(32), key: bytes(32), node: bytes(32) }
@@ -211,7 +213,7 @@ t.test('a message that is brought again as deleted loses its file', async (t) =>
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
-t.test('old messages that disappear do so on the new device, too', async (t) => {
+t.test('transferred disappearing messages expire on the new device too', async (t) => {
   const place = world(903)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'stays')
@@ -228,7 +230,7 @@ t.test('old messages that disappear do so on the new device, too', async (t) => 
   t.strictSame(await laptop.texts('@bob'), ['stays'])
   t.strictSame(await alice.texts('@bob'), ['stays'])
 
-  // One that had not left the other device when it was packed.
+  // Simulate a message that was still unsent when it was packed, and so has no expiry time.
   await alice.messenger.send('bob', 'waits')
   const parts = (await packed(alice)).map((part) => ({
     ...part,
@@ -246,10 +248,10 @@ t.test('old messages that disappear do so on the new device, too', async (t) => 
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
-t.test('the new device writes to people of whom only the other one has told it', async (t) => {
+t.test('the new device can write to contacts that it knows only from the transfer', async (t) => {
   const place = world(904)
   const [alice, bob] = [await one(place, 'alice'), new Device(place, 'bob')]
-  // As a name has it that was never changed.
+  // A registration that was never updated has the sequence number 0.
   register(place, 'bob', [bob], 0)
   await bob.open()
   await alice.messenger.send('bob', 'one')
@@ -264,7 +266,7 @@ t.test('the new device writes to people of whom only the other one has told it',
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
-t.test('a chat that lets the new device in later says nothing of what is there', async (t) => {
+t.test('joining a conversation after its transfer adds no note about missing messages', async (t) => {
   const place = world(910)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'one')
@@ -284,7 +286,7 @@ t.test('a chat that lets the new device in later says nothing of what is there',
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
-t.test('whoever accepts a changed key there puts nobody out of a group', async (t) => {
+t.test('accepting a changed key on the new device removes no member from a group', async (t) => {
   const place = world(905)
   const [alice, bob, carol] = [
     await one(place, 'alice'),
@@ -313,7 +315,7 @@ t.test('whoever accepts a changed key there puts nobody out of a group', async (
   for (const each of [alice, bob, carol, laptop]) await each.messenger.close()
 })
 
-t.test('nobody reads of a removal while a new device waits to be let into a group', async (t) => {
+t.test('no removal is shown while a new device waits to be added to a group', async (t) => {
   const place = world(911)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   const walks = await bob.messenger.createGroup('Walks', ['alice'])
@@ -340,7 +342,7 @@ t.test('nobody reads of a removal while a new device waits to be let into a grou
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
-t.test('a chat that was deleted on either device stays away', async (t) => {
+t.test('a conversation that was deleted on either device is not restored', async (t) => {
   const place = world(906)
   const [alice, bob, carol] = [
     await one(place, 'alice'),
@@ -361,7 +363,7 @@ t.test('a chat that was deleted on either device stays away', async (t) => {
     ['@bob'],
   )
   await laptop.messenger.deleteConversation('@bob')
-  // Those that come later are older, and were not here yet.
+  // Later parts hold older messages, which this device has never seen.
   const later = parts.map((part) => ({
     ...part,
     messages: part.messages.map((row) => {
@@ -376,7 +378,7 @@ t.test('a chat that was deleted on either device stays away', async (t) => {
   for (const each of [alice, bob, carol, laptop]) await each.messenger.close()
 })
 
-t.test('whom the user has accepted on one device is no stranger on the new one', async (t) => {
+t.test('a contact that was accepted on one device is not a stranger on the new one', async (t) => {
   const place = world(907)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await bob.messenger.send('alice', 'one')
@@ -395,7 +397,7 @@ t.test('whom the user has accepted on one device is no stranger on the new one',
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
-t.test('whoever was taken out of a group comes back by no new device of a member', async (t) => {
+t.test("a member's new device does not readmit a removed user", async (t) => {
   const place = world(911)
   const { clock } = place
   const [alice, bob, eve] = [
@@ -419,7 +421,7 @@ t.test('whoever was taken out of a group comes back by no new device of a member
   for (const each of [alice, bob, eve, laptop]) await each.messenger.close()
 })
 
-t.test('a text that came late stands where it was written, and is brought, too', async (t) => {
+t.test('a late message is sorted by when it was written, and is transferred too', async (t) => {
   const place = world(908)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'one')
@@ -443,7 +445,7 @@ t.test('a text that came late stands where it was written, and is brought, too',
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a message that no memory could keep is left out', async (t) => {
+t.test('skips a message with an invalid position', async (t) => {
   const said = { conversation: '@bob', sender: 'bob', id: bytes(16), sentAtMs: 1, arrivedAtMs: 1 }
   const row = { ...said, key: '', kind: 'text', direction: 'in', text: 'one', place: 1 } as const
   const lines = [messageLine(row), messageLine({ ...row, text: 'two', place: -1 })]
@@ -456,7 +458,7 @@ t.test('a message that no memory could keep is left out', async (t) => {
   )
 })
 
-t.test('a device answers in the conversation in which it was told', async (t) => {
+t.test('acknowledges a part in the conversation in which it was announced', async (t) => {
   const place = world(909)
   const [alice, ...others] = [
     await one(place, 'alice'),
@@ -502,7 +504,7 @@ const earlier = await earlierMessenger()
 const skip = typeof earlier === 'string' ? earlier : false
 
 t.test(
-  'a device with an earlier program is told nothing until it has another one',
+  'announces no transfer to a device with an older client until it is upgraded',
   { skip },
   async (t) => {
     const place = world(903)

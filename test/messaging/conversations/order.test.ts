@@ -1,4 +1,4 @@
-/** Commits that have no place in the order: whoever took one is not left alone with it. */
+/** Tests commits that never got a slot at the sequencer. A member that applied one must not be left alone on a fork. */
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import type { Mail } from '../../../client/messaging/mail/mail.js'
@@ -11,7 +11,7 @@ const hourMs = 3_600_000
 
 const seen = (device: Device, key: string) => device.messenger.conversation(key)?.members.join()
 
-/** Everybody sees everybody else. */
+/** Waits until each device lists all the others as members. */
 async function untilOfOneMind(place: World, devices: readonly Device[], key: string) {
   const names = devices.map(({ name }) => name).sort()
   for (const device of devices) {
@@ -20,7 +20,7 @@ async function untilOfOneMind(place: World, devices: readonly Device[], key: str
   }
 }
 
-/** A group that alice made. */
+/** Sets up a group of four, created by alice. */
 async function four(place: World) {
   const devices: Device[] = []
   for (const name of ['alice', 'bob', 'carol', 'mallory']) devices.push(await one(place, name))
@@ -31,7 +31,7 @@ async function four(place: World) {
   return { alice, bob, carol, mallory, key }
 }
 
-/** Opens a device again, whose mail differs. */
+/** Reopens a device with some methods of its `Mail` replaced. */
 async function openedWith(device: Device, change: (mail: Mail) => Partial<Mail>): Promise<void> {
   await device.messenger.close()
   const mail = device.world.office.mail(device.address, () => true)
@@ -39,7 +39,7 @@ async function openedWith(device: Device, change: (mail: Mail) => Partial<Mail>)
   await device.open()
 }
 
-/** It orders nothing, and tells nobody but these. */
+/** Returns a `Mail` override that bypasses the sequencer and delivers envelopes only to `names`. */
 function lyingTo(names: readonly string[]) {
   return (mail: Mail): Partial<Mail> => ({
     postInOrder: async () => ({ outcome: 'stored' }),
@@ -52,7 +52,7 @@ function lyingTo(names: readonly string[]) {
 
 const unreachable = new ClientError('unreachable', 'The sequencer is away.')
 
-t.test('a commit that one member alone was told of is ordered by it, and told', async (t) => {
+t.test('the only member who received a commit submits it to the sequencer and forwards it', async (t) => {
   const place = world(61)
   const { alice, bob, carol, mallory, key } = await four(place)
   await openedWith(mallory, lyingTo(['bob']))
@@ -69,7 +69,7 @@ t.test('a commit that one member alone was told of is ordered by it, and told', 
   for (const each of [alice, bob, carol, mallory]) await each.messenger.close()
 })
 
-t.test('who took a commit whose place another has goes back, and loses no text', async (t) => {
+t.test('a member who applied a commit that lost its slot rolls back and loses no message', async (t) => {
   const place = world(62)
   const { alice, bob, carol, mallory, key } = await four(place)
   const dave = await one(place, 'dave')
@@ -98,7 +98,7 @@ t.test('who took a commit whose place another has goes back, and loses no text',
   for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
 })
 
-/** Opens a device again that cannot reach the sequencer. @returns what ends that */
+/** Reopens a device so that it cannot reach the sequencer. Returns a function that restores the connection. */
 async function cutFromSequencer(device: Device): Promise<() => void> {
   let isAway = true
   await openedWith(device, (mail) => ({
@@ -113,7 +113,7 @@ async function cutFromSequencer(device: Device): Promise<() => void> {
 }
 
 for (const changes of [2, unprovenMax, unprovenMax + 1]) {
-  t.test(`who has missed ${changes} changes reads on while the sequencer is away`, async (t) => {
+  t.test(`a member who missed ${changes} changes keeps reading while the sequencer is down`, async (t) => {
     const place = world(66)
     const { alice, bob, carol, mallory, key } = await four(place)
     const dave = await one(place, 'dave')
@@ -138,7 +138,7 @@ for (const changes of [2, unprovenMax, unprovenMax + 1]) {
   })
 }
 
-t.test('a commit without a place is undone also when it came after another', async (t) => {
+t.test('rolls back a commit without a slot, also when it followed another unconfirmed one', async (t) => {
   const place = world(67)
   const { alice, bob, carol, mallory, key } = await four(place)
   const dave = await one(place, 'dave')
@@ -160,11 +160,11 @@ t.test('a commit without a place is undone also when it came after another', asy
   for (const each of [alice, bob, carol, dave, erin, mallory]) await each.messenger.close()
 })
 
-t.test('nobody is taken out by a commit that has no place', async (t) => {
+t.test('a commit without a slot removes no member', async (t) => {
   const place = world(63)
   const { alice, bob, carol, mallory, key } = await four(place)
   const dave = await one(place, 'dave')
-  // The place is another's, before bob and mallory hear of it.
+  // Another commit takes the slot before bob and mallory learn of it.
   for (const name of ['bob', 'mallory']) place.office.swallowed.add(name)
   await alice.messenger.invite(key, ['dave'])
   await place.clock.until(() => seen(carol, key) === 'alice,bob,dave,mallory', 'placed')
@@ -179,7 +179,7 @@ t.test('nobody is taken out by a commit that has no place', async (t) => {
   for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
 })
 
-t.test('of two whom the sequencer gave one place, one goes back and tries again', async (t) => {
+t.test('if the sequencer gives one slot to two members, one rolls back and retries', async (t) => {
   const place = world(64)
   const { alice, bob, carol, mallory, key } = await four(place)
   const dave = await one(place, 'dave')
@@ -201,7 +201,7 @@ t.test('of two whom the sequencer gave one place, one goes back and tries again'
     const isThere = async () => (await each.texts(key)).length === all.length
     await place.clock.until(isThere, `all texts at ${each.name}`)
   }
-  // Who of them had taken the one that did not hold depends on whose letters came first.
+  // Which members applied the losing commit depends on whose envelopes arrived first.
   const warnings = all.flatMap((each) => each.warnings())
   t.ok(warnings.length > 0, 'somebody went back')
   t.strictSame(
@@ -211,7 +211,7 @@ t.test('of two whom the sequencer gave one place, one goes back and tries again'
   for (const each of all) await each.messenger.close()
 })
 
-t.test('whoever was away and fetches has followed every change, one after the other', async (t) => {
+t.test('fetching after an absence applies every missed change in order', async (t) => {
   const place = world(65)
   const { alice, bob, carol, mallory, key } = await four(place)
   const dave = await one(place, 'dave')
@@ -234,7 +234,7 @@ t.test('whoever was away and fetches has followed every change, one after the ot
   await place.clock.until(() => isOver, 'fetched')
   t.equal(seen(carol, key), 'alice,bob,dave,erin,mallory')
   t.strictSame(await carol.texts(key), ['Hello all'])
-  // Whoever closes waits for what is on its way.
+  // Let envelopes in flight arrive first, because closing waits for them.
   place.office.faults = noFaults
   await place.clock.pass(10_000)
   for (const each of [alice, bob, carol, dave, erin, mallory]) await each.messenger.close()

@@ -1,16 +1,19 @@
-/** What somebody writes comes to his other devices too, but not at the moment at which the letter leaves. */
+/**
+ * Tests that the sender's other devices get a copy of each message, but not at the moment when it is sent to the
+ * recipient.
+ */
 import t from 'tap'
 import { Device, one, person, register, type World, world } from './people.js'
 
 const minuteMs = 60_000
 
-/** Alice has written to bob before, and nothing is on its way any more. */
+/** Sets up a conversation in which alice has written to bob, with nothing left in flight. */
 async function acquainted(seed: number): Promise<{
   readonly place: World
   readonly laptop: Device
   readonly phone: Device
   readonly bob: Device
-  /** Letters to alice since then. */
+  /** Returns the number of envelopes sent to alice since the setup. */
   readonly copies: () => number
 }> {
   const place = world(seed)
@@ -30,7 +33,7 @@ const isThere = (device: Device, text: string) => async () =>
 const close = (devices: readonly Device[]) =>
   Promise.all(devices.map(({ messenger }) => messenger.close()))
 
-t.test('copies come later, together and in order', async (t) => {
+t.test('copies are delayed, batched and in order', async (t) => {
   const { place, laptop, phone, bob, copies } = await acquainted(61)
   const waits: number[] = []
   for (let round = 0; round < 12; round++) {
@@ -42,7 +45,7 @@ t.test('copies come later, together and in order', async (t) => {
     await place.clock.until(isThere(phone, `${round} c`), 'copies', 41 * minuteMs)
     waits.push(place.clock.nowMs() - writtenAtMs)
     t.strictSame((await phone.texts('@bob')).slice(-3), texts)
-    // Receipts of bob are letters, too.
+    // Let bob's receipts arrive, which are also envelopes to alice.
     await place.clock.pass(60 * minuteMs)
   }
   const late = waits.filter((ms) => ms > minuteMs)
@@ -51,7 +54,7 @@ t.test('copies come later, together and in order', async (t) => {
   await close([laptop, phone, bob])
 })
 
-t.test('whoever looks at another device has them at once', async (t) => {
+t.test('copies arrive immediately when the user turns to another device', async (t) => {
   const { place, laptop, phone, bob, copies } = await acquainted(62)
   await laptop.messenger.send('bob', 'written on the laptop')
   await place.clock.pass(5_000)
@@ -68,7 +71,7 @@ t.test('whoever looks at another device has them at once', async (t) => {
   await close([laptop, phone, bob])
 })
 
-t.test('a program that ends lets them leave within seconds, and a killed one later', async (t) => {
+t.test('flushing sends copies within seconds, and a killed client sends them after its restart', async (t) => {
   const { place, laptop, phone, bob } = await acquainted(63)
   await laptop.messenger.send('bob', 'before the end')
   await laptop.messenger.hurry()
@@ -83,12 +86,12 @@ t.test('a program that ends lets them leave within seconds, and a killed one lat
   await close([laptop, phone, bob])
 })
 
-t.test('a text can be written unread as long as all devices are in the conversation', async (t) => {
+t.test('isCurrentWith() is true only while all devices of the recipient are in the conversation', async (t) => {
   const { place, laptop, phone, bob } = await acquainted(64)
   t.ok(await laptop.messenger.isCurrentWith('bob'))
   const tablet = new Device(place, 'bob')
   register(place, 'bob', [bob, tablet], 2)
-  // As after some minutes.
+  // Wait until the cached lookup has expired.
   await place.clock.pass(11 * minuteMs)
   t.notOk(await laptop.messenger.isCurrentWith('bob'))
   await tablet.open()

@@ -1,4 +1,4 @@
-/** Whom a user accepts, deletes or blocks on one device is accepted, deleted or blocked on the others. */
+/** Tests that accepting, dismissing or blocking a sender on one device applies to the user's other devices too. */
 import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/runtime/limits.js'
 import { defaultTimings } from '../../../client/messaging/runtime/timings.js'
@@ -14,7 +14,7 @@ interface Place {
   readonly eve: Device
 }
 
-/** Eve has written to bob, who has two devices, and nothing is on its way any more. */
+/** Sets up a message request from eve to bob, who has two devices, with nothing left in flight. */
 async function asked(seed: number): Promise<Place> {
   const place = world(seed)
   const [phone, tablet] = await person(place, 'bob', 2)
@@ -32,10 +32,10 @@ async function closeAll(...devices: readonly Device[]): Promise<void> {
   for (const each of devices) await each.messenger.close()
 }
 
-t.test('an answer on the phone accepts on the tablet, which then keeps everything', async (t) => {
+t.test('a reply on the phone accepts the request on the tablet, which then gets all messages', async (t) => {
   const { place, phone, tablet, eve } = await asked(211)
   const long = 'x'.repeat(requestCharactersMax / 20 - 10)
-  // The tablet holds some of them: it does not know yet that they are wanted.
+  // The tablet withholds some of these messages, because it does not know yet that eve is accepted.
   await phone.messenger.send('eve', 'hello')
   for (let i = 0; i < 24; i++) await eve.messenger.send('bob', `${`${i}`.padEnd(8)}${long}`)
   await place.clock.pass(10_000)
@@ -50,7 +50,7 @@ t.test('an answer on the phone accepts on the tablet, which then keeps everythin
   await closeAll(phone, tablet, eve)
 })
 
-t.test('accepted and blocked by a press', async (t) => {
+t.test('accepting and blocking explicitly reach the other device', async (t) => {
   const { place, phone, tablet, eve } = await asked(212)
   const lettersToBob = () =>
     place.office.accepted.filter(({ recipient }) => recipient === 'bob').length
@@ -77,7 +77,7 @@ t.test('accepted and blocked by a press', async (t) => {
   await closeAll(phone, tablet, eve)
 })
 
-t.test('blocked for a moment: the last word counts, whichever comes last', async (t) => {
+t.test('the latest of a block and an unblock wins, whichever arrives last', async (t) => {
   const { place, phone, tablet, eve } = await asked(213)
   await phone.messenger.acceptRequest('@eve')
   await place.clock.pass(hourMs)
@@ -94,7 +94,7 @@ t.test('blocked for a moment: the last word counts, whichever comes last', async
   await closeAll(phone, tablet, eve)
 })
 
-t.test('deleted: what came later stays, as a new request', async (t) => {
+t.test('messages that arrive after a dismissal stay as a new request', async (t) => {
   const { place, phone, tablet, eve } = await asked(214)
   await phone.messenger.dismissRequest('@eve')
   await eve.messenger.send('bob', 'two')
@@ -109,7 +109,7 @@ t.test('deleted: what came later stays, as a new request', async (t) => {
   await closeAll(phone, tablet, eve)
 })
 
-t.test('a group that a stranger made is accepted on both, and declined on both', async (t) => {
+t.test("accepting or declining a stranger's group applies to both devices", async (t) => {
   const { place, phone, tablet, eve } = await asked(215)
   const key = await eve.messenger.createGroup('Walks', ['bob'])
   const other = await eve.messenger.createGroup('Talks', ['bob'])
@@ -132,7 +132,7 @@ t.test('a group that a stranger made is accepted on both, and declined on both',
 })
 
 t.test(
-  'a device that comes later asks about a stranger, too, and hides who is blocked',
+  'a device that is added later also shows requests, and hides blocked senders',
   async (t) => {
     const { place, phone, tablet, eve } = await asked(216)
     const mallory = await one(place, 'mallory')
@@ -146,7 +146,7 @@ t.test(
     register(place, 'bob', [phone, tablet, laptop], 2)
     await laptop.open()
     await phone.messenger.syncDevices()
-    // The phone has deleted the chat with mallory. Her program adds the laptop when it next checks its contacts.
+    // The phone has deleted the chat with mallory. Her client adds the laptop when it next checks its contacts.
     await place.clock.pass(defaultTimings.contactCheckMs + hourMs)
     t.strictSame(standings(phone, tablet, laptop), ['request', 'request', 'request'])
     t.equal(laptop.messenger.conversation(group)?.standing, 'request')

@@ -1,4 +1,4 @@
-/** A messenger in a page's home goes on after many hundreds of letters. */
+/** Tests that a messenger with browser storage keeps working after hundreds of envelopes. */
 import t from 'tap'
 import 'fake-indexeddb/auto'
 import { openPageDatabase } from '../../../client/library/page/database.js'
@@ -6,7 +6,7 @@ import { pageMessages } from '../../../client/library/page/messages.js'
 import { pageVault } from '../../../client/library/page/sealing.js'
 import { one, world } from './people.js'
 
-t.test('a page takes some 600 letters, and the next one', async (t) => {
+t.test('a page processes about 600 envelopes and still receives the next one', async (t) => {
   const place = world(600)
   const database = await openPageDatabase(indexedDB, t.name)
   t.teardown(() => database.close())

@@ -1,9 +1,9 @@
-/** Two people: what they write arrives once, and its state is true. */
+/** Tests direct conversations: each message arrives once, and its delivery state is accurate. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { one, person, world } from './people.js'
 
-t.test('a text to a name arrives, and its receipt comes back', async (t) => {
+t.test('a message arrives, and its receipt comes back', async (t) => {
   const place = world(1)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -27,14 +27,14 @@ t.test('a text to a name arrives, and its receipt comes back', async (t) => {
   await bob.messenger.close()
 })
 
-t.test('a text that is written again with the same id is there once', async (t) => {
+t.test('a message that is sent again with the same id appears once', async (t) => {
   const place = world(3)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
   const [id, other] = ['a1'.repeat(16), 'b2'.repeat(16)]
   const first = await alice.messenger.send('bob', 'nine', { id })
   matches(t, first, { id, text: 'nine' })
-  // It does not know whether that was saved.
+  // After a crash, the caller does not know whether the message was saved.
   alice.kill()
   await alice.open()
   matches(t, await alice.messenger.send('bob', 'nine', { id: other }), { id: other })
@@ -54,7 +54,7 @@ t.test('a text that is written again with the same id is there once', async (t) 
   await bob.messenger.close()
 })
 
-t.test('two devices of a name make a conversation anew at once, and both read on', async (t) => {
+t.test('two devices of a name recreate a conversation concurrently, and both keep receiving', async (t) => {
   for (const seed of [180, 183]) {
     const place = world(seed)
     const [phone, tablet] = await person(place, 'alice', 2)

@@ -1,4 +1,4 @@
-/** People with devices, each device with a messenger that can be killed at any step and opened again. */
+/** Fixture of simulated users. Each of their devices has a messenger that can be killed at any step and reopened. */
 
 import { hpkeOpener } from '../../../client/core/hpke.js'
 import type { Clock } from '../../../client/core/ports.js'
@@ -34,7 +34,7 @@ export function world(seed: number): World {
   return { clock, source, random: source.bytes, office: new PostOffice(clock, seed + 1) }
 }
 
-/** When a commit of the memory is cut off: before it is durable, or just after. */
+/** A planned crash at the store commit number `afterCommits`: just after it if `isDurable`, otherwise just before. */
 export type Cut = { readonly afterCommits: number; readonly isDurable: boolean }
 
 export class Device {
@@ -45,7 +45,7 @@ export class Device {
   commits = 0
   cut: Cut | undefined
   options: Partial<MessengerOptions> = {}
-  /** Of another version, perhaps. */
+  /** The function that opens the messenger. Replace it to run a released version. */
   program: typeof openMessenger = openMessenger
   readonly #privateKey: Uint8Array
   #messenger: Messenger | undefined
@@ -74,7 +74,7 @@ export class Device {
     return this.#messenger
   }
 
-  /** What a new life of the device is opened with. */
+  /** Begins a new run of the device, and returns the options for its messenger. */
   begin(): MessengerOptions {
     const life = { isAlive: true }
     this.#life = life
@@ -100,7 +100,7 @@ export class Device {
     }
   }
 
-  /** Nothing of the process goes on, and nothing is told. */
+  /** Simulates a crash: timers, writes and deliveries stop, and nothing is shut down. */
   kill(): void {
     this.#life.isAlive = false
     this.world.office.hangUp(this.name, this.signer.publicKey)
@@ -150,7 +150,7 @@ function mortalClock(clock: Clock, life: { isAlive: boolean }): Clock {
   }
 }
 
-/** Registers a name with so many devices, and opens them all. */
+/** Registers a name with the given number of devices, and opens them all. */
 export async function person(world: World, name: string, devices = 1): Promise<Device[]> {
   const all = Array.from({ length: devices }, () => new Device(world, name))
   register(world, name, all, 1)
@@ -181,7 +181,7 @@ export async function one(world: World, name: string): Promise<Device> {
   return device
 }
 
-/** Who was cut off comes back, and says again what it had not written down. */
+/** Sends `text` to a conversation. If the device crashes, reopens it and sends again unless the message was saved. */
 export async function sayUntilSaid(device: Device, to: string, text: string): Promise<void> {
   for (;;) {
     if (!device.isAlive) await reopened(device)
@@ -199,7 +199,7 @@ export async function reopened(device: Device): Promise<void> {
   while (!device.isAlive) await device.open().catch(() => undefined)
 }
 
-/** Texts whose key says who wrote them, each with how often it is there. */
+/** Counts how often each text occurs. */
 export function counted(texts: readonly string[]): Record<string, number> {
   const counts: Record<string, number> = {}
   for (const text of texts) counts[text] = (counts[text] ?? 0) + 1

@@ -1,6 +1,6 @@
 /**
- * A post office that stands for all nodes: mailboxes, key packages, the order of commits; and a mixnet that loses,
- * delays, repeats and reorders. It implements the port of `mail.ts` as its documentation has it.
+ * A fake that stands in for all nodes (mailboxes, key packages, the order of commits) and for a mixnet that loses,
+ * delays, duplicates and reorders. It implements the interface in `mail.ts` as documented there.
  */
 import { ClientError } from '../../../client/core/errors.js'
 import { RememberedNames } from '../../../client/messaging/mail/addressees.js'
@@ -27,11 +27,11 @@ import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { VirtualClock } from './virtual-clock.js'
 
 export interface Faults {
-  /** Of requests and of answers, each: 0 to 1. */
+  /** The probability, from 0 to 1, that a request is lost. It applies separately to the response. */
   readonly loss: number
-  /** Of deliveries that come twice. */
+  /** The probability that an envelope is delivered twice. */
   readonly repeat: number
-  /** Of deliveries that others overtake. */
+  /** The probability that an envelope is overtaken by later ones. */
   readonly reorder: number
   readonly delayMsMax: number
 }
@@ -41,10 +41,10 @@ export const noFaults: Faults = { loss: 0, repeat: 0, reorder: 0, delayMsMax: 0 
 interface Stored {
   readonly letter: Letter
   readonly storedAtMs: number
-  /** Devices that have not fetched it. */
+  /** The devices that have not fetched the envelope yet. */
   readonly waitingFor: Set<string>
   isFetched: boolean
-  /** Whoever it waited for is no device of the name any more. */
+  /** True if the name no longer lists the devices that the envelope was waiting for. */
   isDropped?: boolean
 }
 
@@ -56,7 +56,7 @@ interface Published {
 interface Line {
   readonly take: TakeEnvelope
   isOpen: boolean
-  /** There is something to deliver. */
+  /** Wakes the delivery loop when an envelope is waiting. */
   wake: () => void
   readonly onRead: MailboxOptions['onRead']
   readAtMs?: number
@@ -64,37 +64,39 @@ interface Line {
 
 const dayMs = 86_400_000
 const retentionMs = 14 * dayMs
-/** For so long it is known that a letter has expired. */
+/** How long nodes remember that an envelope has expired. */
 const expiredKnownMs = 7 * dayMs
-/** One-time key packages of a device. */
+/** The number of one-time key packages that a device publishes. */
 const packagesFull = 3
 
 export class PostOffice {
   faults: Faults = noFaults
-  /** Letters whose envelope a home node stored, in order. */
+  /** The envelopes that home nodes have stored, in order. */
   readonly accepted: Letter[] = []
-  /** How often somebody asked a mailbox for what is there. */
+  /** How often clients have fetched their mailboxes. */
   fetches = 0
   readonly direct = new Map<string, TakeEnvelope>()
-  /** Nodes are asked to relay, and say queued, for these names. */
+  /** Names whose envelopes wait at a relay, which answers `queued`. */
   readonly relayed = new Set<string>()
-  /** Names whose letters get lost although their home said that it has them. */
+  /** Names whose envelopes are lost although their home node reports them as stored. */
   readonly swallowed = new Set<string>()
-  /** Names whose node answers nobody who wants a place in an order, or asks what became of a letter. */
+  /** Names whose home node answers neither requests for a commit slot nor status queries. */
   readonly silent = new Set<string>()
-  /** How far the clock of the home nodes is ahead when they say that all was read. */
+  /** How far the home nodes' clock is ahead when they report that a mailbox has been read. */
   aheadMs = 0
-  /** How long a place in an order is known after its commit was stored: nodes of `2cf1d87` forget it with the letter. */
+  /**
+   * How long a commit slot is remembered after its commit was stored. Nodes of `2cf1d87` forget it with the envelope.
+   */
   placesKnownMs = retentionMs
-  /** Nodes tell nothing of places for names that have left them, like those of `2cf1d87`. */
+  /** If true, nodes do not report the commit slots of names that have left them, like nodes of `2cf1d87`. */
   areMovesForgotten = false
-  /** Names whose program takes letters and does nothing with them. */
+  /** Names whose clients fetch envelopes and then discard them. */
   readonly dropped = new Set<string>()
   /** How far the nodes' clock is ahead when key packages are published. */
   publishingAheadMs = 0
-  /** What names give their contacts. */
+  /** The contact tokens of each name. */
   readonly words = new Map<string, readonly ContactWord[]>()
-  /** Names to which too many letters come that fit their word. */
+  /** Names that are flooded with envelopes that match their contact token. */
   readonly flooded = new Set<string>()
   readonly #names = new Map<string, Addressee>()
   readonly #lookups = new Map<string, number>()
@@ -124,7 +126,7 @@ export class PostOffice {
     return this.#isDown
   }
 
-  /** Nothing goes in or out, and every mailbox sees it at once. */
+  /** Switches all traffic off or on. Every mailbox notices the change immediately. */
   set isDown(isDown: boolean) {
     this.#isDown = isDown
     for (const listener of this.#homesWatched) listener()
@@ -155,7 +157,7 @@ export class PostOffice {
     return addressee
   }
 
-  /** How often somebody asked who holds a name. */
+  /** Returns how often `name` has been looked up. */
   lookups(name: string): number {
     return this.#lookups.get(name) ?? 0
   }
@@ -164,7 +166,10 @@ export class PostOffice {
     return this.#queues.get(queueOf(name, device))?.length ?? 0
   }
 
-  /** @param isAlive false: whoever asks has ended, and hears nothing more */
+  /**
+   * Returns the `Mail` of one device.
+   * @param isAlive Returns false once the device has crashed, after which it gets no more responses.
+   */
   mail(address: string, isAlive: () => boolean): Mail {
     const asked = async <Result>(work: () => Result): Promise<Result> => {
       await this.#travel(isAlive)
@@ -276,14 +281,14 @@ export class PostOffice {
     return { kind: 'contact-words', words, isFlooded: this.flooded.has(name) }
   }
 
-  /** Whether the recipient's home node knows by a letter that it comes from a contact. */
+  /** Returns whether the recipient's home node recognises the envelope as coming from a contact. */
   isByContact({ recipient, messageId, receiptHash }: Letter): boolean {
     return (this.words.get(recipient) ?? []).some(({ word }) =>
       equalBytes(contactMessageId(word, recipient, receiptHash), messageId),
     )
   }
 
-  /** Fills the device's key packages up, as a mailbox does. */
+  /** Tops up the device's key packages, as a real mailbox does. */
   async #supply(key: string, keyPackages: MailboxOptions['keyPackages']): Promise<void> {
     const live = (this.#packages.get(key) ?? []).filter(({ untilMs }) => untilMs > this.nowMs)
     const untilMs = this.nowMs + this.publishingAheadMs + keyPackages.lifetimeSeconds * 1_000
@@ -296,12 +301,12 @@ export class PostOffice {
     await keyPackages.notePublished?.(new Uint8Array(32), lastResort)
   }
 
-  /** The nodes' time, which nobody's wrong clock changes. */
+  /** The nodes' time, which a client's wrong clock does not affect. */
   get nowMs(): number {
     return this.clock.elapsedMs()
   }
 
-  /** What is still known of a letter; nodes forget it when its time is over. */
+  /** Returns the record of an envelope, or undefined once nodes have forgotten it. */
   #known(key: string): Stored | undefined {
     const stored = this.#stored.get(key)
     if (stored === undefined) return undefined
@@ -310,18 +315,18 @@ export class PostOffice {
     return this.nowMs > stored.storedAtMs + knownMs ? undefined : stored
   }
 
-  /** What waits for a device is delivered the other way round. */
+  /** Reverses the order of the envelopes that wait for a device. */
   turnAround(name: string, device: Uint8Array): void {
     this.#queues.get(queueOf(name, device))?.reverse()
   }
 
-  /** The process at the other end has ended. */
+  /** Closes the mailbox connection of a device whose process has ended. */
   hangUp(name: string, device: Uint8Array): void {
     const line = this.#lines.get(queueOf(name, device))
     if (line) line.isOpen = false
   }
 
-  /** What waits for relay reaches the mailboxes. */
+  /** Moves the envelopes that wait at relays into their mailboxes. */
   relay(): void {
     for (const [key, letter] of this.#relays) {
       this.#relays.delete(key)
@@ -329,7 +334,7 @@ export class PostOffice {
     }
   }
 
-  /** A device without memory publishes new ones. */
+  /** Discards the one-time key packages of a name, so that a device which has lost its store publishes new ones. */
   loseKeyPackages(name: string): void {
     for (const queue of [...this.#packages.keys()]) {
       if (queue.startsWith(`${name}/`)) this.#packages.delete(queue)
@@ -398,7 +403,10 @@ export class PostOffice {
     throw new ClientError('refused', sentence, { refusal })
   }
 
-  /** Each node knows the places that it has given, also when it is no home of the name any more. */
+  /**
+   * Claims a commit slot. Each node remembers the slots that it has assigned, even when it is no longer a home node of
+   * the name.
+   */
   #postInOrder(letter: Letter, { group, epoch }: CommitOrder, node: Uint8Array) {
     const place = `${bytesToHex(node)}/${bytesToHex(group)}/${epoch}`
     const winner = this.#winnerOf(place)
@@ -413,7 +421,10 @@ export class PostOffice {
     return { outcome: 'stored' } as const
   }
 
-  /** Who has a place, as long as that is known. @throws ClientError `refused`: somebody, whose letter is gone */
+  /**
+   * Returns the envelope that won a commit slot, as long as the slot is remembered.
+   * @throws ClientError `refused` if the slot is taken but its envelope is gone.
+   */
   #winnerOf(place: string): Letter | undefined {
     const key = this.#places.get(place)
     const stored = key === undefined ? undefined : this.#stored.get(key)
@@ -427,7 +438,10 @@ export class PostOffice {
     throw new ClientError('refused', sentence, { refusal })
   }
 
-  /** Delivers one after the other, as long as the line is open; what is not taken comes again. */
+  /**
+   * Delivers envelopes one by one while the connection is open. An envelope that is not acknowledged is delivered
+   * again.
+   */
   async #serve(key: string, line: Line): Promise<void> {
     while (line.isOpen) {
       const letterId = this.isDown ? undefined : this.#queues.get(key)?.[0]
@@ -455,7 +469,7 @@ export class PostOffice {
         await this.clock.sleep(1_000)
         continue
       }
-      // An acknowledgement that is lost lets the envelope come again.
+      // If the acknowledgement is lost, the envelope is delivered again.
       if (!line.isOpen || this.#random() < this.faults.loss) continue
       stored.isFetched = true
       stored.waitingFor.delete(key.slice(key.indexOf('/') + 1))

@@ -1,4 +1,4 @@
-/** A display name and a picture: for people whom one writes to, and nobody else. */
+/** Tests that a display name and a picture reach only the contacts that the user writes to. */
 import t from 'tap'
 import { barePicture } from '../../../client/messaging/content/profile-picture.js'
 import { matches } from '../../support/matches.js'
@@ -21,7 +21,7 @@ async function closeAll(...devices: readonly Device[]): Promise<void> {
   for (const each of devices) await each.messenger.close()
 }
 
-t.test('it comes with the next text, once for each change', async (t) => {
+t.test('a profile is sent with the next message, once per change', async (t) => {
   const place = world(401)
   const { clock } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -67,7 +67,7 @@ t.test('it comes with the next text, once for each change', async (t) => {
   await closeAll(alice, bob)
 })
 
-t.test('a stranger who is not answered gets nothing, nor does a group', async (t) => {
+t.test('no profile goes to an unanswered stranger or to a group', async (t) => {
   const place = world(402)
   const { clock } = place
   const [alice, eve, carol] = [
@@ -97,7 +97,7 @@ t.test('a stranger who is not answered gets nothing, nor does a group', async (t
 })
 
 t.test(
-  'two devices that set it at one moment end alike, and one that was away learns it',
+  'concurrent changes on two devices converge, and an offline device catches up',
   async (t) => {
     const place = world(403)
     const { clock, office } = place
@@ -147,7 +147,7 @@ t.test(
   },
 )
 
-t.test('what came from somebody goes when he is blocked, and comes back', async (t) => {
+t.test('blocking a contact deletes its profile, and unblocking fetches it again', async (t) => {
   const place = world(404)
   const { clock } = place
   const [alice, eve] = [await one(place, 'alice'), await one(place, 'eve')]
@@ -171,7 +171,7 @@ t.test('what came from somebody goes when he is blocked, and comes back', async 
   await closeAll(alice, eve)
 })
 
-t.test('somebody who is blocked gets no new name or picture, also on request', async (t) => {
+t.test('a blocked contact gets no new name or picture, even on request', async (t) => {
   const place = world(408)
   const { clock } = place
   const [alice, eve] = [await one(place, 'alice'), await one(place, 'eve')]
@@ -183,7 +183,7 @@ t.test('somebody who is blocked gets no new name or picture, also on request', a
   t.strictSame(shown(eve), [{ name: 'alice', displayName: 'Alice Bell' }])
   await alice.messenger.block('eve')
   await alice.messenger.setProfile({ displayName: 'Alice Stone', picture })
-  // Her program asks for what it has removed.
+  // Blocking and unblocking makes eve's client request the profile that it has removed.
   await eve.messenger.block('alice')
   await eve.messenger.unblock('alice')
   await clock.pass(dayMs)
@@ -195,7 +195,7 @@ t.test('somebody who is blocked gets no new name or picture, also on request', a
   await closeAll(alice, eve)
 })
 
-t.test('nobody passes for another contact', async (t) => {
+t.test('a display name cannot impersonate another contact', async (t) => {
   const place = world(405)
   const { clock } = place
   const [alice, bob, eve] = [
@@ -228,7 +228,7 @@ t.test('nobody passes for another contact', async (t) => {
   await closeAll(alice, bob, eve)
 })
 
-t.test('whoever takes a name does not get the face of its former holder', async (t) => {
+t.test("a new holder of a name does not inherit the former holder's profile", async (t) => {
   const place = world(407)
   const { clock } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -248,7 +248,7 @@ t.test('whoever takes a name does not get the face of its former holder', async 
   await closeAll(alice, bob)
 })
 
-t.test('an earlier program gets none', async (t) => {
+t.test('an older client gets no profile', async (t) => {
   const place = world(406)
   const { clock } = place
   const alice = await one(place, 'alice')

@@ -1,4 +1,4 @@
-/** Conversations that somebody archives or deletes: what others write later brings them back, and nothing of before. */
+/** Tests archived and deleted conversations. A new message brings them back, but deleted messages stay deleted. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { type Device, one, person, type World, world } from './people.js'
@@ -6,7 +6,7 @@ import { type Device, one, person, type World, world } from './people.js'
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
-/** Bob, who has two devices, and carol have written to each other. */
+/** Sets up a conversation in which bob, who has two devices, and carol have both written. */
 async function friends(seed: number) {
   const place = world(seed)
   const [phone, laptop] = await person(place, 'bob', 2)
@@ -21,7 +21,7 @@ async function friends(seed: number) {
 
 const keys = ({ messenger }: Device) => messenger.conversations().map(({ key }) => key)
 
-/** Everything that a device remembers of what was said. */
+/** Returns all rows that may hold message content, as one string. */
 async function remembered({ memory }: Device): Promise<string> {
   const tables = ['history', 'news', 'drafts', 'outbox', 'seen', 'files'] as const
   const rows = await Promise.all(tables.map((table) => memory.all(table)))
@@ -34,7 +34,7 @@ async function closeAll({ clock }: World, ...devices: readonly Device[]): Promis
   await clock.settle()
 }
 
-t.test('an archived conversation comes back with the next text, unless it stays', async (t) => {
+t.test('an archived conversation returns with the next message, unless it is archived permanently', async (t) => {
   const { place, phone, laptop, carol } = await friends(411)
   const isArchived = () => phone.messenger.conversation('@carol')?.isArchived
   await phone.messenger.archive('@carol', 'until-text')
@@ -67,9 +67,9 @@ t.test('an archived conversation comes back with the next text, unless it stays'
   await closeAll(place, phone, laptop, carol)
 })
 
-t.test('a deleted one is gone on all devices, and opens anew', async (t) => {
+t.test('a deleted conversation is gone on all devices, and can be started again', async (t) => {
   const { place, phone, laptop, carol } = await friends(412)
-  // The copy for the phone is still on its way.
+  // The copy of this message is still on its way to the phone.
   await laptop.messenger.send('carol', 'one more secret')
   place.office.isDown = true
   await phone.messenger.send('carol', 'the last secret')
@@ -106,11 +106,11 @@ t.test('a deleted one is gone on all devices, and opens anew', async (t) => {
   await closeAll(place, phone, laptop, carol)
 })
 
-t.test('what was said again, or had not come yet', async (t) => {
+t.test('both devices agree about messages that are resent or in transit during a deletion', async (t) => {
   const { place, phone, laptop, carol } = await friends(413)
   await carol.messenger.send('bob', 'heard')
   await place.clock.pass(1_000)
-  // Carol never gets the receipt, and says it again.
+  // Carol never gets the receipt, so she resends the message.
   place.office.dropped.add('carol')
   await place.clock.pass(2 * hourMs)
   place.office.dropped.delete('carol')
@@ -129,7 +129,7 @@ t.test('what was said again, or had not come yet', async (t) => {
   await closeAll(place, phone, laptop, carol)
 })
 
-t.test('an edit brings no deleted text back, however old that is', async (t) => {
+t.test('an edit does not bring back a deleted message, however old', async (t) => {
   const { place, phone, laptop, carol } = await friends(419)
   const key = (await carol.messenger.history('@bob')).find((one) => one.sender === 'carol')?.key
   await place.clock.pass(31 * dayMs)
@@ -144,7 +144,7 @@ t.test('an edit brings no deleted text back, however old that is', async (t) => 
   await closeAll(place, phone, laptop, carol)
 })
 
-t.test('of a deleted group nothing remains, and the others see who left', async (t) => {
+t.test('a deleted group leaves nothing behind, and the others see that the user left', async (t) => {
   const { place, phone, laptop, carol } = await friends(414)
   const key = await carol.messenger.createGroup('Walks', ['bob'])
   await carol.messenger.sendGroup(key, 'a secret path')

@@ -1,7 +1,8 @@
 /**
- * A seeded world of six people, two of them with two devices, who write to each other and in groups over a mixnet
- * that loses, repeats and reorders, while their devices end and begin again at any commit. They react to texts, edit and delete
- * them, too. At the end each text is at each device that it was for, once, the same everywhere, and its sender knows.
+ * A seeded random test with six users, two of whom have two devices. They exchange direct and group messages over a
+ * mixnet that loses, duplicates and reorders, while devices crash and restart at arbitrary store commits. They also
+ * react to, edit and delete messages. In the end each message must be on each recipient device exactly once and
+ * identical everywhere, and its sender must know that it was delivered.
  */
 import t from 'tap'
 import type { Message } from '../../../client/messaging/events.js'
@@ -51,7 +52,7 @@ class Town {
     this.groups.push(await bob.messenger.createGroup('Books', ['dave', 'erin', 'alice']))
   }
 
-  /** Somebody does something, and somebody may be cut off at one of the next commits. */
+  /** Has a random device send a message, and may schedule a crash at one of a device's next store commits. */
   async live(): Promise<void> {
     const device = this.pick(this.devices)
     const text = `${device.name} ${++this.#texts}`
@@ -69,7 +70,7 @@ class Town {
     }
   }
 
-  /** Reacts to one of the last texts somewhere, or changes it if it is the device's own. */
+  /** Has a random device react to a recent message, or edit or delete it if it is its own. */
   async amend(): Promise<void> {
     const device = this.pick(this.devices)
     if (!device.isAlive) await reopened(device)
@@ -90,7 +91,7 @@ class Town {
     }
   }
 
-  /** Texts that are not the same at all devices that have them. */
+  /** Returns the messages that differ between the devices that have them. */
   async differences(): Promise<string[]> {
     const views = new Map<string, Set<string>>()
     for (const device of this.devices) {
@@ -106,7 +107,7 @@ class Town {
     return [...views.values()].filter(({ size }) => size > 1).map((all) => [...all].join(' or '))
   }
 
-  /** The node that has ordered her group is no home of hers any more. */
+  /** Moves alice to other home nodes, away from the sequencer of her group. */
   moveAlice(): void {
     const { office } = this.place
     const { sequence, ...before } = office.registered('alice')
@@ -114,7 +115,7 @@ class Town {
     office.register({ ...before, sequence: sequence + 1, homeNodes })
   }
 
-  /** Two members at once bring others in: one commit loses its place. */
+  /** Has two members invite guests concurrently, so that one commit loses its slot. */
   async inviteTwice(): Promise<void> {
     const [walks = ''] = this.groups
     for (const [name, guest] of [
@@ -165,7 +166,7 @@ class Town {
       for (const [text, count] of Object.entries(counted(messages.map((one) => one.text)))) {
         if (count > 1) faults.push(`'${text}' is ${count} times at ${device.name}`)
       }
-      // What other devices of one's own wrote is theirs to watch.
+      // Messages from the user's other devices are the responsibility of those devices.
       for (const message of messages.filter((one) => one.direction === 'out')) {
         const isFor = (one: Device) =>
           one.name === device.name || message.deliveries?.[one.name] !== undefined
@@ -178,7 +179,7 @@ class Town {
     return faults
   }
 
-  /** Texts that their own device does not know delivered to everybody. */
+  /** Returns the messages that the sending device does not see as delivered to all recipients. */
   async undelivered(): Promise<string[]> {
     const open: string[] = []
     for (const device of this.devices) {
@@ -199,7 +200,7 @@ class Town {
 }
 
 for (const seed of [11]) {
-  t.test(`seed ${seed}: every text exactly once, states true, groups of one mind`, async (t) => {
+  t.test(`seed ${seed}: every message arrives exactly once, states are accurate, and groups agree`, async (t) => {
     const place = world(seed)
     const town = new Town(place)
     await town.settle()
@@ -222,14 +223,14 @@ for (const seed of [11]) {
     for (const device of town.devices) device.cut = undefined
     await town.revive()
     await place.clock.pass(3_600_000)
-    // The last word of each in every group: whoever diverged would not hear it.
+    // Each member sends a last message to each group. A device on a forked state would not receive it.
     for (const group of town.groups) {
       for (const device of town.devices) {
         if (await town.isIn(device, group))
           await sayUntilSaid(device, group, `last of ${device.address} in ${group}`)
       }
     }
-    // Copies for one's own devices come later than the word of a node that all others have it.
+    // Copies for the sender's own devices arrive after a node has reported delivery to all others, so wait for both.
     const isCalm = async () =>
       (await town.undelivered()).length === 0 &&
       (await town.faults()).length === 0 &&

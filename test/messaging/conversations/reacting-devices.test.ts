@@ -1,4 +1,4 @@
-/** Programs learn of each other who knows reactions, edits and files, also where no group says so. */
+/** Tests how clients learn which devices support reactions, edits and files when the group's leaves do not show it. */
 import t from 'tap'
 import { hasKey } from '../../../client/messaging/groups/group-states.js'
 import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
@@ -13,7 +13,7 @@ async function knows(device: Device, other: Device): Promise<boolean> {
   return hasKey(reactingDevices, other.signer.publicKey)
 }
 
-t.test('a receipt tells it, and a device that is gone is forgotten', async (t) => {
+t.test('a receipt signals support, and a removed device is forgotten', async (t) => {
   const place = world(301)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -23,7 +23,7 @@ t.test('a receipt tells it, and a device that is gone is forgotten', async (t) =
   await clock.pass(2 * hourMs)
   t.strictSame(await bob.texts('@alice'), ['one'])
   t.notOk(await knows(alice, bob), 'his program says nothing of it')
-  // No leaf can be renewed.
+  // Silence the sequencer, so that no leaf can be updated.
   office.silent.add('alice')
   await update(bob)
   await alice.messenger.send('bob', 'two')
@@ -41,7 +41,7 @@ t.test('a receipt tells it, and a device that is gone is forgotten', async (t) =
   for (const each of [alice, phone]) await each.messenger.close()
 })
 
-t.test('devices of one name tell each other, once in a while', async (t) => {
+t.test('devices of one name signal support to each other, but only occasionally', async (t) => {
   const place = world(302)
   const { clock, office } = place
   const [laptop, phone] = await earlierPerson(place, 'alice', earlier, 2)
@@ -50,7 +50,7 @@ t.test('devices of one name tell each other, once in a while', async (t) => {
   await bob.messenger.send('alice', 'one')
   await clock.pass(2 * hourMs)
   t.strictSame(await phone.texts('@bob'), ['one'])
-  // No leaf can be renewed.
+  // Silence the sequencer, so that no leaf can be updated.
   office.silent.add('bob')
   for (const each of [phone, laptop]) await update(each)
   const toAlice = () => office.accepted.filter(({ recipient }) => recipient === 'alice').length

@@ -1,4 +1,7 @@
-/** An emoji to a text: one of each name, the same for everybody, and nothing for who could not show it. */
+/**
+ * Tests reactions: each name has at most one per message, all devices agree, and clients that cannot show them get
+ * none.
+ */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
@@ -19,7 +22,7 @@ async function reactionsTo(device: Device, conversation: string, text: string) {
   return reactions.map(({ name, emoji }) => `${name} ${emoji}`)
 }
 
-t.test('a reaction comes to all devices, is changed and taken back', async (t) => {
+t.test('a reaction reaches all devices, and can be changed and withdrawn', async (t) => {
   const place = world(311)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -28,7 +31,8 @@ t.test('a reaction comes to all devices, is changed and taken back', async (t) =
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
   await laptop.messenger.acceptRequest('@alice')
-  // Bob's first leaf updates leave in this time, and alice's next text confirms them. They are not counted below.
+  // Bob's first leaf updates are sent during this hour, and alice's next message confirms them. They are not counted
+  // below.
   await clock.pass(hourMs)
   await alice.messenger.send('bob', 'At five?')
   await clock.pass(hourMs)
@@ -69,7 +73,7 @@ t.test('a reaction comes to all devices, is changed and taken back', async (t) =
 })
 
 t.test(
-  'a reaction is said again until it is confirmed, and may come before its text',
+  'a reaction is resent until it is confirmed, and may arrive before its message',
   async (t) => {
     const place = world(312)
     const { clock, office } = place
@@ -113,7 +117,7 @@ t.test('a reaction and a deletion wait until a new key is accepted', async (t) =
   await clock.pass(hourMs)
   const ownerKey = new Uint8Array(33).fill(3)
   office.register({ ...office.registered('bob'), sequence: 2, ownerKey })
-  // Nobody has told alice yet.
+  // Alice has not learned of the key change yet.
   await alice.messenger.react((await textOf(alice, '@bob', 'Both!')).key, '🎉')
   await alice.messenger.deleteForAll((await textOf(alice, '@bob', 'Coffee?')).key)
   await clock.pass(7 * hourMs)
@@ -127,7 +131,7 @@ t.test('a reaction and a deletion wait until a new key is accepted', async (t) =
   for (const device of [alice, bob]) await device.messenger.close()
 })
 
-t.test('an earlier program gets none', async (t) => {
+t.test('an older client gets no reactions', async (t) => {
   const place = world(313)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -136,7 +140,7 @@ t.test('an earlier program gets none', async (t) => {
   const group = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
   await clock.pass(hourMs)
   for (const device of [bob, carol]) await device.messenger.acceptRequest(group)
-  // Bob's first leaf update leaves in this time, and alice's text confirms it.
+  // Bob's first leaf update is sent during this hour, and alice's message confirms it.
   await clock.pass(hourMs)
   await alice.messenger.sendGroup(group, 'Tea?')
   await clock.pass(hourMs)

@@ -1,4 +1,4 @@
-/** A disappearing message that was read on one device disappears from the reader's other devices, too. */
+/** Tests that a disappearing message that was read on one device also disappears from the reader's other devices. */
 import t from 'tap'
 import { readIdOf } from '../../../client/messaging/conversations/read-receipts.js'
 import { earlierMessenger } from './earlier-messenger.js'
@@ -8,7 +8,7 @@ const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
 
-/** Alice has two devices. In her chat with bob, messages disappear after a day. */
+/** Sets up a chat between bob and alice, who has two devices, in which messages disappear after a day. */
 async function friends(seed: number, laptopProgram?: Device['program']) {
   const place = world(seed)
   const bob = await one(place, 'bob')
@@ -36,9 +36,9 @@ async function closeAll({ clock }: World, ...devices: readonly Device[]): Promis
   await clock.settle()
 }
 
-t.test('only what was read disappears, and no sooner than its timer allows', async (t) => {
+t.test('only read messages disappear, and no sooner than their timer allows', async (t) => {
   const { place, clock, bob, phone, laptop } = await friends(441)
-  // More than one receipt can list, and more than one page of history.
+  // Send more messages than one receipt can list, and than one page of history holds.
   const codes = Array.from({ length: 70 }, (_, i) => `code ${i}`)
   for (const text of ['unread', ...codes]) await bob.messenger.send('alice', text)
   await clock.pass(dayMs)
@@ -50,7 +50,7 @@ t.test('only what was read disappears, and no sooner than its timer allows', asy
   await closeAll(place, bob, phone, laptop)
 })
 
-t.test('the receipt goes to the reader alone, and leaves before the program ends', async (t) => {
+t.test("the receipt goes only to the reader's own name, and is sent before the client closes", async (t) => {
   const { place, clock, bob, phone, laptop } = await friends(442)
   await bob.messenger.send('alice', 'code')
   await clock.pass(2 * hourMs)

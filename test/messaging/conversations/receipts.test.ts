@@ -1,4 +1,7 @@
-/** Receipts wait, so that times tell little; until one comes, a home node says whether a text was fetched. */
+/**
+ * Tests receipts, which are delayed to resist timing analysis. Until one arrives, the home node reports whether a
+ * message was fetched.
+ */
 import t from 'tap'
 import { randomDelayMs } from '../../../client/messaging/runtime/timings.js'
 import type { Delivery } from '../../../client/messaging/store/message-store.js'
@@ -15,7 +18,7 @@ async function lastDelivery(device: Device): Promise<Delivery | undefined> {
   return message?.deliveries?.bob
 }
 
-t.test('delays are random, and as long as they should be on average', async (t) => {
+t.test('delays are random and have the configured mean', async (t) => {
   const { bytes } = seededRandom(1)
   const delays = Array.from({ length: 10_000 }, () => randomDelayMs(10 * minuteMs, bytes))
   const averageMs = delays.reduce((sum, one) => sum + one, 0) / delays.length
@@ -25,7 +28,7 @@ t.test('delays are random, and as long as they should be on average', async (t) 
   t.equal(randomDelayMs(0, bytes), 0)
 })
 
-t.test('a home node says at once that a text was fetched, its reader later', async (t) => {
+t.test('the home node reports a fetched message at once, and the receipt follows later', async (t) => {
   const place = world(41)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -44,7 +47,7 @@ t.test('a home node says at once that a text was fetched, its reader later', asy
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('whoever wants receipts at once has them sent at once', async (t) => {
+t.test('sends receipts immediately if the delay is set to zero', async (t) => {
   const place = world(42)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -61,7 +64,7 @@ t.test('whoever wants receipts at once has them sent at once', async (t) => {
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('who looks at a conversation asks what became of its texts', async (t) => {
+t.test('viewing a conversation queries the state of its messages', async (t) => {
   const place = world(43)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -79,16 +82,16 @@ t.test('who looks at a conversation asks what became of its texts', async (t) =>
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a receipt of a member writes its keys and states, and not the whole group', async (t) => {
+t.test("a member's receipt saves only keys and states, not the whole group", async (t) => {
   const place = world(73)
   const { alice, bob, carol, key } = await three(place)
-  // The first leaf updates write the whole group, and are over in this time.
+  // The first leaf updates save the whole group, so let them finish first.
   await place.clock.pass(hourMs)
   const sayAndHear = async (text: string) => {
     const { key: said } = await alice.messenger.sendGroup(key, text)
     const areConfirmed = async () => {
       const { deliveries = {} } = (await alice.messenger.message(said)) ?? {}
-      // With a reason, that is the word of a node.
+      // A `delivered` with a reason is only a node's report, not a receipt.
       return Object.values(deliveries).every((one) => one.state === 'delivered' && !one.reason)
     }
     await place.clock.until(areConfirmed, `'${text}' is confirmed`)

@@ -1,4 +1,4 @@
-/** A name that has replaced all its devices and its key returns to its groups, unless it was removed. */
+/** Tests that a name that has replaced all its devices and its key returns to its groups, unless it was removed. */
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import type { Addressee } from '../../../client/messaging/mail/mail.js'
@@ -20,7 +20,7 @@ async function recover(t: Test, place: World, lost: Device): Promise<Device> {
   return fresh
 }
 
-/** Returns a group of three in which everybody has heard from carol. */
+/** Returns a group of three in which all members have received a message from carol. */
 async function walks(t: Test, seed: number) {
   const place = world(seed)
   const { alice, bob, carol, key } = await three(place)
@@ -85,7 +85,7 @@ t.test('a removal also wins against a commit that waits to add the name again', 
 })
 
 t.test(
-  'a member who was away for weeks adds nobody whose removal it may have missed',
+  'a member who was offline for weeks adds no name whose removal it may have missed',
   async (t) => {
     const { place, clock, alice, bob, carol, key } = await walks(t, 5014)
     const fresh = await recover(t, place, carol)
@@ -136,7 +136,7 @@ t.test('a member cannot disguise a removal as the loss of a device', async (t) =
   t.strictSame(await departures(alice, key), ['bob removed carol'])
 })
 
-t.test('whoever claims a retired name does not inherit its groups', async (t) => {
+t.test('a new holder of a retired name does not inherit its groups', async (t) => {
   const { place, clock, alice, carol, key } = await walks(t, 5017)
   const fresh = await recover(t, place, carol)
   const registration = { action: 'claim' } as NonNullable<Addressee['registration']>

@@ -1,11 +1,11 @@
-/** A device is taken off its name before others have read what was written on it. */
+/** Tests removing a device from its name before the recipients have read its messages. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { Device, one, person, register, world } from './people.js'
 
 const hourMs = 3_600_000
 
-/** Alice writes on her phone, bob is away, and she goes on with the laptop alone. */
+/** Sets up bob and alice, who has a laptop and a phone. The returned `removePhone` leaves her with the laptop alone. */
 async function phoneGone(seed: number) {
   const place = world(seed)
   const { clock } = place
@@ -32,7 +32,7 @@ async function phoneGone(seed: number) {
   }
 }
 
-t.test('a conversation that it began comes all the same, with its texts', async (t) => {
+t.test('a conversation that the removed device started still arrives with its messages', async (t) => {
   const { clock, laptop, phone, bob, removePhone, close } = await phoneGone(441)
   await bob.messenger.close()
   await phone.messenger.send('bob', 'from the phone')
@@ -48,7 +48,7 @@ t.test('a conversation that it began comes all the same, with its texts', async 
   await close()
 })
 
-t.test('what others have is not shown twice', async (t) => {
+t.test('messages that the recipients already have are not shown twice', async (t) => {
   const { clock, laptop, phone, bob, removePhone, close } = await phoneGone(442)
   const group = await laptop.messenger.createGroup('Tea', ['bob'])
   await clock.pass(hourMs)

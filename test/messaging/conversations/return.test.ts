@@ -1,4 +1,7 @@
-/** Devices that come back after weeks or months: what they find, what others find, and what nobody can do by it. */
+/**
+ * Tests devices that come back after weeks or months: how they resync, what other members see, and that rejoin requests
+ * cannot be abused.
+ */
 import t from 'tap'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
 import { encodeRejoinRequest } from '../../../client/messaging/content/rejoin-request.js'
@@ -14,7 +17,7 @@ function expectDevices(all: readonly Device[]): [Device, Device] {
   return [first, second]
 }
 
-t.test('a friend has a new device, and writes from it', async (t) => {
+t.test('receives messages from a device that a contact added during the absence', async (t) => {
   const days = 18
   const place = world(418)
   const { clock } = place
@@ -47,7 +50,7 @@ t.test('a friend has a new device, and writes from it', async (t) => {
   for (const each of [alice, bob, laptop]) await each.messenger.close()
 })
 
-t.test("one's own tablet was in a drawer for half a year", async (t) => {
+t.test("the user's own tablet resyncs after half a year offline", async (t) => {
   const days = 180
   const place = world(680)
   const { clock } = place
@@ -85,7 +88,7 @@ t.test("one's own tablet was in a drawer for half a year", async (t) => {
 
 for (const isListed of [true, false]) {
   t.test(
-    `the node that orders a pair is gone, ${isListed ? 'and still' : 'no longer'} listed`,
+    `a direct conversation survives the loss of its sequencer, ${isListed ? 'still' : 'no longer'} listed`,
     async (t) => {
       const place = world(440)
       const { clock, office } = place
@@ -114,7 +117,7 @@ for (const isListed of [true, false]) {
   )
 }
 
-t.test('whoever was away for weeks learns that a member has left meanwhile', async (t) => {
+t.test('a user who was offline for weeks learns that a member has left', async (t) => {
   const place = world(421)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -136,7 +139,7 @@ t.test('whoever was away for weeks learns that a member has left meanwhile', asy
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a clock that is wrong for an hour makes nobody believe that it was away', async (t) => {
+t.test('a clock that is wrong for an hour does not trigger a resync', async (t) => {
   const place = world(420)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -159,7 +162,7 @@ t.test('a clock that is wrong for an hour makes nobody believe that it was away'
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('a node whose clock is wrong makes nobody believe that he was away', async (t) => {
+t.test('a node with a wrong clock does not trigger a resync', async (t) => {
   const place = world(421)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -175,7 +178,7 @@ t.test('a node whose clock is wrong makes nobody believe that he was away', asyn
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('both of a pair were away, and show each other that they miss nothing', async (t) => {
+t.test('both sides of a direct conversation return, and confirm that they missed nothing', async (t) => {
   const place = world(422)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -193,7 +196,7 @@ t.test('both of a pair were away, and show each other that they miss nothing', a
   }
 })
 
-t.test('a device came into a group and was lost again while somebody was away', async (t) => {
+t.test('resyncs with a group that gained and lost a device during the absence', async (t) => {
   const place = world(423)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -223,7 +226,7 @@ t.test('a device came into a group and was lost again while somebody was away', 
   }
 })
 
-t.test('a group was made with a device that was lost before somebody is back', async (t) => {
+t.test('joins a group whose creator lost a device during the absence', async (t) => {
   const place = world(426)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -250,7 +253,7 @@ t.test('a group was made with a device that was lost before somebody is back', a
   }
 })
 
-t.test('somebody was removed from a group while he was away for weeks', async (t) => {
+t.test('a user learns that he was removed from a group while he was offline for weeks', async (t) => {
   const place = world(425)
   const { clock } = place
   const alice = await one(place, 'alice')
@@ -275,7 +278,7 @@ t.test('somebody was removed from a group while he was away for weeks', async (t
 
 for (const areMovesForgotten of [false, true]) {
   const nodes = areMovesForgotten ? 'of 2cf1d87' : 'of today'
-  t.test(`whoever made a group moves to other home nodes, ${nodes}`, async (t) => {
+  t.test(`a group keeps working when its creator changes home nodes, with nodes ${nodes}`, async (t) => {
     const place = world(424)
     const { clock, office } = place
     office.areMovesForgotten = areMovesForgotten
@@ -295,7 +298,7 @@ for (const areMovesForgotten of [false, true]) {
       const homeNodes = numbers.map((number) => new Uint8Array(32).fill(number))
       office.register({ ...before, sequence: sequence + 1, homeNodes })
     }
-    // At the old home, just before it is left.
+    // This commit is ordered by the old home node, just before the creator leaves it.
     await bob.messenger.invite(group, ['dave'])
     await clock.pass(60_000)
     move(201, 202, 203)
@@ -320,7 +323,7 @@ for (const areMovesForgotten of [false, true]) {
   })
 }
 
-/** Puts a request to be added again into a mailbox, as anybody can who has a device key. */
+/** Puts a rejoin request into a mailbox, as any holder of a device key can. */
 async function ask(
   { random, office }: World,
   by: Device,
@@ -343,7 +346,7 @@ async function ask(
   await mail.post(letter, { clock: office.clock, atMs: Number.POSITIVE_INFINITY } as never)
 }
 
-t.test('a request brings nobody in who is not there, and works once', async (t) => {
+t.test('a rejoin request admits no non-member, and cannot be replayed', async (t) => {
   const place = world(430)
   const { clock, office } = place
   const alice = await one(place, 'alice')

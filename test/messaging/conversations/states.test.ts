@@ -1,4 +1,4 @@
-/** Each text's state is true, and what cannot be sent says why. */
+/** Tests that the delivery state of each message is accurate, and gives a reason if the message cannot be sent. */
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { placeOf } from '../../../client/messaging/conversations/history.js'
@@ -19,7 +19,7 @@ async function last(device: Device, conversation: string) {
   }
 }
 
-t.test('what cannot be sent has failed, says why, and can be tried again', async (t) => {
+t.test('a message that cannot be sent fails with a reason, and can be retried', async (t) => {
   const place = world(31)
   const alice = await one(place, 'alice')
   const { clock } = place
@@ -42,7 +42,7 @@ t.test('what cannot be sent has failed, says why, and can be tried again', async
   await nobody.messenger.close()
 })
 
-/** Names that somebody holds, and why nobody can write to them yet. */
+/** The cases of a registered name that cannot receive messages yet, each with the expected reason. */
 const unready = [
   { what: 'no home node', listed: { homeNodes: [] }, reason: /has no home node/ },
   {
@@ -53,7 +53,7 @@ const unready = [
 ]
 
 for (const { what, listed, reason } of unready) {
-  t.test(`${what}: the text waits, says so, and goes when that has changed`, async (t) => {
+  t.test(`${what}: the message waits with a reason, and is sent once that changes`, async (t) => {
     const place = world(52)
     const { clock, office } = place
     const alice = await one(place, 'alice')
@@ -80,7 +80,7 @@ for (const { what, listed, reason } of unready) {
   })
 }
 
-t.test('who cannot be written to yet: what makes a text go sooner', async (t) => {
+t.test('some events trigger an early retry for a recipient who was not ready', async (t) => {
   const place = world(53)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -132,7 +132,7 @@ t.test('who cannot be written to yet: what makes a text go sooner', async (t) =>
   for (const each of [alice, ben, carl, dora]) await each.messenger.close()
 })
 
-t.test('what is no text and no name is refused at once', async (t) => {
+t.test('rejects invalid texts and names immediately', async (t) => {
   const place = world(32)
   const alice = await one(place, 'alice')
   await t.rejects(alice.messenger.send('Not a name', 'x'), { code: 'invalid-name' })
@@ -145,7 +145,7 @@ t.test('what is no text and no name is refused at once', async (t) => {
   await alice.messenger.close()
 })
 
-t.test('offline, texts wait through a restart and leave in order', async (t) => {
+t.test('messages written offline survive a restart and are sent in order', async (t) => {
   const place = world(33)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -168,7 +168,7 @@ t.test('offline, texts wait through a restart and leave in order', async (t) => 
   await bob.messenger.close()
 })
 
-t.test('what was out of reach for half an hour does not wait for its turn', async (t) => {
+t.test('after half an hour offline, queued messages are sent without waiting for their next retry', async (t) => {
   const place = world(38)
   const { clock, office } = place
   const alice = await one(place, 'alice')
@@ -198,7 +198,7 @@ t.test('what was out of reach for half an hour does not wait for its turn', asyn
   await alice.open()
   await arrives('a text, when the messenger is opened again')
 
-  // Its homes notice nothing.
+  // Lose all requests without the connections to the home nodes noticing.
   office.faults = { ...noFaults, loss: 1 }
   await alice.messenger.send('bob', 'fourth')
   await clock.pass(halfHour)
@@ -211,7 +211,7 @@ t.test('what was out of reach for half an hour does not wait for its turn', asyn
   await bob.messenger.close()
 })
 
-t.test('a home that is not asked for minutes is tried when somebody writes', async (t) => {
+t.test('sending a message retries an unreachable home node early', async (t) => {
   const place = world(40)
   const alice = await one(place, 'alice')
   await one(place, 'bob')
@@ -230,7 +230,7 @@ t.test('a home that is not asked for minutes is tried when somebody writes', asy
   await alice.messenger.close()
 })
 
-t.test('queued, stored, expired: as the nodes say', async (t) => {
+t.test('reports queued, stored and expired as the nodes do', async (t) => {
   const place = world(34)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -243,7 +243,7 @@ t.test('queued, stored, expired: as the nodes say', async (t) => {
   place.office.relayed.clear()
   await place.clock.until(async () => (await last(alice, '@bob')).state === 'delivered', 'again')
   t.strictSame(await bob.texts('@alice'), ['first', 'by relay'])
-  // His own receipts, too: what he has not confirmed is said again.
+  // Wait for bob's own receipts too, because unconfirmed messages are resent.
   await place.clock.pass(4 * 3_600_000)
 
   bob.kill()
@@ -256,7 +256,7 @@ t.test('queued, stored, expired: as the nodes say', async (t) => {
   await alice.messenger.close()
 })
 
-t.test('texts are receipted some at once, receipts never', async (t) => {
+t.test('receipts are batched, and are never acknowledged themselves', async (t) => {
   const place = world(35)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -271,7 +271,7 @@ t.test('texts are receipted some at once, receipts never', async (t) => {
   await bob.messenger.close()
 })
 
-t.test('both begin at once: both are read, and both write in the same group then', async (t) => {
+t.test('if both sides start a conversation at once, both messages arrive and they settle on one group', async (t) => {
   const place = world(36)
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')
@@ -296,10 +296,10 @@ t.test('both begin at once: both are read, and both write in the same group then
   await bob.messenger.close()
 })
 
-// Both have made a group at first: which of the two has the lower id must not matter.
+// Both sides create a group at first. Several seeds ensure that it does not matter which group has the lower id.
 for (const seed of [37, 100, 101, 104]) {
   t.test(
-    `who has lost everything begins anew, and is written to there (seed ${seed})`,
+    `a user who has lost all state starts a new conversation, and gets replies there (seed ${seed})`,
     async (t) => {
       const place = world(seed)
       const alice = await one(place, 'alice')
@@ -321,7 +321,7 @@ for (const seed of [37, 100, 101, 104]) {
         async () => (await bob.texts('@alice')).includes('welcome back'),
         'back',
       )
-      // Nobody had confirmed the first one when the phone was lost.
+      // The first message was still unconfirmed when the phone was lost.
       t.strictSame(await bob.texts('@alice'), ['I lost my phone', 'a1', 'welcome back'])
       await alice.messenger.close()
       await bob.messenger.close()
@@ -329,7 +329,7 @@ for (const seed of [37, 100, 101, 104]) {
   )
 }
 
-t.test('a clock that is wrong cannot move a text far', async (t) => {
+t.test('a wrong sender clock cannot move a message far in the history', async (t) => {
   const day = 86_400_000
   const nowMs = 1_000 * day
   for (const [sentAtMs, shownAtMs] of [
@@ -343,7 +343,7 @@ t.test('a clock that is wrong cannot move a text far', async (t) => {
   t.ok(placeOf(5, 5, 3) < placeOf(5, 5, 4), 'one millisecond in the order of coming')
 })
 
-t.test('a memory that fails stops everything, and says so', async (t) => {
+t.test('a failing store stops the messenger with an error', async (t) => {
   const place = world(39)
   const alice = await one(place, 'alice')
   await one(place, 'bob')
@@ -354,7 +354,7 @@ t.test('a memory that fails stops everything, and says so', async (t) => {
   await alice.messenger.close()
 })
 
-t.test('a memory without room takes everything once it has room again', async (t) => {
+t.test('a full store receives all messages once it has space again', async (t) => {
   const place = world(40)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'one')
@@ -374,7 +374,7 @@ t.test('a memory without room takes everything once it has room again', async (t
   t.notMatch(alice.warnings().join(), /^memory/, 'the messenger has not stopped')
 })
 
-t.test('own other devices see what one of them wrote, and when it arrived', async (t) => {
+t.test("the sender's other devices see a message and its delivery state", async (t) => {
   const place = world(51)
   const [laptop, phone] = await person(place, 'alice', 2)
   const bob = await one(place, 'bob')

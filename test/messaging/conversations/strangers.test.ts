@@ -1,4 +1,4 @@
-/** People whom the user has not accepted: what is kept of them, and what they learn. */
+/** Tests senders whom the user has not accepted: which of their messages are stored, and what they can learn. */
 import t from 'tap'
 import {
   requestCharactersMax,
@@ -32,7 +32,7 @@ async function said(place: World, from: Device, to: Device, text: string): Promi
 }
 
 t.test(
-  'a stranger writes more than is kept: the rest is held, and comes when accepted',
+  "withholds a stranger's messages beyond the size limit until the request is accepted",
   async (t) => {
     const place = world(164)
     const { clock } = place
@@ -59,13 +59,13 @@ t.test(
   },
 )
 
-t.test('one text more than the most is held as well', async (t) => {
+t.test('withholds the first message beyond the count limit', async (t) => {
   const place = world(165)
   const bob = await one(place, 'bob')
   const bot = await one(place, 'bot')
   await said(place, bot, bob, 'first')
   await bob.messenger.close()
-  // As if all but one of them had come.
+  // Pretend that the request is one message below the limit.
   const [row] = await bob.memory.all('conversations')
   if (row === undefined) throw new Error('No conversation.')
   const put = { ...row, requestTexts: requestTextsMax - 1 }
@@ -82,7 +82,7 @@ t.test('one text more than the most is held as well', async (t) => {
   await closeAll(bob, bot)
 })
 
-t.test('a deleted stranger who writes again is a new request, and can be answered', async (t) => {
+t.test('a dismissed stranger who writes again is a new request, and can be answered', async (t) => {
   const place = world(166)
   const bob = await one(place, 'bob')
   const carol = await one(place, 'carol')
@@ -108,7 +108,7 @@ t.test('a deleted stranger who writes again is a new request, and can be answere
 })
 
 for (const answer of ['deleted', 'blocked for a while'] as const) {
-  t.test(`a request that was ${answer} stays away when its text is sent again`, async (t) => {
+  t.test(`a request that was ${answer} does not reappear when its message is resent`, async (t) => {
     const place = world(171)
     const bob = await one(place, 'bob')
     const carol = await one(place, 'carol')
@@ -130,7 +130,7 @@ for (const answer of ['deleted', 'blocked for a while'] as const) {
   })
 }
 
-t.test('blocked: nothing is shown, its sender learns no more than any stranger', async (t) => {
+t.test('a blocked sender is hidden, and learns no more than any stranger', async (t) => {
   const place = world(167)
   const { clock } = place
   const bob = await one(place, 'bob')
@@ -157,7 +157,7 @@ t.test('blocked: nothing is shown, its sender learns no more than any stranger',
   await closeAll(bob, eve)
 })
 
-t.test('a blocked contact: what was said stays, nothing new comes', async (t) => {
+t.test('blocking a contact keeps earlier messages and hides new ones', async (t) => {
   const place = world(168)
   const bob = await one(place, 'bob')
   const eve = await one(place, 'eve')
@@ -174,7 +174,7 @@ t.test('a blocked contact: what was said stays, nothing new comes', async (t) =>
   await closeAll(bob, eve)
 })
 
-t.test('many groups by one stranger leave room for the next person', async (t) => {
+t.test('many invitations from one stranger leave room for other requests', async (t) => {
   const place = world(169)
   const { clock } = place
   const bob = await one(place, 'bob')

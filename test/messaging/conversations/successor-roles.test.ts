@@ -1,4 +1,4 @@
-/** A change of roles that waits for a silent sequencer. */
+/** Tests a change of roles that waits for an unresponsive sequencer. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
 import { one, world } from './people.js'

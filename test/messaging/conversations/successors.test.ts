@@ -1,4 +1,4 @@
-/** A group continues in a new one when nobody can order its commits any more. */
+/** Tests that a group continues in a successor when its commits can no longer be ordered. */
 import t, { type Test } from 'tap'
 import { sequencerGoneReason } from '../../../client/messaging/groups/commits/successors.js'
 import { Device, one, register, world } from './people.js'
@@ -104,7 +104,7 @@ t.test('a member that has missed a commit creates no successor', async (t) => {
   t.equal(carol.messenger.conversations().length, 1)
 })
 
-t.test('of two successors, all members choose the same', async (t) => {
+t.test('all members choose the same one of two rival successors', async (t) => {
   const { clock, office, alice, bob, carol, key, current } = await walks(t, 5037)
   await alice.messenger.close()
   for (const { name } of [bob, carol]) office.relayed.add(name)

@@ -1,11 +1,11 @@
-/** A group that tests begin with. */
+/** Fixture of a group of three, with which many tests begin. */
 import type { Messenger } from '../../../client/messaging/messenger.js'
 import { type Device, one, type World } from './people.js'
 
 export const joined = (messenger: Messenger, key: string, members: readonly string[]) => () =>
   messenger.conversation(key)?.members.join() === members.join()
 
-/** A group of three, everybody in it. */
+/** Creates a group of alice, bob and carol, and waits until all have joined and accepted it. */
 export async function three(place: World) {
   const alice = await one(place, 'alice')
   const bob = await one(place, 'bob')

@@ -1,4 +1,7 @@
-/** Only the recipient's own program settles a text: what nobody confirms is said again, and nobody has it twice. */
+/**
+ * Tests that only a receipt from the recipient's client settles a message. Unconfirmed messages are resent, and never
+ * shown twice.
+ */
 import t from 'tap'
 import { deadlineIn } from '../../../client/core/waiting.js'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
@@ -27,7 +30,7 @@ async function closeAll(...devices: readonly Device[]): Promise<void> {
   for (const each of devices) await each.messenger.close()
 }
 
-t.test('what a device fetched and lost comes again', async (t) => {
+t.test('resends a message that a device fetched and lost', async (t) => {
   const place = world(171)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -48,7 +51,7 @@ t.test('what a device fetched and lost comes again', async (t) => {
   await closeAll(alice, bob)
 })
 
-t.test('a Welcome that was lost is repeated, with all texts in their order', async (t) => {
+t.test('repeats a lost Welcome, followed by all messages in order', async (t) => {
   const place = world(172)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -65,7 +68,7 @@ t.test('a Welcome that was lost is repeated, with all texts in their order', asy
   await closeAll(alice, bob)
 })
 
-t.test('what a program never confirms is not delivered, whatever its home node says', async (t) => {
+t.test('a message that is never confirmed does not count as delivered, whatever the home node reports', async (t) => {
   const place = world(173)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   place.office.dropped.add('bob')
@@ -88,15 +91,16 @@ t.test('what a program never confirms is not delivered, whatever its home node s
 })
 
 t.test(
-  'a text that is fetched twice and not confirmed is no longer called delivered',
+  'a message that is fetched twice but not confirmed no longer counts as delivered',
   async (t) => {
     const place = world(179)
     const { clock, office } = place
     const { alice, bob, carol, key } = await three(place)
     const dave = await one(place, 'dave')
-    // Bob's first leaf update is over by then. Otherwise the sequencer would answer it with the change that he misses.
+    // Let bob's first leaf update finish. Otherwise the sequencer would answer it with the commit that he is meant to
+    // miss.
     await clock.pass(hourMs)
-    // Bob misses a change, and the node that could show it to him is off.
+    // Bob misses a commit, and the sequencer, which could supply it, is down.
     office.swallowed.add('bob')
     await alice.messenger.invite(key, ['dave'])
     await clock.pass(hourMs)
@@ -120,7 +124,7 @@ t.test(
   },
 )
 
-t.test('fetched, lost, and its reader goes away: it does not stay delivered', async (t) => {
+t.test('a fetched and lost message does not stay delivered when its recipient goes offline', async (t) => {
   const place = world(181)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -138,7 +142,7 @@ t.test('fetched, lost, and its reader goes away: it does not stay delivered', as
   await closeAll(alice)
 })
 
-t.test('a text that no node knows of is not given up while a mailbox may have it', async (t) => {
+t.test('does not give up on a message that no node knows while a mailbox may still hold it', async (t) => {
   const place = world(180)
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   place.office.swallowed.add('bob')
@@ -151,14 +155,14 @@ t.test('a text that no node knows of is not given up while a mailbox may have it
   await closeAll(alice, bob)
 })
 
-t.test('a text that cannot be shown: its sender learns that', async (t) => {
+t.test('the sender learns that the recipient cannot show a message', async (t) => {
   const place = world(178)
   const { clock, office, random } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await clock.pass(hourMs)
   await alice.messenger.close()
-  // As by a program that lets characters pass which others refuse.
+  // Encrypt a text directly, like a client that allows characters which others reject.
   const id = random(16)
   const [said] = await alice.memory.all('groups')
   const [row] = await alice.memory.page('history', '@bob', Number.MAX_SAFE_INTEGER, 1)
@@ -190,7 +194,7 @@ t.test('a text that cannot be shown: its sender learns that', async (t) => {
 })
 
 t.test(
-  'back from holidays, when nodes and mailbox have forgotten: nothing has expired',
+  'delivered messages do not count as expired after an absence longer than nodes remember',
   async (t) => {
     const place = world(174)
     const { clock } = place
@@ -221,7 +225,7 @@ t.test(
   },
 )
 
-t.test('a text that waited for a device that was replaced reaches the new one', async (t) => {
+t.test('a message that waited for a replaced device reaches the new one', async (t) => {
   const place = world(177)
   const { clock } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -239,7 +243,7 @@ t.test('a text that waited for a device that was replaced reaches the new one', 
   await closeAll(alice, next)
 })
 
-t.test('a clock that is 60 days ahead for an hour costs no text', async (t) => {
+t.test('a clock that is 60 days ahead for an hour loses no message', async (t) => {
   const place = world(175)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
@@ -269,7 +273,7 @@ t.test('a clock that is 60 days ahead for an hour costs no text', async (t) => {
   await closeAll(alice, bob)
 })
 
-t.test('texts to a large group while offline keep nobody else waiting', async (t) => {
+t.test('messages queued offline for a large group do not delay other conversations', async (t) => {
   const place = world(176)
   const { clock, office } = place
   const alice = await one(place, 'alice')

@@ -1,11 +1,11 @@
-/** Deleting a conversation cancels what was written in it and has not left. */
+/** Tests that deleting a conversation cancels its unsent messages. */
 import t from 'tap'
 import { one, world } from './people.js'
 import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
 
-t.test('a first message that is deleted while offline contacts nobody', async (t) => {
+t.test('a first message that is deleted while offline is never sent', async (t) => {
   const place = world(921)
   const { clock, office } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]

@@ -7,7 +7,7 @@ import { closeAll } from './three-members.js'
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
-/** Alice and Bob have each written once. */
+/** Sets up a conversation in which alice and bob have each written once. */
 async function contacts(t: Test, seed: number) {
   const place = world(seed)
   const { clock } = place

@@ -1,4 +1,7 @@
-/** A clock that moves only when nothing else does, so that days of waiting take no time and no race is timed. */
+/**
+ * A clock that advances only when all other work is idle, so that days of waiting take no real time and no result
+ * depends on timing.
+ */
 import type { Clock } from '../../../client/core/ports.js'
 
 interface Timer {
@@ -8,18 +11,21 @@ interface Timer {
 }
 
 export interface VirtualClock extends Clock {
-  /** Waits until no work is under way but for timers. */
+  /** Waits until only timers are pending. */
   settle(): Promise<void>
-  /** Goes on, timer by timer, until the condition holds. @throws Error when `withinMs` have passed before */
+  /**
+   * Fires timers one by one until the condition holds.
+   * @throws Error If `withinMs` pass first.
+   */
   until(isSo: () => boolean | Promise<boolean>, what: string, withinMs?: number): Promise<void>
-  /** Lets so much time pass. */
+  /** Advances the clock by `durationMs`. */
   pass(durationMs: number): Promise<void>
   sleep(durationMs: number): Promise<void>
-  /** Sets what it shows forward or back, as a user can; time goes on as before. */
+  /** Shifts the wall-clock time forward or back, as a user can. Elapsed time is not affected. */
   shift(byMs: number): void
 }
 
-/** Calls of WebCrypto that have not come back: they end on other threads, at any time. */
+/** The number of pending WebCrypto calls. They finish on other threads, at unpredictable times. */
 let pendingCrypto = 0
 /** Callbacks that wait until no call is pending. Polling instead would take the processor from those threads. */
 const waitingForCrypto: (() => void)[] = []

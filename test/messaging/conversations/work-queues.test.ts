@@ -1,4 +1,4 @@
-/** Lanes of work: what is paused, what a clock that jumps changes, and what closing waits for. */
+/** Tests work queues: pauses after failures, jumps of the clock, and waiting until they are idle. */
 import t from 'tap'
 import { systemClock } from '../../../client/core/ports.js'
 import { type WorkQueue, WorkQueues } from '../../../client/messaging/runtime/work-queues.js'
@@ -12,7 +12,7 @@ function queuesOf(due: () => readonly WorkQueue[], run: (queue: string) => Promi
   return { clock, queues, faults }
 }
 
-t.test('a queue that failed pauses by elapsed time, wherever the clock is set', async (t) => {
+t.test('a failed queue pauses by elapsed time, however the clock is set', async (t) => {
   let runs = 0
   const { clock, queues, faults } = queuesOf(
     () => (runs < 2 ? [{ queue: 'one', dueAtMs: 0 }] : []),
@@ -37,7 +37,7 @@ t.test('a queue that failed pauses by elapsed time, wherever the clock is set', 
   await queues.close()
 })
 
-t.test('idle: nothing is left that is due', async (t) => {
+t.test('becomes idle when no queue is due', async (t) => {
   const left = ['a', 'b', 'c', 'd']
   const { clock, queues } = queuesOf(
     () => [...left.map((queue) => ({ queue, dueAtMs: 0 })), { queue: 'later', dueAtMs: 1e15 }],
@@ -57,7 +57,7 @@ t.test('idle: nothing is left that is due', async (t) => {
   await queues.close()
 })
 
-t.test('a queue that is due again and again keeps no timer waiting', async (t) => {
+t.test('a queue that is always due does not starve timers', async (t) => {
   let runs = 0
   const due = () => [{ queue: 'one', dueAtMs: 0 }]
   const run = async () => {

@@ -1,10 +1,10 @@
-/** Files beside a disk that does not answer any more. */
+/** Tests file transfers when the disk fails. */
 import t from 'tap'
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
 import type { MessageMemory } from '../../../client/messaging/store/message-store.js'
 import { one, world } from '../conversations/people.js'
 
-t.test('a file that cannot be removed or saved ends no program', async (t) => {
+t.test('a file that cannot be removed or saved does not crash the program', async (t) => {
   const place = world(431)
   const { clock, random } = place
   const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]

@@ -1,4 +1,4 @@
-/** The limit on stored files removes cached ones, and never the only copy of one that is still to be sent. */
+/** Tests that the limit on stored files evicts cached ones, and never the only copy of an unsent one. */
 import t from 'tap'
 import { KeptFiles, keptBytesMax } from '../../../client/messaging/files/kept-files.js'
 import { sealedPieceBytes } from '../../../client/messaging/files/sealed-pieces.js'

@@ -1,4 +1,4 @@
-/** What a file is, at whose node it waits, how long it takes, and in which order its pieces come. */
+/** Tests the helpers of file transfers: type detection, the choice of node, time estimates, and the order of chunks. */
 import t from 'tap'
 import { roomOwner } from '../../../client/messaging/files/file-homes.js'
 import { inOrder } from '../../../client/messaging/files/in-order.js'
@@ -13,7 +13,7 @@ import {
 } from '../../../client/messaging/store/message-store.js'
 import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
 
-t.test('a type is found from the content', async (t) => {
+t.test('detects the media type from the content', async (t) => {
   const types: readonly (readonly [string, string])[] = [
     ['\xff\xd8\xff\xe0 and more', 'image/jpeg'],
     ['\x89PNG\r\n\x1a\n', 'image/png'],
@@ -36,7 +36,7 @@ t.test('a type is found from the content', async (t) => {
   }
 })
 
-t.test('both sides know where a file waits', async (t) => {
+t.test('sender and recipients agree on whose node stores a file', async (t) => {
   const said = (conversation: string, sender: string) => ({ conversation, sender })
   t.equal(roomOwner(said('@bob', 'alice'), undefined, 'alice'), 'bob')
   t.equal(roomOwner(said('@alice', 'alice'), undefined, 'bob'), 'bob')
@@ -50,14 +50,14 @@ t.test('both sides know where a file waits', async (t) => {
   }
 })
 
-t.test('how long it will take', async (t) => {
+t.test('estimates the remaining time', async (t) => {
   const departure = { atMs: 1_000, doneBytes: 100 }
   t.equal(remainingMs(departure, 3_000, { doneBytes: 300, bytes: 1_000 }), 7_000)
   t.equal(remainingMs(departure, 1_500, { doneBytes: 300, bytes: 1_000 }), undefined)
   t.equal(remainingMs(departure, 9_000, { doneBytes: 100, bytes: 1_000 }), undefined)
 })
 
-t.test('several pieces at once, in order, and none after the end', async (t) => {
+t.test('fetches chunks concurrently, yields them in order, and starts none after the end', async (t) => {
   const waiting = new Map<number, (value: number) => void>()
   const work = (number: number) =>
     new Promise<number>((resolve) => {
@@ -82,7 +82,7 @@ t.test('several pieces at once, in order, and none after the end', async (t) => 
   t.equal(waiting.size, begun)
 })
 
-t.test('whoever gives up leaves its turn to the next one', async (t) => {
+t.test('an aborted waiter passes its semaphore permit to the next one', async (t) => {
   const take = placesFree(1)
   const ending = new AbortController()
   const { signal } = new AbortController()
@@ -104,7 +104,7 @@ t.test('whoever gives up leaves its turn to the next one', async (t) => {
   await last
 })
 
-t.test('files that were shown make room for texts, and for files that have to leave', async (t) => {
+t.test('evicts cached files to make room for messages and unsent files', async (t) => {
   const large = forgetfulMessageMemory()
   const roomMax = 6
   const disk: MessageMemory = {

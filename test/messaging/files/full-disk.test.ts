@@ -1,4 +1,4 @@
-/** An upload that ends while the disk is full. */
+/** Tests an upload that finishes while the disk is full. */
 import t from 'tap'
 import type { Context } from '../../../client/core/context.js'
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
@@ -10,7 +10,7 @@ import { closeAtEnd } from '../conversations/hostile.js'
 import { one, world } from '../conversations/people.js'
 import { clientOf, shelf } from './shelves.js'
 
-/** Returns a message whose file has not left, and a way to start the uploads. */
+/** Creates a message whose file is not uploaded yet, and returns a function that starts the uploads. */
 async function unsentFile(t: Parameters<typeof closeAtEnd>[0]) {
   const place = world(432)
   const { clock, random } = place
@@ -57,7 +57,7 @@ t.test('the end of an upload is saved once the disk has room', async (t) => {
   t.equal(await stateOf(), 'sent')
 })
 
-t.test('an upload whose end was saved by half is finished after a restart', async (t) => {
+t.test('an upload whose end was only partly saved is finished after a restart', async (t) => {
   const { memory, start, stateOf } = await unsentFile(t)
   const rows = await memory.all('files')
   await memory.commit(rows.map((row) => ({ table: 'files', put: { ...row, isLeaving: false } })))

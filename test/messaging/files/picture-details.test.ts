@@ -1,4 +1,4 @@
-/** Pictures say nothing of where they were taken, and look as before. */
+/** Tests that stripping metadata removes the location from pictures without changing how they look. */
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { crc32 } from 'node:zlib'
@@ -14,7 +14,7 @@ const pixels = Buffer.from({ length: 4 * width * height } as ArrayLike<number>).
   i % 4 === 3 ? 255 : (i * 7) % 251,
 )
 
-/** A turn, a camera, and a place. */
+/** Returns EXIF data with an orientation, a camera and a location. */
 const exif = (turn: number) =>
   Buffer.concat([
     Buffer.from('MM\0*\0\0\0\x08\0\x02\x01\x0f\0\x02\0\0\0\x04Cam\0', 'latin1'),
@@ -56,7 +56,7 @@ function chunk(name: string, content: Buffer | string): Buffer {
 
 function drawing(): Buffer {
   const plain = PNG.sync.write(Object.assign(new PNG({ width, height }), { data: pixels }))
-  // After the signature and the sizes.
+  // Insert the metadata after the PNG signature and the IHDR chunk.
   return Buffer.concat([
     plain.subarray(0, 33),
     chunk('eXIf', exif(8)),
@@ -69,10 +69,10 @@ function drawing(): Buffer {
 const sample = (type: string) => readFileSync(repositoryFile(`test/fixtures/photos/lake.${type}`))
 const latin = (bytes: Uint8Array) => Buffer.from(bytes).toString('latin1')
 const telling = /lake|Cam|GPS|adobe|MPF/
-/** Exif of nothing but a turn. */
+/** Returns an EXIF entry that holds only an orientation. */
 const turned = (turn: number) => `\x01\x12\0\x03\0\0\0\x01\0${String.fromCharCode(turn)}`
 
-t.test('a JPEG keeps its pixels, its colours and how it was held', async (t) => {
+t.test('a JPEG keeps its pixels, colour profile and orientation', async (t) => {
   const given = photo()
   const before = Buffer.from(given)
   const plain = withoutDetails(given)
@@ -86,7 +86,7 @@ t.test('a JPEG keeps its pixels, its colours and how it was held', async (t) => 
   t.notMatch(latin(withoutDetails(photo({ turn: 1 }))), 'Exif')
 })
 
-t.test('a PNG does too', async (t) => {
+t.test('a PNG keeps its pixels, resolution and orientation', async (t) => {
   const plain = withoutDetails(drawing())
   t.notMatch(latin(plain), telling)
   matches(t, latin(plain), containing('pHYs'))
@@ -95,7 +95,7 @@ t.test('a PNG does too', async (t) => {
   t.ok(Buffer.from(withoutDetails(plain)).equals(plain))
 })
 
-t.test('WebP, AVIF and HEIC, as programs have written them', async (t) => {
+t.test('strips WebP, AVIF and HEIC files written by real encoders', async (t) => {
   for (const type of ['webp', 'avif', 'heic']) {
     const given = sample(type)
     matches(t, latin(given), telling)
@@ -107,7 +107,7 @@ t.test('WebP, AVIF and HEIC, as programs have written them', async (t) => {
   t.equal(webp.readUInt32LE(4), webp.length - 8)
   t.equal(webp[20], 0x08, 'it has Exif, and no XMP')
   t.ok(latin(webp).includes(turned(6)))
-  // The coded pictures, where the lists of the files say that they are.
+  // The coded image data is unchanged, at the offsets that the files' item tables give.
   for (const [type, from, length] of [
     ['avif', 0x268, 0x2b] as const,
     ['heic', 0x205, 0x1a] as const,
@@ -118,7 +118,7 @@ t.test('WebP, AVIF and HEIC, as programs have written them', async (t) => {
   }
 })
 
-t.test('films and pictures that a phone puts behind a picture go', async (t) => {
+t.test('removes videos and pictures that a phone appends to a photo', async (t) => {
   const film = Buffer.from('\0\0\0\x18ftypmp42 by the lake'.padEnd(100_000), 'latin1')
   const plain = Buffer.from(withoutDetails(photo()))
   for (const behind of [film, photo(), Buffer.alloc(9), Buffer.from('by the lake')]) {
@@ -129,13 +129,13 @@ t.test('films and pictures that a phone puts behind a picture go', async (t) => 
   t.throws(() => withoutDetails(photo({ behind: randomBytes(100_000) })), /another file/)
 })
 
-t.test('damaged ones tell nothing, or are refused', async (t) => {
+t.test('damaged pictures are either stripped or rejected', async (t) => {
   const pictures = [photo(), drawing(), ...['webp', 'avif', 'heic'].map(sample)]
   let refused = 0
   const look = (given: Buffer, what: string) => {
     try {
       const plain = withoutDetails(given)
-      // A place is behind the beginning of Exif or XMP, or is no place any more.
+      // A location is only readable behind an EXIF or XMP header, so search for those headers.
       const isTelling = ['MM\0*\0\0\0\x08\0\x02', 'xap/1'].some((word) =>
         latin(plain).includes(word),
       )
@@ -157,7 +157,7 @@ t.test('damaged ones tell nothing, or are refused', async (t) => {
   t.ok(refused > 20, `${refused} refused`)
 })
 
-t.test('what only looks like a picture stays as it is', async (t) => {
+t.test('leaves a file unchanged that only begins like a picture', async (t) => {
   for (const begin of [
     '\xff\xd8\xff',
     '\x89PNG\r\n\x1a\n',

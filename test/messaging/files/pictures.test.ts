@@ -1,4 +1,4 @@
-/** Which pictures are fetched before anybody asks for them, and what becomes of files whose message is deleted. */
+/** Tests which pictures are downloaded automatically, and what happens to a file when its message is deleted. */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import type { Context } from '../../../client/core/context.js'
@@ -31,7 +31,10 @@ async function bob(standing: Standing) {
     context: { openFresh: async () => clientOf(home) } as unknown as Context,
     homesOf: async () => [home.key],
   })
-  /** @returns after how long the file was there; undefined: it was not fetched */
+  /**
+   * Simulates an incoming message with a file. The returned `tookMs` is the time until the download, or undefined if
+   * there was none.
+   */
   async function comes(size: number, more: Partial<Message> = {}, type = 'image/jpeg') {
     const content = new Uint8Array(randomBytes(size))
     const file = { ...fileOf(content, home.key), type }
@@ -72,7 +75,7 @@ async function bob(standing: Standing) {
   return { comes, deleted, files, memory }
 }
 
-t.test('small pictures of people who are known, a random moment later', async (t) => {
+t.test('downloads small pictures from contacts after a random delay', async (t) => {
   const { comes, deleted, files, memory } = await bob('open')
   const { key, tookMs = 0 } = await comes(300_000)
   t.ok(tookMs >= 3_000 && tookMs <= 60_000, `${tookMs} ms`)
@@ -85,7 +88,7 @@ t.test('small pictures of people who are known, a random moment later', async (t
   t.strictSame([await memory.all('files'), await memory.all('pieces')], [[], []])
 })
 
-t.test('none of a stranger', async (t) => {
+t.test('downloads no pictures from strangers', async (t) => {
   const { comes, files } = await bob('request')
   t.equal((await comes(10)).tookMs, undefined)
   await files.close()

@@ -1,4 +1,7 @@
-/** Nodes with shelves that a test fills, empties, and lets lie; and a clock whose timers are due at once, in their order. */
+/**
+ * Fake nodes with blob stores that a test can fill, empty or make lie, and a clock whose timers fire immediately and in
+ * order.
+ */
 import { randomBytes } from 'node:crypto'
 import type { FreshClient } from '../../../client/core/context.js'
 import { ClientError } from '../../../client/core/errors.js'
@@ -12,12 +15,12 @@ import type { FileRequestBody, FileResponseBody } from '../../../proto/requests/
 export interface Shelf {
   readonly key: Uint8Array
   readonly pieces: (Uint8Array | undefined)[]
-  /** Every request. */
+  /** All requests that the node has received. */
   readonly heard: FileRequestBody[]
   isGone: boolean
   hasShelf: boolean
   refusal: RefusalCode | undefined
-  /** What it says instead of a piece. */
+  /** If set, returns the bytes that the node serves instead of a chunk. */
   lie: ((number: number) => Uint8Array | undefined) | undefined
   onRequest: (body: FileRequestBody) => void
 }
@@ -53,7 +56,7 @@ export function jumpingClock(): Clock {
   }
 }
 
-/** What is used of a federation that these nodes are in. */
+/** Returns a stub client of a federation of these nodes, with only the members that file transfers use. */
 export function clientOf(...shelves: readonly Shelf[]): FreshClient {
   const at = (address: string) => {
     const found = shelves.find(({ key }) => bytesToHex(key) === address)

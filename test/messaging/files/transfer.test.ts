@@ -1,4 +1,4 @@
-/** Pieces on their way to nodes and back: nodes that are gone, are full, have no shelf, or lie. */
+/** Tests uploading and downloading chunks when nodes are down, are full, have no blob store, or lie. */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import { PieceTaker } from '../../../client/messaging/files/piece-taker.js'
@@ -51,7 +51,7 @@ async function sending(content: Uint8Array, ...shelves: readonly Shelf[]) {
   return { pieces, counts, run }
 }
 
-t.test('a piece opens by its own key, id and number only, and hides the size', async (t) => {
+t.test('a chunk decrypts only with its own key, id and number, and hides the file size', async (t) => {
   const file = fileOf(content, new Uint8Array(32))
   const sealed = sealPiece(file, 4, content)
   t.equal(openPiece(file, 4, sealed)?.length, pieceBytes - 7)
@@ -66,7 +66,7 @@ t.test('a piece opens by its own key, id and number only, and hides the size', a
   t.strictSame([0, 1, pieceBytes, pieceBytes + 1].map(countPieces), [1, 1, 1, 2])
 })
 
-t.test('what a node has already is not sent again', async (t) => {
+t.test('skips chunks that the node already has', async (t) => {
   const home = shelf()
   const { pieces, counts, run } = await sending(content, home)
   home.pieces.push(pieces[0], undefined, pieces[2], undefined, undefined)
@@ -77,7 +77,7 @@ t.test('what a node has already is not sent again', async (t) => {
   t.strictSame(counts, [2, 3, 4, 5])
 })
 
-t.test('the next home takes it when the first is gone, full or has no shelf', async (t) => {
+t.test('uses the next home node if the first is down, is full or has no blob store', async (t) => {
   for (const first of [
     { isGone: true },
     { refusal: 'mailbox-full' },
@@ -90,7 +90,7 @@ t.test('the next home takes it when the first is gone, full or has no shelf', as
   }
 })
 
-t.test('whether it is worth trying again', async (t) => {
+t.test('distinguishes temporary upload failures from permanent ones', async (t) => {
   const failureOf = async (...shelves: readonly Shelf[]) => {
     const { run } = await sending(content, ...shelves)
     return run().then(
@@ -105,7 +105,7 @@ t.test('whether it is worth trying again', async (t) => {
   t.notOk(isPassing(await failureOf(shelf({ refusal: 'malformed' }))))
 })
 
-t.test('a node that lies is left for another one', async (t) => {
+t.test('switches to another node if one serves wrong chunks', async (t) => {
   const honest = shelf()
   const liar = shelf()
   const file = fileOf(content, liar.key)
@@ -123,13 +123,13 @@ t.test('a node that lies is left for another one', async (t) => {
     t.ok((await taken(taking(file, liar, honest), file.pieces)).equals(content))
     await t.rejects(taken(taking(file, liar), file.pieces), { code: 'misbehaviour' })
   }
-  // Whoever has another key than the sender sees the same.
+  // A recipient with the wrong key gets the same error.
   liar.lie = undefined
   const wrongKey = { ...file, key: other.key }
   await t.rejects(taken(taking(wrongKey, liar, honest), 1), { code: 'misbehaviour' })
 })
 
-t.test('a file comes while its sender is sending it, also to another home', async (t) => {
+t.test('downloads a file while it is still being uploaded, also to another home node', async (t) => {
   const home = shelf()
   const gone = shelf({ isGone: true })
   const file = fileOf(content, gone.key)
@@ -142,7 +142,7 @@ t.test('a file comes while its sender is sending it, also to another home', asyn
   t.ok((await taken(taking(file, gone, home), file.pieces)).equals(content))
 })
 
-t.test('who waits in vain is told', async (t) => {
+t.test('times out with a reason if chunks do not appear', async (t) => {
   const home = shelf()
   const file = fileOf(content, home.key)
   const pieces = sealedPieces(file, content)

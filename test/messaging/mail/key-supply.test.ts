@@ -1,10 +1,10 @@
-/** Key packages at our home nodes: never used up unnoticed, never made without end. */
+/** Tests publishing key packages at home nodes: they never run out unnoticed, and are never generated without limit. */
 import t from 'tap'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
 import { postOffice } from '../post-office.js'
 
-t.test('each home node gets its own, and is filled up when few are left', async (t) => {
+t.test('publishes separate key packages at each home node, and tops them up when few are left', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
   const bob = await office.enter()
@@ -28,7 +28,7 @@ t.test('each home node gets its own, and is filled up when few are left', async 
 })
 
 t.test(
-  'the supply is asked once a day whether it is time for another last resort, not at every login',
+  'checks daily, not at every login, whether a new last-resort key package is due',
   async (t) => {
     const office = await postOffice(t)
     const device = office.name('bob', [2])
@@ -51,7 +51,7 @@ t.test(
   },
 )
 
-t.test('a node that says that none are left gets no more than so many in a day', async (t) => {
+t.test('limits the key packages per day for a node that always reports none left', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -64,7 +64,7 @@ t.test('a node that says that none are left gets no more than so many in a day',
   t.equal(made.lastResorts, 1)
 })
 
-t.test('whoever has fetched can be written to: key packages are published before', async (t) => {
+t.test('fetch() resolves only after key packages are published, so that others can write', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
   const bob = await office.enter()
@@ -72,7 +72,7 @@ t.test('whoever has fetched can be written to: key packages are published before
   t.ok(mailbox.homes.every((home) => !home.isSupplied))
   let published: number[] = []
   const fetching = mailbox.fetch(bob.within()).then((taken) => {
-    // At this very moment: a command that has fetched leaves.
+    // Check immediately, because a command exits as soon as it has fetched.
     published = [1, 2].map(
       (member) => office.at(member).shelves.get(bytesToHex(device.publicKey))?.packages.length ?? 0,
     )

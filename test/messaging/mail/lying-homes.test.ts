@@ -1,4 +1,4 @@
-/** Home nodes that lie: they cost a bounded number of requests, and the other homes go on. */
+/** Tests that a lying home node causes a bounded number of requests, and that the other home nodes keep working. */
 import t from 'tap'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { WaitingMessage } from '../../../proto/requests/messages.js'
@@ -16,7 +16,7 @@ let invented = 0
 interface Lie {
   readonly about: string
   readonly twist: Twist
-  /** In ten minutes. */
+  /** The most requests that the lie may cause in ten minutes. */
   readonly requestsMax: number
 }
 
@@ -49,7 +49,7 @@ const lies: readonly Lie[] = [
       invented += 1
       return { ...said, messages: [message(invented)], more: true, waiting: 9 }
     },
-    // A page of 32 and a pause, as from a mailbox that is really full.
+    // The client fetches a page of 32 and then pauses, as it would with a mailbox that is really full.
     requestsMax: 600 * 40,
   },
   {
@@ -76,7 +76,7 @@ const lies: readonly Lie[] = [
 ]
 
 for (const { about, twist, requestsMax } of lies) {
-  t.test(`a home node that tells: ${about}`, async (t) => {
+  t.test(`limits requests to a home node that reports: ${about}`, async (t) => {
     const office = await postOffice(t)
     const device = office.name('bob', [2, 1])
     const bob = await office.enter()
@@ -96,7 +96,7 @@ for (const { about, twist, requestsMax } of lies) {
   })
 }
 
-t.test('a forged push: what is not ours to take is taken for nothing else', async (t) => {
+t.test('a forged push does not hide the real envelope with the same id', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -116,7 +116,7 @@ t.test('a forged push: what is not ours to take is taken for nothing else', asyn
 })
 
 t.test(
-  'what one home pushes under an id does not remove what another keeps under it',
+  "an envelope pushed by one home node does not delete another's envelope with the same id",
   async (t) => {
     const office = await postOffice(t)
     const device = office.name('bob', [2, 1])

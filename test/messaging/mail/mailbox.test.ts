@@ -1,4 +1,4 @@
-/** Our own mailbox: from login to close, over nodes that restart and a network that loses. */
+/** Tests this device's mailbox from login to close, with nodes that restart and a network that loses packets. */
 import t from 'tap'
 import { fetchWaiting } from '../../../client/library/messenger/fetching.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
@@ -19,7 +19,7 @@ const send = (recipient: string, number: number, bytes?: number) =>
 const numbersOf = ({ taken }: OpenedMailbox) => taken.map(({ messageId }) => messageId[1])
 const statesOf = ({ mailbox }: OpenedMailbox) => mailbox.homes.map(({ state }) => state)
 
-t.test('logs in at every home node and takes what waits', async (t) => {
+t.test('logs in at every home node and fetches waiting envelopes', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
   const bob = await office.enter()
@@ -37,7 +37,7 @@ t.test('logs in at every home node and takes what waits', async (t) => {
   t.equal(office.at(2).waiting(device.publicKey).length, 0, 'acknowledged')
 })
 
-t.test('a name that was registered a moment ago is asked for until it is decided', async (t) => {
+t.test('retries the lookup of a newly registered name until it is decided', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -55,7 +55,7 @@ t.test('a name that was registered a moment ago is asked for until it is decided
   t.strictSame(statesOf(box), ['live'])
 })
 
-t.test('what is pushed is taken at once, and acknowledged together', async (t) => {
+t.test('handles pushed envelopes immediately, and acknowledges them in batches', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -70,7 +70,7 @@ t.test('what is pushed is taken at once, and acknowledged together', async (t) =
   t.equal(office.requests(2, 'fetch'), 0, 'nothing had to be fetched')
 })
 
-t.test('a hint is followed, a storm of them once in a while', async (t) => {
+t.test('fetches after a hint, but throttles a storm of hints', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -88,7 +88,7 @@ t.test('a hint is followed, a storm of them once in a while', async (t) => {
   t.ok(office.requests(2, 'fetch') - fetched <= 3)
 })
 
-t.test('lost pushes are found when the mailbox is looked into', async (t) => {
+t.test('periodic polling finds envelopes whose push was lost', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -105,7 +105,7 @@ t.test('lost pushes are found when the mailbox is looked into', async (t) => {
   t.strictSame(numbersOf(box), [1, 3, 2], 'the acknowledgement of one told of another')
 })
 
-t.test('the same envelope from both homes, and pushed again, is taken once', async (t) => {
+t.test('handles an envelope once, even if both home nodes have it and it is pushed again', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
   const bob = await office.enter()
@@ -122,7 +122,7 @@ t.test('the same envelope from both homes, and pushed again, is taken once', asy
 })
 
 t.test(
-  'a pushed envelope is fetched from further homes only if the first does not give it',
+  'fetches a pushed envelope from further home nodes only if the first does not have it',
   async (t) => {
     const office = await postOffice(t)
     const homes = [2, 1, 0]
@@ -146,7 +146,7 @@ t.test(
   },
 )
 
-t.test('what is not taken is not acknowledged, and comes again', async (t) => {
+t.test('an envelope whose handler fails is not acknowledged, and is delivered again', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -169,7 +169,7 @@ t.test('what is not taken is not acknowledged, and comes again', async (t) => {
   t.equal(office.at(2).waiting(device.publicKey).length, 0)
 })
 
-t.test('a mailbox of many pages', async (t) => {
+t.test('reads a mailbox of many pages', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -183,7 +183,7 @@ t.test('a mailbox of many pages', async (t) => {
   t.equal(office.at(2).waiting(device.publicKey).length, 0)
 })
 
-/** As a messenger has it, whose user waits for everything that is there. */
+/** Fetches until the mailbox is empty, as the library does when its user waits for all messages. */
 function fetchingAll(office: PostOffice, bob: Guest, { mailbox }: OpenedMailbox) {
   const messenger = {
     fetch: () => mailbox.fetch(bob.within(600_000)),
@@ -196,7 +196,7 @@ function fetchingAll(office: PostOffice, bob: Guest, { mailbox }: OpenedMailbox)
   return office.clock.outcome(fetchWaiting(messenger, { signal, onProgress: () => {} }))
 }
 
-t.test('whoever waits for all gets more than one fetch brings', async (t) => {
+t.test('fetching everything continues beyond the limit of one fetch', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -209,7 +209,7 @@ t.test('whoever waits for all gets more than one fetch brings', async (t) => {
   t.equal(office.at(2).waiting(device.publicKey).length, 0)
 })
 
-t.test('a mailbox that is filled faster than it is read comes to an end', async (t) => {
+t.test('fetching ends even if the mailbox fills faster than it is read', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -233,7 +233,7 @@ t.test('a mailbox that is filled faster than it is read comes to an end', async 
   await box.mailbox.close()
 })
 
-t.test('a node that restarts has forgotten the session', async (t) => {
+t.test('logs in again after a node has restarted and forgotten the session', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -251,13 +251,13 @@ t.test('a node that restarts has forgotten the session', async (t) => {
   t.equal(office.at(2).logins, 3)
 })
 
-t.test('a session is renewed before it ends', async (t) => {
+t.test('renews a session before it expires', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   office.at(2).sessionSeconds = 600
   const bob = await office.enter()
   await office.open(bob, 'bob', device)
-  // Whatever a ping says, as of the login.
+  // The session's end is counted from the login, whatever a ping reports.
   office.twist(2, (said) => (said.kind === 'ping' ? { ...said, sessionSeconds: 600 } : said))
   await office.clock.run(539_000)
   t.equal(office.at(2).logins, 1)
@@ -265,7 +265,7 @@ t.test('a session is renewed before it ends', async (t) => {
   t.equal(office.at(2).logins, 2)
 })
 
-t.test('a session that is said to end is asked about, and renewed if so', async (t) => {
+t.test('checks a notice that the session is expiring, and renews only if it is true', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -287,7 +287,7 @@ t.test('a session that is said to end is asked about, and renewed if so', async 
   t.equal(office.at(2).logins, 2)
 })
 
-t.test('an idle mailbox costs a ping a minute', async (t) => {
+t.test('an idle mailbox costs one ping a minute', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -297,7 +297,7 @@ t.test('an idle mailbox costs a ping a minute', async (t) => {
   t.ok(heard >= 60 && heard <= 80, `${heard} requests in an hour`)
 })
 
-t.test('homes that come and go', async (t) => {
+t.test('tracks the state of home nodes that fail and recover', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
   const bob = await office.enter()
@@ -332,7 +332,7 @@ t.test('homes that come and go', async (t) => {
   t.equal(changes, before)
 })
 
-/** Bob's one home has not answered for half an hour. */
+/** Sets up a mailbox whose only home node has not answered for half an hour. */
 async function silentHome(t: Parameters<typeof postOffice>[0]) {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
@@ -343,7 +343,7 @@ async function silentHome(t: Parameters<typeof postOffice>[0]) {
   return { office, bob, box }
 }
 
-t.test('a home node that was away for a while is missed for a minute at most', async (t) => {
+t.test('reconnects within a minute after an outage, and backs off during a long one', async (t) => {
   const { office, box } = await silentHome(t)
   office.twist(2, undefined)
   const beforeMs = office.clock.elapsedMs()
@@ -360,7 +360,7 @@ t.test('a home node that was away for a while is missed for a minute at most', a
   t.ok(count > 0 && count < 60, `${count} requests in an hour to one that stays away`)
 })
 
-t.test('fetching now does not wait for the next attempt', async (t) => {
+t.test('fetch() does not wait for the next scheduled reconnection', async (t) => {
   const { office, bob, box } = await silentHome(t)
   office.twist(2, undefined)
   office.at(2).store(send('bob', 1))
@@ -370,11 +370,11 @@ t.test('fetching now does not wait for the next attempt', async (t) => {
   t.strictSame(statesOf(box), ['live'])
 })
 
-t.test('fetching now outlives an attempt that began before, and fails', async (t) => {
+t.test('fetch() succeeds although an earlier connection attempt fails meanwhile', async (t) => {
   const { office, bob, box } = await silentHome(t)
   const asked = office.place.at(2).asked().length
   await office.clock.until(() => office.place.at(2).asked().length > asked, 3_600_000)
-  // Of the attempt's 15 s: what it has asked is not repeated any more.
+  // Wait until near the end of the attempt's 15 s, when its request is no longer repeated.
   await office.clock.run(14_500)
   office.twist(2, undefined)
   office.at(2).store(send('bob', 1))
@@ -382,7 +382,7 @@ t.test('fetching now outlives an attempt that began before, and fails', async (t
   t.strictSame(statesOf(box), ['live'])
 })
 
-t.test('a dead home node is waited for once, for some seconds, and the others serve', async (t) => {
+t.test('waits only once, for a few seconds, for a dead home node, and uses the others', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
   const only = office.name('carol', [2])
@@ -402,7 +402,7 @@ t.test('a dead home node is waited for once, for some seconds, and the others se
   })
 })
 
-t.test('home nodes are those of the newest registration', async (t) => {
+t.test('follows the home nodes of the newest registration', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
   const bob = await office.enter()
@@ -421,7 +421,7 @@ t.test('home nodes are those of the newest registration', async (t) => {
   t.ok(lookups.every(({ body }) => body.kind === 'lookup' || body.kind === 'presence'))
 })
 
-t.test('what cannot be opened', async (t) => {
+t.test('refuses to open for an unknown name, a name without home nodes, or an unlisted device', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   office.name('carol', [])
@@ -433,7 +433,7 @@ t.test('what cannot be opened', async (t) => {
 })
 
 t.test(
-  'closing in the middle: what was taken is acknowledged, and nothing more is taken',
+  'closing acknowledges the envelopes already handled, and handles no more',
   async (t) => {
     const office = await postOffice(t)
     const device = office.name('bob', [2])
@@ -474,7 +474,7 @@ t.test(
   },
 )
 
-t.test('closing the client ends its mailbox', async (t) => {
+t.test('closing the client closes its mailbox', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const bob = await office.enter()
@@ -487,7 +487,7 @@ t.test('closing the client ends its mailbox', async (t) => {
   t.equal(office.place.at(2).heard.length, heard)
 })
 
-t.test('two devices of a name each have their own', async (t) => {
+t.test('two devices of a name each have their own queue', async (t) => {
   const office = await postOffice(t)
   const [first, second] = [office.name('x', []), office.name('y', [])]
   office.name('bob', [2], { devices: [first.publicKey, second.publicKey] })

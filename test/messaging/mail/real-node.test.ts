@@ -1,4 +1,4 @@
-/** Letters through a real node, over an in-memory mixnet, in real time. */
+/** Tests sending envelopes through a real node, over an in-memory mixnet and in real time. */
 import { join } from 'node:path'
 import t from 'tap'
 import { connect, contextOf } from '../../../client/core/connect.js'
@@ -49,7 +49,8 @@ async function realPlace(t: Place, options: MemoryNetworkOptions = {}) {
     const client = await connect({
       invite: node.invite,
       openCarrier,
-      // As a nym-client has it, which is one and stays so.
+      // With `isAlone` there are no separate transports, as with an external nym-client, which is a single permanent
+      // client.
       ...(!isAlone && { openSeparateCarrier: openCarrier }),
       patience: hasty,
       keys,
@@ -100,7 +101,7 @@ async function openAs({ client, context, keys }: Person, name: string) {
   return { device, mailbox, taken, homeNodes }
 }
 
-t.test('a letter from post to pull, and what its sender can ask', async (t) => {
+t.test('delivers an envelope, and lets the sender query its state', async (t) => {
   const place = await realPlace(t)
   const { bob, device, mailbox, taken, homeNodes } = await openBob(place)
   const { mail } = await place.enter()
@@ -127,7 +128,7 @@ t.test('a letter from post to pull, and what its sender can ask', async (t) => {
   await bob.client.close()
 })
 
-t.test('two names of one program get their own letters', async (t) => {
+t.test('two names in one program each get their own envelopes', async (t) => {
   const place = await realPlace(t)
   const { bob, mailbox, taken } = await openBob(place)
   const zoe = await openAs(bob, 'zoe')
@@ -149,7 +150,7 @@ t.test('two names of one program get their own letters', async (t) => {
   await zoe.mailbox.close()
 })
 
-t.test('with one Nym client for good, one name is online at a time', async (t) => {
+t.test('with a single permanent Nym client, only one name is online at a time', async (t) => {
   const place = await realPlace(t)
   const bob = await place.enter(true)
   const { mailbox } = await openAs(bob, 'bob')
@@ -161,7 +162,7 @@ t.test('with one Nym client for good, one name is online at a time', async (t) =
 })
 
 for (const seed of [1, 2]) {
-  t.test(`loss, repetition and reordering, seed ${seed}`, async (t) => {
+  t.test(`delivers each envelope once despite loss, duplication and reordering (seed ${seed})`, async (t) => {
     const place = await realPlace(t, { seed, loss: 0.1, duplication: 0.2, reordering: 0.3 })
     const { mailbox, taken } = await openBob(place)
     const { mail } = await place.enter()

@@ -1,4 +1,4 @@
-/** Letters to the mailboxes of others: which node takes them, and what is said when none does. */
+/** Tests sending envelopes to other users' mailboxes: which node accepts them, and the error when none does. */
 import t from 'tap'
 import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import { filled } from '../../client/small-federation.js'
@@ -6,7 +6,7 @@ import { matches } from '../../support/matches.js'
 import { refusal } from '../mailbox-node.js'
 import { letter, postOffice, receiptKey } from '../post-office.js'
 
-t.test('the first home node stores it', async (t) => {
+t.test('stores an envelope at the first home node', async (t) => {
   const office = await postOffice(t)
   const bob = office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
@@ -16,7 +16,7 @@ t.test('the first home node stores it', async (t) => {
   t.equal(office.at(1).waiting(bob.publicKey).length, 0)
 })
 
-t.test('a silent home node is passed over, and not waited for by the next letter', async (t) => {
+t.test('skips an unresponsive home node, and does not wait for it with the next envelope', async (t) => {
   const office = await postOffice(t)
   office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
@@ -35,7 +35,7 @@ t.test('a silent home node is passed over, and not waited for by the next letter
   matches(t, third, { node: office.nodeKey(2) }, 'it is asked again')
 })
 
-t.test('with all home nodes silent another node relays it', async (t) => {
+t.test('uses a relay if no home node answers', async (t) => {
   const office = await postOffice(t)
   office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
@@ -48,7 +48,7 @@ t.test('with all home nodes silent another node relays it', async (t) => {
 })
 
 t.test(
-  'after all nodes were silent, home nodes that answer again get the next letter',
+  'after a total outage, home nodes that answer again get the next envelope',
   async (t) => {
     for (const isOtherKnown of [true, false]) {
       const office = await postOffice(t)
@@ -57,7 +57,7 @@ t.test(
       await office.clock.outcome(mail.addressee('bob', within()))
       for (const member of isOtherKnown ? [0, 1, 2, 3] : [1, 2, 3])
         office.twist(member, () => undefined)
-      // The last one is relayed while the other node still answers, which then ends for good.
+      // The first envelope goes to the relay if that still answers. The relay then fails for good.
       await office.clock.outcome(mail.post(letter('bob', 1), within())).catch(() => undefined)
       office.twist(0, () => undefined)
       for (const home of [1, 2, 3]) office.twist(home, undefined)
@@ -70,7 +70,7 @@ t.test(
   },
 )
 
-t.test('who is no home node does not store, whatever it says', async (t) => {
+t.test('treats `stored` from a node that is not a home node as `queued`', async (t) => {
   const office = await postOffice(t)
   office.name('bob', [2])
   const { mail, within } = await office.enter()
@@ -85,7 +85,7 @@ t.test('who is no home node does not store, whatever it says', async (t) => {
   })
 })
 
-t.test('lost answers: the same bytes again, stored once', async (t) => {
+t.test('repeats the same bytes when responses are lost, so the envelope is stored once', async (t) => {
   const office = await postOffice(t)
   const bob = office.name('bob', [2])
   const { mail, within } = await office.enter()
@@ -99,7 +99,7 @@ t.test('lost answers: the same bytes again, stored once', async (t) => {
   t.equal(office.at(2).waiting(bob.publicKey).length, 2)
 })
 
-t.test('a full mailbox', async (t) => {
+t.test('tries the next home node if a mailbox is full, and fails if all are', async (t) => {
   const office = await postOffice(t)
   office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
@@ -116,7 +116,7 @@ t.test('a full mailbox', async (t) => {
   t.equal(office.at(0).outbox.length + office.at(3).outbox.length, 0)
 })
 
-t.test('a node that asks for patience gets it', async (t) => {
+t.test('waits for as long as a rate-limiting node asks', async (t) => {
   const office = await postOffice(t)
   office.name('bob', [2])
   const { mail, within } = await office.enter()
@@ -133,7 +133,7 @@ t.test('a node that asks for patience gets it', async (t) => {
   t.ok(office.clock.elapsedMs() - before >= 4_000)
 })
 
-t.test('nobody, no mailbox, and a mailbox since a moment ago', async (t) => {
+t.test('rejects unknown names and names without a mailbox, and notices a new mailbox', async (t) => {
   const office = await postOffice(t)
   const owner = office.name('bob', [])
   const { mail, within } = await office.enter()
@@ -150,7 +150,7 @@ t.test('nobody, no mailbox, and a mailbox since a moment ago', async (t) => {
   })
 })
 
-t.test('home nodes that changed since the name was looked up', async (t) => {
+t.test('follows a change of home nodes since the name was looked up', async (t) => {
   const office = await postOffice(t)
   const owner = office.name('bob', [2])
   const { mail, within } = await office.enter()
@@ -163,7 +163,7 @@ t.test('home nodes that changed since the name was looked up', async (t) => {
   })
 })
 
-t.test('addressees are looked up once in five minutes, or when asked for', async (t) => {
+t.test('caches recipients for five minutes, unless a fresh lookup is requested', async (t) => {
   const office = await postOffice(t)
   const owner = office.name('bob', [2])
   const { mail, within } = await office.enter()
@@ -185,7 +185,7 @@ t.test('addressees are looked up once in five minutes, or when asked for', async
   t.equal(lookups(), 3)
 })
 
-t.test('a home node that has come back at another address', async (t) => {
+t.test('finds a home node that has restarted at another address', async (t) => {
   const office = await postOffice(t)
   const bob = office.name('bob', [2])
   const { mail, within } = await office.enter()
@@ -210,7 +210,7 @@ function requireName<T extends { registration: R }, R>(certificate: T | undefine
   return certificate.registration
 }
 
-t.test('a place in an order', async (t) => {
+t.test('the first envelope wins a commit slot, and later ones get a conflict', async (t) => {
   const office = await postOffice(t)
   office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
@@ -230,7 +230,7 @@ t.test('a place in an order', async (t) => {
   await t.rejects(order(3, 1), { code: 'misbehaviour' })
 })
 
-t.test('what became of a letter: the furthest that its nodes tell', async (t) => {
+t.test('reports the most advanced state that any node knows for an envelope', async (t) => {
   const office = await postOffice(t)
   office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
@@ -261,7 +261,7 @@ t.test('what became of a letter: the furthest that its nodes tell', async (t) =>
 })
 
 t.test(
-  'other homes are asked for a state only if the one that took the envelope has lost it',
+  'asks other home nodes for a state only if the one that accepted the envelope has lost it',
   async (t) => {
     const office = await postOffice(t)
     office.name('bob', [2, 1])
@@ -283,7 +283,7 @@ t.test(
   },
 )
 
-t.test('key packages come from the first home node that has some', async (t) => {
+t.test('takes key packages from the first home node that has some', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
@@ -308,7 +308,7 @@ t.test('key packages come from the first home node that has some', async (t) => 
   await t.rejects(take(), { code: 'timeout' })
 })
 
-t.test('a key package of one device leaves those of the others', async (t) => {
+t.test('taking the key package of one device leaves those of the others', async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
   const other = p256Signer(p256PrivateKey(filled(99, 48)))
@@ -328,7 +328,7 @@ t.test('a key package of one device leaves those of the others', async (t) => {
 })
 
 t.test(
-  'a home node that has not met all devices of a name is not the last to be asked',
+  'asks further home nodes if one lacks key packages for some devices',
   async (t) => {
     const office = await postOffice(t)
     const device = office.name('bob', [2, 1, 3])
@@ -368,7 +368,7 @@ t.test(
   },
 )
 
-t.test('straight to a contact', async (t) => {
+t.test("sends an envelope directly to a contact's address", async (t) => {
   const office = await postOffice(t)
   const device = office.name('bob', [2])
   const alice = await office.enter()

@@ -6,7 +6,7 @@ import {
 } from '../../../client/messaging/mail/undelivered-reasons.js'
 import { german } from '../../../client/web/page/i18n/german.js'
 
-t.test('the page says in its own language why a text has not arrived', async (t) => {
+t.test('the page can translate every reason for an undelivered message', async (t) => {
   for (const code of Object.keys(undeliveredReasons) as UndeliveredReason[]) {
     const sentence = undeliveredReasons[code]('bob')
     t.equal(undeliveredReasonOf(sentence, 'bob'), code)

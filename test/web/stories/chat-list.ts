@@ -15,7 +15,7 @@ export async function chatList(t: Test, { browser, site, register }: Stage): Pro
   const rows = page.locator('.chats a.row')
   const titles = () => page.locator('.chats .title').allTextContents()
 
-  await t.test('what is typed in another chat stands there', async (t) => {
+  await t.test('the list shows the drafts of other chats', async (t) => {
     await page.getByRole('textbox', { name: 'Message to carol' }).fill('half a thought')
     t.equal(await page.getByText('Draft:').count(), 0, 'the open one shows it below')
     await alice.open('bob')
@@ -24,7 +24,7 @@ export async function chatList(t: Test, { browser, site, register }: Stage): Pro
     t.equal(await alice.typed(), 'half a thought')
   })
 
-  await t.test('a pinned chat stands first, also after a reload', async (t) => {
+  await t.test('a pinned chat comes first, also after a reload', async (t) => {
     t.strictSame(await titles(), ['carol', 'bob'])
     await alice.open('bob')
     await alice.button('Options for bob')
@@ -38,7 +38,7 @@ export async function chatList(t: Test, { browser, site, register }: Stage): Pro
     t.strictSame(await titles(), ['bob', 'carol'])
   })
 
-  await t.test('a muted chat counts what is new, and the title does not', async (t) => {
+  await t.test('a muted chat shows its unread count, but the page title does not', async (t) => {
     await alice.button('Options for bob')
     await alice.button('Mute')
     await alice.open('carol')
@@ -48,7 +48,7 @@ export async function chatList(t: Test, { browser, site, register }: Stage): Pro
     t.strictSame(await accessibilityFaults(page), [], 'everybody can use the list')
   })
 
-  await t.test('an archived chat is in a folder until somebody writes in it', async (t) => {
+  await t.test('an archived chat stays in a folder until it gets a new message', async (t) => {
     await page.getByRole('textbox', { name: 'Message to carol' }).fill('')
     await alice.button('Options for carol')
     await alice.button('Archive')
@@ -61,7 +61,7 @@ export async function chatList(t: Test, { browser, site, register }: Stage): Pro
     await carol.send('alice', 'here I am')
     await rows.filter({ hasText: 'here I am' }).waitFor()
     t.strictSame(await titles(), ['bob', 'carol'])
-    // A muted one stays there.
+    // A muted chat stays archived.
     await alice.open('bob')
     await alice.button('Options for bob')
     await alice.button('Archive')
@@ -75,7 +75,7 @@ export async function chatList(t: Test, { browser, site, register }: Stage): Pro
     await rows.filter({ hasText: 'bob' }).waitFor()
   })
 
-  await t.test('how long messages stay is set in a chat, and everybody sees it', async (t) => {
+  await t.test('a message lifetime is set in the chat, and both sides see it', async (t) => {
     await alice.button('Options for bob')
     await alice.button('Disappearing messages')
     await page.getByLabel('1 week').check()
@@ -89,7 +89,7 @@ export async function chatList(t: Test, { browser, site, register }: Stage): Pro
     await alice.button('Close')
   })
 
-  await t.test('a deleted chat is gone, and begins anew', async (t) => {
+  await t.test('a deleted chat is gone, and can be started again', async (t) => {
     await page.getByRole('textbox', { name: 'Message to bob' }).fill('never sent')
     await alice.button('Options for bob')
     await alice.button('Delete chat')

@@ -1,4 +1,4 @@
-/** People who talk in their browsers, with each other and with somebody at a command line. */
+/** Users chat in their browsers, with each other and with a user of the command line. */
 import { readFile, writeFile } from 'node:fs/promises'
 import { chromium, type Page } from 'playwright-core'
 import type { Test } from 'tap'
@@ -22,7 +22,7 @@ export async function chat(
   const isUsable = async (user: ChatUser, where: string) =>
     t.strictSame(await accessibilityFaults(user.page), [], `everybody can use: ${where}`)
 
-  await t.test('both take a name, and talk', async (t) => {
+  await t.test('two users register names and chat', async (t) => {
     await isUsable(alice, 'the choice of a name')
     await alice.fill('Name', 'carol')
     await alice.see('carol is taken.')
@@ -47,7 +47,7 @@ export async function chat(
   })
 
   await t.test(
-    'a warning stands before the first text to a name that looks like a contact',
+    "warns before the first message to a name that looks like a contact's",
     async () => {
       await alice.page.goto(`${url}#/b0b`)
       await alice.see('b0b is not your contact bob. The names look alike.')
@@ -56,7 +56,7 @@ export async function chat(
     },
   )
 
-  await t.test('a group with somebody at a command line', async (t) => {
+  await t.test('creates a group with a user of the command line', async (t) => {
     await alice.button('New chat')
     await isUsable(alice, 'a new chat')
     await alice.button('New group')
@@ -91,7 +91,7 @@ export async function chat(
     await alice.button('Close')
   })
 
-  await t.test('a problem report is read before anybody gets it', async (t) => {
+  await t.test('the user can read a problem report before sharing it', async (t) => {
     await alice.button('Settings')
     await alice.button('Show the report')
     const report = alice.page.locator('.report')
@@ -100,12 +100,13 @@ export async function chat(
     await alice.button('Close')
   })
 
-  await t.test('a text that nobody looks at is told, without its sender', async () => {
+  await t.test('notifies about a message while the page is hidden, without naming the sender', async () => {
     await alice.context.grantPermissions(['notifications'])
     await alice.button('Settings')
     await alice.page.getByLabel('Without name and message').check()
     await alice.button('Close')
-    // What the page asks the browser to show. When a browser without a desktop shows it, and for how long, is its own affair.
+    // Record the notifications that the page requests. Whether and how long a headless browser shows them is not under
+    // test.
     await recordNotifications(alice.page)
     const told = (times: number) =>
       alice.page.locator(`html[data-told="${'Rookery: You have a new message. '.repeat(times)}"]`)
@@ -118,18 +119,18 @@ export async function chat(
   })
 
   await t.test(
-    'a click on it opens the chat as it is, and what is read is told no more',
+    'clicking a notification opens the chat without a reload, and reading closes the notification',
     async (t) => {
       await alice.page.evaluate(() => {
         Object.defineProperty(document, 'visibilityState', { value: 'visible' })
         document.documentElement.dataset.same = 'page'
       })
       const [worker] = alice.context.serviceWorkers()
-      // As the browser does it: nobody but its user can click there.
+      // Dispatch the event as the browser would, because only a real user can click a notification.
       await worker?.evaluate(() => {
         const click = Object.assign(new Event('notificationclick'), {
           notification: { close() {}, data: undefined },
-          // Only a real click may bring the page to the front.
+          // Ignore the rejection: only a real click may bring the page to the front.
           waitUntil: (work: Promise<unknown>) => work.catch(() => {}),
         })
         self.dispatchEvent(click)
@@ -140,7 +141,7 @@ export async function chat(
     },
   )
 
-  await t.test('everything stays, through a reload and in another tab', async (t) => {
+  await t.test('chats and drafts persist across a reload and in another tab', async (t) => {
     await alice.open('bob')
     await alice.page.getByRole('textbox', { name: 'Message to bob' }).fill('half a thought')
     await alice.page.reload()
@@ -160,7 +161,7 @@ export async function chat(
     await other.page.close()
   })
 
-  await t.test('without a connection texts wait, and then they go', async (t) => {
+  await t.test('messages wait while there is no connection, and are sent afterwards', async (t) => {
     const faults = (fault: string) =>
       fetch(new URL('/faults', mixnet.apiUrl), {
         method: 'POST',
@@ -176,7 +177,7 @@ export async function chat(
     await bob.write('after a node was killed')
     await alice.hears('after a node was killed')
     await cluster.startNode('1')
-    // The page itself needs no server.
+    // The cached page works without its server.
     await site.close()
     await bob.page.reload()
     await bob.hears('after a node was killed')
@@ -192,7 +193,7 @@ export async function chat(
 
   const again = await serveSite(readSite({ invite, mixnet }), { port: Number(new URL(url).port) })
   t.teardown(() => again.close())
-  await t.test('a browser that has removed everything gets it back from a backup', async (t) => {
+  await t.test('restores from a backup after the browser has deleted all data', async (t) => {
     await bob.button('Settings')
     await bob.see(/: online/)
     await isUsable(bob, 'the settings')
@@ -206,7 +207,7 @@ export async function chat(
     await bob.see(/Saved as bob-.*\.rookery-backup/)
     await bob.page.getByText(/^Browsers can lose/).waitFor({ state: 'detached' })
 
-    // As a browser does it that has no space left.
+    // Delete the databases, as a browser does when it runs out of space.
     await bob.page.evaluate(async () => {
       for (const { name = '' } of await indexedDB.databases()) indexedDB.deleteDatabase(name)
     })
@@ -227,7 +228,7 @@ export async function chat(
     await bob.context.close()
   })
 
-  await t.test('another browser joins a name, by its code', async (t) => {
+  await t.test('another browser joins a name with its device code', async (t) => {
     const tablet = await ChatUser.open(browser, url)
     everybody.push(tablet)
     await tablet.page.getByText('Already have a name?').click()
@@ -241,13 +242,13 @@ export async function chat(
     await alice.button('Add')
     await alice.see(/^This code is incomplete/)
     const picture = tablet.page.getByRole('img', { name: 'Code of this browser' })
-    // Held close, it fills what the camera sees.
+    // Enlarge the QR code so that it fills the camera's picture.
     await picture.evaluate((code) => {
       code.style.cssText = 'position: fixed; inset: 0; width: 100vw; height: 100vh'
     })
     await writeFile(cameraFile, await tablet.page.screenshot({ type: 'jpeg' }))
     await alice.button('Scan code')
-    // Her key is in no other place yet.
+    // The page warns first, because alice's owner key has no backup yet.
     await alice.button('Add without a backup')
     const remove = alice.page.getByRole('button', { name: 'Remove', exact: true })
     await remove.waitFor()
@@ -257,12 +258,12 @@ export async function chat(
     await tablet.context.close()
   })
 
-  await t.test('a browser that is killed has lost nothing', async (t) => {
+  await t.test('a killed browser loses no data', async (t) => {
     const profile = t.testdir()
     const launch = () => chromium.launchPersistentContext(profile, launchOptions())
     const context = await launch()
     const dora = await ChatUser.open(context, url)
-    // Enter comes right after the last letter, before anything is drawn.
+    // Submit right after the last letter, before the page has rendered again.
     await dora.page.getByLabel('Name', { exact: true }).evaluate((field: HTMLInputElement) => {
       field.value = 'dora'
       field.dispatchEvent(new Event('input', { bubbles: true }))
@@ -273,7 +274,7 @@ export async function chat(
     await dora.write('just before')
     await dora.isSaved()
     const closed = context.waitForEvent('close')
-    // It ends at once, in the middle of whatever it does, and answers no more.
+    // The browser crashes immediately, so this call never gets a response.
     const devtools = await context.newCDPSession(dora.page)
     devtools.send('Browser.crash').catch(() => {})
     await closed
@@ -287,7 +288,7 @@ export async function chat(
     await next.close()
   })
 
-  await t.test('a stranger is blocked, and may write again later', async () => {
+  await t.test('blocks a stranger and unblocks her again', async () => {
     await alice.button('Block')
     await alice.page.getByRole('link', { name: /^dora/ }).waitFor({ state: 'detached' })
     await alice.button('Settings')
@@ -297,7 +298,7 @@ export async function chat(
     await alice.button('Close')
   })
 
-  await t.test('the keyboard alone is enough', async (t) => {
+  await t.test('the page is usable with the keyboard alone', async (t) => {
     const { keyboard } = alice.page
     await alice.tabTo('New chat')
     await keyboard.press('Enter')
@@ -318,7 +319,7 @@ export async function chat(
   )
 }
 
-/** Nobody looks at the page any more. On its root it notes what it tells, and how many notifications stand there. */
+/** Makes the page hidden, and records its notifications on the root element: their texts, and how many are open. */
 function recordNotifications(page: Page): Promise<void> {
   return page.evaluate(() => {
     const { dataset } = document.documentElement
@@ -330,7 +331,7 @@ function recordNotifications(page: Page): Promise<void> {
     const { prototype } = ServiceWorkerRegistration
     prototype.showNotification = async (title, options) => {
       const { body, tag = '' } = options ?? {}
-      // Safari changes one that has this tag in silence.
+      // Safari silently replaces an open notification with the same tag, so that one does not count as a new alert.
       if (!shown.has(tag)) dataset.told = `${dataset.told ?? ''}${title}: ${body} `
       const close = () => {
         shown.delete(tag)

@@ -1,4 +1,6 @@
-/** Pictures and other files on the chat page: how they leave, and what the page does with those of others. */
+/**
+ * Tests pictures and other files on the chat page: how they are sent, and how the page handles those of other users.
+ */
 import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import type { Test } from 'tap'
@@ -34,7 +36,7 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
   const photo = heldUpright(await drawnPicture(fay.page, 2400, 1800))
   const choose = (name: string, mimeType: string, buffer: Buffer) =>
     fay.page.locator('input[type=file]').setInputFiles({ name, mimeType, buffer })
-  /** As somebody does it who has it in another program, also while a window of ours closes. */
+  /** Pastes or drops a file as if from another program. This also works while one of the page's dialogs is closing. */
   const bring = (how: 'paste' | 'drop', name: string, type: string, content: Buffer) =>
     fay.page.evaluate(
       ({ how, name, type, text }) => {
@@ -57,7 +59,7 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     await dialog().waitFor({ state: 'detached' })
   }
 
-  await t.test('a picture leaves small and upright, and says nothing of its camera', async (t) => {
+  await t.test('sends a picture scaled down, upright and without camera metadata', async (t) => {
     await choose('IMG_20260704.jpg', 'image/jpeg', photo)
     await fay.page.getByRole('img', { name: 'Picture' }).waitFor()
     t.strictSame(await accessibilityFaults(fay.page), [], 'everybody can use the window')
@@ -76,7 +78,7 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
   })
 
   await t.test(
-    'the original leaves as sharp as it is, without its camera, when that is chosen',
+    'sends the original at full resolution if chosen, still without camera metadata',
     async (t) => {
       await bring('paste', 'evening.jpg', 'image/jpeg', photo)
       await dialog().getByRole('checkbox').check()
@@ -95,7 +97,7 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     },
   )
 
-  await t.test('what cannot be sent is told before', async (t) => {
+  await t.test('explains beforehand why a file cannot be sent', async (t) => {
     const sending = dialog().getByRole('button', { name: 'Send', exact: true })
     await choose('film.mkv', 'video/x-matroska', Buffer.alloc(10 * 1_048_576 + 1))
     await fay.see(/^Too large/)
@@ -109,7 +111,7 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     await fay.button('Close')
   })
 
-  await t.test('a file outlives its tab from the moment when it is sent', async (t) => {
+  await t.test('a file survives its tab from the moment when Send is pressed', async (t) => {
     const { page, context } = fay
     await page.reload()
     await fay.hears('hello fred')
@@ -128,7 +130,7 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     t.equal(await fay.page.getByText('For today').count(), 2, 'once, and in the list of chats')
   })
 
-  await t.test('a picture of somebody else comes on a tap, opens, and is saved', async (t) => {
+  await t.test('a received picture is downloaded on a tap, and can be opened and saved', async (t) => {
     const { page } = fay
     const facts = { name: 'sea.exe', width: 1800, height: 2400, keepDetails: true }
     await fred.sendFile('fay', photo, facts)
@@ -145,7 +147,7 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     await fay.button('Close')
   })
 
-  await t.test('a drawing with a script is only saved', async (t) => {
+  await t.test('an SVG with a script can only be saved, not displayed', async (t) => {
     const { page } = fay
     const drawing = '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>'
     await fred.sendFile('fay', Buffer.from(drawing), { name: '../../cat.svg' })
@@ -158,7 +160,7 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     t.equal(await row.locator('img').count(), 0)
   })
 
-  await t.test('a deleted picture leaves the open viewer and the open search', async (t) => {
+  await t.test('a deleted picture disappears from the open viewer and the search results', async (t) => {
     const { key } = await fred.sendFile('fay', await drawnPicture(fay.page, 200, 200), {
       text: 'zebra by mistake',
     })
@@ -177,10 +179,10 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     await search.fill('')
   })
 
-  // From here on nodes are missing, which browsers note.
+  // Check for errors now, because the next test stops a node, which the browser logs as errors.
   t.strictSame(faults.flat(), [], 'no page had an error')
 
-  await t.test('a file that was stopped is sent again', async (t) => {
+  await t.test('a stopped upload can be sent again', async (t) => {
     await cluster.node('1').kill()
     await choose('later.txt', 'text/plain', Buffer.from('at last'))
     await send()

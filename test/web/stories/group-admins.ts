@@ -82,7 +82,7 @@ export async function groupAdmins(t: Test, { browser, site, register }: Stage): 
   await ada.open('Band')
   await openCard()
   await ada.see('Only avis can turn on admins.')
-  // A group that the page creates again keeps the rule of the old one, and has a new creator.
+  // A group that the page recreates keeps the old one's admin setting, and has a new creator.
   await card.getByText('Changes not going through?').click()
   await ada.button('Create again')
   await card.waitFor({ state: 'detached' })

@@ -35,12 +35,12 @@ export async function groupLinks(t: Test, { browser, site, register }: Stage): P
   await gina.see('eve wants to join with the group link.')
   t.strictSame(await accessibilityFaults(gina.page), [], 'everybody can answer')
   await gina.button('Approve')
-  // The group opens by itself.
+  // The group opens automatically once eve is approved.
   await eve.page.getByRole('heading', { name: 'Sunday walk', level: 2, exact: true }).waitFor()
   await gina.write('Welcome, eve')
   await eve.hears('Welcome, eve')
   t.equal(await gina.page.getByRole('button', { name: 'Approve' }).count(), 0)
-  // The note about eve stands where gus learned of her, which may be below the message.
+  // The system message about eve is placed where gus learned of her, which may be below the message.
   const atGus = async () => (await gus.history(key)).find(({ text }) => text === 'Welcome, eve')
   await until(async () => (await atGus()) !== undefined)
   t.equal((await atGus())?.sender, 'gina')

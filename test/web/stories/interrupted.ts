@@ -1,4 +1,7 @@
-/** Pages that end while a name comes back, or lose it while they are closed: nobody is stuck. */
+/**
+ * Tests that the user is not stuck if the page closes during a recovery, or if its device is replaced while it is
+ * closed.
+ */
 import type { Page } from 'playwright-core'
 import type { Test } from 'tap'
 import { keyOfWords } from '../../../client/library/devices/owner-words.js'
@@ -15,7 +18,7 @@ export async function interruptedRecovery(
 ): Promise<void> {
   const { carol, kim } = await register('carol', 'kim')
 
-  await t.test('the page ends as soon as the words have given it the key', async (t) => {
+  await t.test('finishes a recovery after the page closed right after saving the owner key', async (t) => {
     await carol.send('kim', 'hello')
     const found = await ChatUser.open(browser, site.url)
     await found.page.getByText('Already have a name?').click()
@@ -29,7 +32,7 @@ export async function interruptedRecovery(
     await found.context.close()
   })
 
-  await t.test('another device has taken its place', async (t) => {
+  await t.test('a browser that another device has replaced can add itself again', async (t) => {
     const dora = await ChatUser.open(browser, site.url)
     await dora.register('dora')
     await dora.talkTo('carol')
@@ -67,7 +70,7 @@ export async function interruptedRecovery(
   })
 }
 
-/** When the owner key of a name is saved, nothing else is, and the page opens anew. */
+/** Reloads the page as soon as an owner key is saved, so that nothing after it is saved. */
 function endWithOwnerKey(page: Page): Promise<void> {
   return page.evaluate(() => {
     const store = IDBObjectStore.prototype

@@ -1,4 +1,4 @@
-/** The chat page of a community whose names are by invitation. */
+/** Tests the chat page of a community in which names require an invitation. */
 import type { Browser } from 'playwright-core'
 import type { Test } from 'tap'
 import { serveSite } from '../../../client/web/serve-site.js'
@@ -30,7 +30,7 @@ export async function printedInvitation(t: Test, browser: Browser): Promise<void
   t.strictSame(friend.faults, [])
   await friend.context.close()
 
-  // Each is pasted into the tab that is open.
+  // Paste each invalid link into the tab that is already open.
   const cancelled = await run('invitations', '1', '--page', site.url)
   await run('invitations', 'stop', cancelled.slice(cancelled.lastIndexOf('-') + 1))
   for (const [pasted, sentence] of [
@@ -49,7 +49,7 @@ export async function printedInvitation(t: Test, browser: Browser): Promise<void
 }
 
 export async function invitationByMember(t: Test, browser: Browser): Promise<void> {
-  // The node and ann begin 40 days ago.
+  // Start the node and ann 40 days in the past.
   let agoMs = 40 * 86_400_000
   const { node, apiUrl, close } = await startLocalFederation(4, () => Date.now() - agoMs)
   t.teardown(close)

@@ -1,4 +1,7 @@
-/** Whoever gets a copy of a browser profile cannot open a home that is locked: what opened it before is not on the disk. */
+/**
+ * Tests that a copy of the browser profile cannot open locked storage, because the former plain secret is no longer on
+ * disk.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type BrowserContext, chromium } from 'playwright-core'
@@ -9,7 +12,7 @@ import { ChatUser } from '../chat-user.js'
 import { launchOptions } from '../launch-options.js'
 import type { Stage } from '../stage.js'
 
-/** Files of a profile that hold any of these. */
+/** Returns the files of a profile that contain any of the `wanted` byte strings. */
 function filesWith(profile: string, ...wanted: readonly Buffer[]): string[] {
   return readdirSync(profile, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -21,8 +24,8 @@ function filesWith(profile: string, ...wanted: readonly Buffer[]): string[] {
 }
 
 /**
- * Random bytes, which no compression changes: the first time they come they stand there as they are. Only the blocks of a log
- * may cut them in two.
+ * Splits a secret into halves to search for. Random bytes cannot be compressed, so their first occurrence is stored
+ * verbatim, but a block boundary of the database log may split it once.
  */
 function halvesOf(secret: Buffer): Buffer[] {
   const half = secret.length >> 1
@@ -71,7 +74,7 @@ export async function lockedProfile(t: Test, { site, register }: Stage): Promise
   t.equal(secret.length, 32)
   t.strictSame(others, [])
 
-  await t.test('as earlier versions have locked it, it shows what opens it', async (t) => {
+  await t.test('a profile locked by an older version still contains the plain secret', async (t) => {
     const { wasNeverPlain: _, ...sealed } = await sealedSecret(
       secret.toString('hex'),
       'a',
@@ -83,14 +86,14 @@ export async function lockedProfile(t: Test, { site, register }: Stage): Promise
     t.ok(filesWith(profile, ...halvesOf(secret)).length > 0, 'the log still has it')
   })
 
-  await t.test('opened once more, it shows nothing', async (t) => {
+  await t.test('the plain secret is gone after the next unlock', async (t) => {
     const second = await openBrowser()
     await unlock(second, 'a')
     await second.context.close()
     t.strictSame(filesWith(profile, ...halvesOf(secret)), [])
   })
 
-  await t.test('nor does it after another lock', async (t) => {
+  await t.test('no plain secret remains after the lock is removed and set again', async (t) => {
     const third = await openBrowser()
     await unlock(third, 'a')
     await third.button('Settings')
@@ -138,7 +141,7 @@ export async function lockedProfile(t: Test, { site, register }: Stage): Promise
   t.strictSame(forgetful.faults, [], 'the page had no error')
 }
 
-/** Within a page: as an earlier version of it saved the secret of the only home. */
+/** Saves the secret of the only storage as an older version of the page did. This function runs inside the page. */
 async function saveAsSecret(content: Record<string, unknown>): Promise<void> {
   const database = await new Promise<IDBDatabase>((resolve) => {
     const request = indexedDB.open('rookery-page')

@@ -1,4 +1,4 @@
-/** Somebody scrolls through a chat of months. */
+/** A user scrolls through a chat that spans months. */
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import type { Test } from 'tap'
@@ -10,13 +10,13 @@ const texts = 600
 const passphrase = 'long'
 const numbered = (number: number) => `${newestText}, number ${number}`
 
-/** Number of the first text that has a row. */
+/** Returns the number of the first message that is rendered as a row. */
 async function firstNumber(page: Page): Promise<number> {
   const text = await page.locator('.message .text').first().textContent()
   return Number(text?.split(' ').at(-1))
 }
 
-/** Scrolls up until earlier texts come, and @returns by how many pixels that has moved what was in view. */
+/** Scrolls up until earlier messages load, and returns by how many pixels that moved the visible content. */
 async function jumpAtTop(page: Page): Promise<number> {
   return page.evaluate(async () => {
     const log = document.querySelector('.log')
@@ -45,7 +45,7 @@ export async function longChat(t: Test, { browser, site, register }: Stage): Pro
   const rows = () => page.locator('.message').count()
 
   await t.test(
-    'a row keeps its element and its open details when earlier messages come',
+    'a row keeps its element and its open details when earlier messages load',
     async (t) => {
       t.equal(await firstNumber(page), 99, 'only the newest 100 are loaded')
       const last = await page.locator('.message').last().elementHandle()
@@ -60,7 +60,7 @@ export async function longChat(t: Test, { browser, site, register }: Stage): Pro
     },
   )
 
-  await t.test('earlier texts come above what is in view, and it stays where it is', async (t) => {
+  await t.test('earlier messages load above the visible ones without moving them', async (t) => {
     while ((await firstNumber(page)) < texts - 1) {
       t.ok((await jumpAtTop(page)) <= 1, 'by no pixel')
     }
@@ -68,7 +68,7 @@ export async function longChat(t: Test, { browser, site, register }: Stage): Pro
     t.notOk((await ann.texts()).includes(newestText))
   })
 
-  await t.test('on the way down each comes back, in its order', async (t) => {
+  await t.test('scrolling down shows every message again, in order', async (t) => {
     const seen = new Set<string>()
     await page.locator('.log').hover()
     while (!seen.has(newestText)) {
@@ -79,7 +79,7 @@ export async function longChat(t: Test, { browser, site, register }: Stage): Pro
     t.strictSame([...seen], [...all, newestText])
   })
 
-  await t.test('one step leads to the newest from far above', async (t) => {
+  await t.test('one click jumps from far above to the newest message', async (t) => {
     await page.locator('.log').evaluate((log) => log.scrollTo({ top: 0 }))
     const newest = page.locator('.message .text').getByText(newestText, { exact: true })
     await newest.waitFor({ state: 'detached' })
@@ -89,7 +89,7 @@ export async function longChat(t: Test, { browser, site, register }: Stage): Pro
     t.strictSame((await ann.texts()).slice(-2), [numbered(1), newestText])
   })
 
-  await t.test('what is written far above stands at the end, and is in view', async (t) => {
+  await t.test('a message sent while scrolled far up appears at the end and is scrolled into view', async (t) => {
     while ((await ann.texts()).includes(newestText)) await jumpAtTop(page)
     await ann.type('from above')
     await ann.hears('from above')

@@ -21,7 +21,7 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     break
   }
   await amy.hears('hello amy')
-  /** By its own text, whatever others quote. */
+  /** Finds a message row by its own text, ignoring quotes of it in other rows. */
   const row = (text: string) =>
     page.locator('.message').filter({ has: page.locator('.text', { hasText: text }) })
   const press = async (button: string, where: Locator = page.locator('body')) =>
@@ -41,7 +41,7 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
       })
     })
 
-  await t.test('reactions are counted, and a click adds ours or takes it back', async (t) => {
+  await t.test("counts reactions, and a click adds or withdraws the user's own", async (t) => {
     const [hello] = await ben.history('@amy')
     await ben.react(hello?.key ?? '', '❤️')
     await (await ben.messenger()).hurry(0)
@@ -59,7 +59,7 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     await row('hello amy').getByRole('button', { name: 'You', pressed: true }).waitFor()
   })
 
-  await t.test('the keyboard reaches a message, and goes on in it by the arrows', async () => {
+  await t.test('the keyboard reaches a message, and the arrow keys move between its buttons', async () => {
     await page.locator('.log').focus()
     await amy.tabTo('More')
     await keyboard.press('ArrowLeft')
@@ -68,7 +68,7 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     await press('Cancel reply')
   })
 
-  await t.test('an edit leaves alone what is typed, and shows what it was before', async (t) => {
+  await t.test('an edit preserves the draft, and the earlier version can be shown', async (t) => {
     await page.getByRole('textbox', { name: 'Message to ben' }).fill('half a thought')
     await openMenu('hello ben')
     t.strictSame(await accessibilityFaults(page), [], 'everybody can use the menu')
@@ -84,7 +84,7 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     t.match(await page.locator('.earlier-texts').textContent(), /hello ben$/)
   })
 
-  await t.test('the arrow up edits the last text, and Escape loses no change', async (t) => {
+  await t.test('ArrowUp edits the last message, and Escape loses no change', async (t) => {
     const field = page.getByRole('textbox', { name: 'Message to ben' })
     await field.press('ArrowUp')
     t.equal(await amy.typed(), 'half a thought', 'not while something is typed')
@@ -106,7 +106,7 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     t.equal(await amy.typed(), '')
   })
 
-  await t.test('a finger that stays on a message opens its menu', async (t) => {
+  await t.test('a long press on a message opens its menu', async (t) => {
     const devtools = await amy.context.newCDPSession(page)
     await page.setViewportSize({ width: 390, height: 844 })
     await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: true })
@@ -125,7 +125,7 @@ export async function messageActions(t: Test, { browser, site, register }: Stage
     await page.setViewportSize({ width: 1280, height: 800 })
   })
 
-  await t.test('a text that is deleted for all becomes a note', async (t) => {
+  await t.test('a message that is deleted for all becomes a system message', async (t) => {
     await openMenu('good morning')
     await press('Delete')
     await amy.see(/Others may have read or saved it already/)

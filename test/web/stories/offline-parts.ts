@@ -1,4 +1,4 @@
-/** What the page fetches later than the rest: the language of its reader, and what few people need. */
+/** Tests the parts that the page loads lazily: the user's language and rarely needed features. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -13,7 +13,7 @@ const filled = (byte: number) => new Uint8Array(32).fill(byte)
 const address = mixnetAddressOf([filled(1), filled(2), filled(3)])
 const invite = formatInvite({ federationId: filled(7), addresses: [address] })
 
-/** The page for a mixnet that nobody can use. */
+/** Serves the page with a mixnet that is unavailable. */
 async function serveAlone(t: Test) {
   const api = createServer((_request, response) => response.writeHead(503).end())
   await once(api.listen(0, '127.0.0.1'), 'listening')
@@ -40,7 +40,7 @@ export async function offlineLanguage(t: Test, browser: Browser): Promise<void> 
   const begin = page.getByRole('heading', { name: 'Wähle deinen Namen' })
   await page.goto(site.url)
   await begin.waitFor()
-  // Then it keeps all files.
+  // Once the service worker is ready, it has cached all files.
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}))
   await site.close()
   await page.reload()
@@ -60,7 +60,7 @@ export async function offlineLanguage(t: Test, browser: Browser): Promise<void> 
 export async function insecureOrigin(t: Test, browser: Browser): Promise<void> {
   const site = await serveAlone(t)
   const page = await browser.newPage()
-  // As for an address of another computer.
+  // Browsers omit Web Locks on a page that comes from another computer without https.
   await page.addInitScript(() => {
     Object.defineProperty(Navigator.prototype, 'locks', { value: undefined })
   })

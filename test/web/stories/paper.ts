@@ -15,7 +15,7 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     t.strictSame(await accessibilityFaults(user.page), [], `everybody can use: ${where}`)
   let words: readonly string[] = []
 
-  await t.test('the words are offered after the first chat, and asked for later', async (t) => {
+  await t.test('offers the recovery phrase after the first chat, and asks for it later', async (t) => {
     await pam.register('pam')
     await pam.see('pam is yours')
     t.equal(await pam.page.getByText(offer).count(), 0, 'never before it')
@@ -46,7 +46,7 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     await pam.page.getByText(/^A few days ago/).waitFor({ state: 'detached' })
   })
 
-  await t.test('another browser brings the name back, and locks the first one out', async (t) => {
+  await t.test('another browser recovers the name and locks the first one out', async (t) => {
     const found = await ChatUser.open(browser, site.url)
     await found.page.getByText('Already have a name?').click()
     await found.fill('Name on your paper', 'pam smith')
@@ -88,7 +88,7 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     await pam.see(elsewhere)
     await pam.button('Close')
 
-    // Now the browser that has been added is the one that is left.
+    // Now the newly added browser is the one that remains.
     await found.page.getByText('Lost or stolen device').click()
     await isUsable(found, 'the loss of a device')
     await found.button('Remove all other devices')
@@ -100,7 +100,7 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
   })
 }
 
-/** The days pass after which the page asks for the words. */
+/** Pretends that the days have passed after which the page asks for the recovery phrase. */
 function makeDue(page: Page): Promise<void> {
   return page.evaluate(async () => {
     const asked = <Result>(request: IDBRequest<Result>) =>

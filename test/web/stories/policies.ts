@@ -1,4 +1,7 @@
-/** What Chromium makes of the page's headers: the Nym client connects, and nobody else can be reached. */
+/**
+ * Tests how Chromium enforces the page's security headers: the Nym client can connect, and no other host can be
+ * reached.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -17,7 +20,7 @@ import { launchOptions } from '../launch-options.js'
 
 declare const pageApi: PageApi
 
-/** A web site that sends no headers but the type. */
+/** Serves a folder with no headers other than the content type. */
 async function serveFolder(t: Test, folder: string): Promise<string> {
   const types = new Map([
     ['.js', 'text/javascript'],
@@ -38,14 +41,17 @@ async function serveFolder(t: Test, folder: string): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
 }
 
-/** The browser carrier, as one script that a debugger brings into the page: its policy lets no other one in. */
+/**
+ * Bundles the browser transport as one script. It has to be injected through the debugger, because the page's policy
+ * blocks other scripts.
+ */
 async function carrierScript(): Promise<string> {
   const entryPoints = [fileURLToPath(new URL('../../carrier/browser-page.js', import.meta.url))]
   const { outputFiles } = await build({ entryPoints, bundle: true, write: false })
   return outputFiles[0]?.text ?? ''
 }
 
-/** Whom pages asked, as the browser's own log of the network has it; websockets and workers, too. */
+/** Returns the hosts that pages contacted according to the browser's network log, including WebSockets and workers. */
 function askedIn(log: string): readonly string[] {
   const lines = readFileSync(log, 'utf8').split('\n')
   const requests = lines.flatMap((line) => {
@@ -58,7 +64,7 @@ function askedIn(log: string): readonly string[] {
 
 const reaches = (page: Page, url: string) =>
   page.evaluate(
-    // Without the policy it would succeed: nobody reads the answer.
+    // Without the policy this request would succeed, because `no-cors` does not read the response.
     (there) =>
       fetch(there, { mode: 'no-cors' }).then(
         () => true,
@@ -72,7 +78,7 @@ export async function securityPolicies(t: Test): Promise<void> {
   const network = await startTestNetwork({ gateways: 1 })
   t.teardown(() => network.close())
   const { apiUrl } = network
-  /** The same server, and another origin. */
+  /** The same server under another origin. */
   const otherApiUrl = apiUrl.replace('127.0.0.1', 'localhost')
   const folder = t.testdir()
   const log = join(folder, 'network.json')
@@ -123,7 +129,7 @@ export async function securityPolicies(t: Test): Promise<void> {
   }
 
   await t.test(
-    'the camera is there for QR codes, and the microphone for voice messages',
+    'allows the camera for QR codes and the microphone for voice messages',
     async (t) => {
       const page = await browser.newPage()
       await page.goto(server.url)
@@ -143,7 +149,7 @@ export async function securityPolicies(t: Test): Promise<void> {
   )
 
   await t.test(
-    'a page that was kept takes the headers of a server that has others now',
+    'a cached page adopts changed headers from its server',
     async (t) => {
       const page = await browser.newPage()
       page.setDefaultTimeout(60_000)
@@ -165,7 +171,7 @@ export async function securityPolicies(t: Test): Promise<void> {
             async () => (await fetch('worker.js')).headers.get('content-security-policy') ?? '',
           )
           .catch(() => '')
-      // The page is loaded once more when the new service worker is there.
+      // The page reloads when the new service worker takes over, so poll until the policy has changed.
       let policy = ''
       while (!policy.includes(new URL(otherApiUrl).origin))
         policy = await setTimeout(50).then(workerPolicy)

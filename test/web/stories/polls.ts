@@ -1,4 +1,4 @@
-/** Polls and votes on the page: asked in one browser, answered in another one on a phone, by keyboard and finger. */
+/** Tests polls and votes on the page. They are created in one browser by keyboard, and answered on a phone by touch. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { accessibilityFaults } from '../accessibility.js'
@@ -7,7 +7,7 @@ import type { Stage } from '../stage.js'
 
 const phone = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true }
 
-/** Does what a phone does with a page that nobody looks at any more: what waited leaves. */
+/** Hides the page, as a phone does when the user leaves it. The page then sends its delayed messages. */
 async function putAside({ page }: ChatUser): Promise<void> {
   await page.evaluate(() => {
     Object.defineProperty(document, 'visibilityState', { value: 'hidden' })
@@ -34,7 +34,7 @@ export async function polls(t: Test, { browser, site, register }: Stage): Promis
     await paula.page.getByRole('textbox', { name: 'Question' }).waitFor()
   }
 
-  await t.test('an open poll: everybody sees who votes for what', async (t) => {
+  await t.test('in an open poll, all members see who votes for what', async (t) => {
     await paula.page.getByRole('textbox', { name: /^Message to/ }).fill('See you')
     await beginPoll()
     await keyboard.type('Where shall we walk?')
@@ -64,12 +64,12 @@ export async function polls(t: Test, { browser, site, register }: Stage): Promis
     await choiceOf(paula, 'Along the river 0 votes').waitFor()
     t.equal(await paula.page.locator('.reactions').count(), 0, 'votes are no reactions beside')
     const text = '📊 Where shall we walk?\n1️⃣ Along the river\n2️⃣ Up the hill\n3️⃣ To the sea'
-    // Earlier programs show it as a text.
+    // Older clients show the poll as a text message.
     const isHeard = async () => (await rosa.history(key)).some((one) => one.text === text)
     while (!(await isHeard())) await pause(100)
   })
 
-  await t.test('a secret vote: its link is sent, and a ballot waits until it leaves', async (t) => {
+  await t.test('a secret vote is shared as a link, and its ballot waits before it is sent', async (t) => {
     await paula.page.getByRole('textbox', { name: /^Message to/ }).fill('')
     await beginPoll()
     await keyboard.type('Shall we buy a cargo bike?')

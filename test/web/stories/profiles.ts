@@ -14,7 +14,7 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
   const { page } = ida
   await ida.register('ida')
 
-  await t.test('what a contact has chosen stands beside the registered name', async (t) => {
+  await t.test("shows a contact's display name and picture beside the registered name", async (t) => {
     await bill.profiles.set({
       displayName: 'William Miller',
       picture: await smallPicture(smallJpeg(0x40, 300)),
@@ -33,7 +33,7 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
     await ida.button('Close')
   })
 
-  await t.test('one sets both in the settings, and contacts get them with a message', async (t) => {
+  await t.test('the user sets both in the settings, and contacts get them with the next message', async (t) => {
     await ida.button('Settings')
     const section = page.getByRole('region', { name: 'Your profile' })
     const save = section.getByRole('button', { name: 'Save', exact: true })
@@ -62,7 +62,7 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
     t.notMatch(Buffer.from(picture).toString('latin1'), 'Exif')
   })
 
-  await t.test('and removes them', async (t) => {
+  await t.test('the user removes the picture again', async (t) => {
     await page.reload()
     await ida.button('Settings')
     await ida.button('Remove the picture')
@@ -70,7 +70,7 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
     t.equal(await page.getByLabel('Display name').inputValue(), 'Ida Bell')
   })
 
-  await t.test('a traffic mode takes effect at once, and is kept', async (t) => {
+  await t.test('a traffic mode takes effect immediately and survives a reload', async (t) => {
     const radio = (name: RegExp) => page.getByRole('radio', { name })
     const usage = page.getByText(/^Data used today/)
     const usedKB = async (): Promise<number> => {
@@ -78,7 +78,7 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
       return Number(size) * (unit === 'MB' ? 1_024 : 1)
     }
     t.equal(await radio(/^Save data/).isChecked(), true, 'the default on a local mixnet')
-    // Without dummies, an idle page needs half an hour for this.
+    // Without cover traffic, an idle page would need half an hour to use this much data.
     const targetKB = (await usedKB()) + 600
     await radio(/^Maximum/).check()
     const deadline = AbortSignal.timeout(120_000)

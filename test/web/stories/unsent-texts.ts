@@ -20,7 +20,7 @@ export async function unsentTexts(
   const uma = await ChatUser.open(browser, site.url)
   await uma.register('uma')
 
-  await t.test('a tab that is closed while the disk is busy has lost nothing', async (t) => {
+  await t.test('a tab that is closed while the disk is busy loses no message', async (t) => {
     await uma.talkTo('tom')
     await holdDisk(uma.page)
     await uma.type('one', 'two', 'three')
@@ -32,7 +32,7 @@ export async function unsentTexts(
   })
 
   const again = await ChatUser.open(uma.context, `${site.url}#/tom`)
-  await t.test('the next tab sends it once, in its order', async (t) => {
+  await t.test('the next tab sends the messages once and in order', async (t) => {
     await again.hears('three')
     await again.see('Replying to yourself: three')
     t.equal(await again.typed(), 'and fo')
@@ -44,7 +44,7 @@ export async function unsentTexts(
     t.equal(four?.replyTo, three?.id)
   })
 
-  await t.test('in a tunnel another tab takes over, and sends what waits', async (t) => {
+  await t.test('another tab takes over while offline, and sends the waiting messages later', async (t) => {
     const gateways = async (fault: 'stop-gateway' | 'start-gateway') => {
       for (const gateway of [0, 1]) {
         await fetch(new URL('/faults', mixnet.apiUrl), {
@@ -69,7 +69,7 @@ export async function unsentTexts(
     await other.page.close()
   })
 
-  await t.test('with a full disk a text says so, and goes once there is room', async (t) => {
+  await t.test('a message reports a full disk, and is sent once there is space', async (t) => {
     await fillDisk(again.page)
     await again.type('a long story', 'its end')
     await again.see(/Could not save/)
@@ -85,14 +85,14 @@ export async function unsentTexts(
   })
 
   await t.test(
-    'a page that opens with a full disk has everything, and makes a backup',
+    'a page that opens with a full disk shows all data and can make a backup',
     async (t) => {
       await again.context.addInitScript(fillDiskNow)
       await again.page.reload()
       await again.hears('Are you there?')
       await again.type('no room')
       await again.see(/First save a backup/)
-      // A phone shows the open chat alone.
+      // A phone shows only the open chat.
       await again.page.setViewportSize({ width: 390, height: 844 })
       await again.page
         .getByRole('main')
@@ -112,7 +112,7 @@ export async function unsentTexts(
     },
   )
 
-  await t.test('whoever answers a stranger has accepted him before the text is saved', async () => {
+  await t.test('replying to a stranger accepts the request before the reply is saved', async () => {
     await sue.send('uma', 'Do you remember me?')
     await again.open('sue')
     await again.page.getByRole('button', { name: 'Accept' }).waitFor()
@@ -124,19 +124,19 @@ export async function unsentTexts(
     await again.isSaved()
   })
 
-  await t.test('whoever writes sees the end, however high the window is', async (t) => {
+  await t.test("the end of the chat stays visible while typing, whatever the window's height", async (t) => {
     const { page } = again
     for (const part of ['first', 'second', 'third']) {
       await again.write(`the ${part} part${'\n'.repeat(14)}and its end`)
     }
     await again.seesEnd()
     const { height = 0, width = 0 } = page.viewportSize() ?? {}
-    // As a keyboard does that opens on a phone.
+    // Shrink the window, as an on-screen keyboard does on a phone.
     await page.setViewportSize({ width, height: height / 2 })
     await again.seesEnd()
     await page.getByRole('textbox', { name: /^Message to/ }).fill('one\ntwo\nthree\nfour')
     await again.seesEnd()
-    // On an iPhone it lies over the page.
+    // On an iPhone, the keyboard covers the page instead of resizing it.
     await page.setViewportSize({ width: 390, height: 844 })
     const left = 418
     await page.getByRole('textbox', { name: /^Message to/ }).fill('line\n'.repeat(30))
@@ -159,7 +159,7 @@ export async function unsentTexts(
     t.match((await again.texts()).at(-1), /four$/)
   })
 
-  await t.test('an emoji goes where the caret is, and so does what follows', async (t) => {
+  await t.test('an emoji is inserted at the caret, and typing continues after it', async (t) => {
     const { page } = again
     await page.getByRole('textbox', { name: /^Message to/ }).focus()
     await page.keyboard.type('good morning')

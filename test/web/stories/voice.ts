@@ -12,9 +12,9 @@ export async function voiceMessages(t: Test, { browser, site, register }: Stage)
   await vera.register('vera')
   await vera.talkTo('max')
   const record = page.getByRole('button', { name: 'Record a voice message' })
-  /** Waits for at least one second. A busy machine may never show exactly 0:01. */
+  /** Waits until at least one second is recorded. A busy machine may never show exactly 0:01. */
   const hasRecorded = () => page.getByRole('timer').filter({ hasNotText: '0:00' }).waitFor()
-  /** The sound repeats. Otherwise it could end before the test has seen the Pause button. */
+  /** Plays a recording in a loop. Otherwise it could end before the test has seen the Pause button. */
   const play = async (within: Locator) => {
     await within.locator('audio').evaluate((audio: HTMLAudioElement) => {
       audio.loop = true
@@ -23,7 +23,7 @@ export async function voiceMessages(t: Test, { browser, site, register }: Stage)
     await within.getByRole('button', { name: 'Pause' }).waitFor()
   }
 
-  await t.test('what was recorded can be heard, and deleted', async (t) => {
+  await t.test('a recording can be played and deleted', async (t) => {
     await record.click()
     await hasRecorded()
     t.strictSame(await accessibilityFaults(page), [], 'everybody can record')
@@ -34,7 +34,7 @@ export async function voiceMessages(t: Test, { browser, site, register }: Stage)
     await page.getByRole('group', { name: 'Voice message' }).waitFor({ state: 'detached' })
   })
 
-  await t.test('whoever holds the button records for as long', async () => {
+  await t.test('records for as long as the button is held', async () => {
     await record.hover()
     await page.mouse.down()
     await hasRecorded()
@@ -43,7 +43,7 @@ export async function voiceMessages(t: Test, { browser, site, register }: Stage)
     await page.getByRole('group', { name: 'Voice message' }).waitFor({ state: 'detached' })
   })
 
-  await t.test('a recording outlives the page, and leaves when its speaker wants it', async (t) => {
+  await t.test('a recording survives the page, and is sent only when the user chooses', async (t) => {
     await page.evaluate(() => {
       const { start } = MediaRecorder.prototype
       MediaRecorder.prototype.start = function (this: MediaRecorder, sliceMs) {
@@ -77,7 +77,7 @@ export async function voiceMessages(t: Test, { browser, site, register }: Stage)
     }
   })
 
-  await t.test('one of somebody else is fetched and played on a click', async (t) => {
+  await t.test('a received voice message is downloaded and played on a click', async (t) => {
     await play(page.locator('.message.in'))
     t.strictSame(await accessibilityFaults(page), [], 'everybody can use the player')
   })

@@ -31,14 +31,14 @@ export async function voteCount(t: Test, { cluster, invite, browser }: Stage): P
   await walt.button('Accept')
   await walt.see('Tap a choice to vote. No one will learn which.')
 
-  // Mixes keep their keys: clients would go on with the old ones.
+  // Stop the mixes from rotating their keys when the clock jumps, because the clients would keep using the old ones.
   await provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'keep-epochs' })
   for (const { name } of cluster.nodes) await setClock(cluster.paths.node(name), 3 * dayMs)
   await walt.page.evaluate((aheadMs) => {
     const { now } = Date
     Date.now = () => now() + aheadMs
   }, 3 * dayMs)
-  // Whoever looks at it again sees that it has ended.
+  // Reopening the chat shows that the vote has ended.
   await walt.page.goBack()
   await walt.open('nora')
   await walt.button('Count the votes')

@@ -1,6 +1,6 @@
 /**
- * A phone in a pocket: its page is closed, something comes, and it rings. Chromium has no push service here. So the test stands in
- * for the browser's maker at both ends: where the page asks for an address, and where the browser is told of a ring.
+ * Tests that a phone whose page is closed gets a push notification for a new message. Chromium has no push service
+ * here, so the test stands in for it at both ends: where the page subscribes, and where the browser receives the push.
  */
 import { join } from 'node:path'
 import type { Browser, BrowserContext } from 'playwright-core'
@@ -24,7 +24,7 @@ import { until } from '../../support/until.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 
-/** Four nodes: three are home nodes of a name, and the last one can ring its page. */
+/** Starts four nodes. Three are the home nodes of a name, and the fourth can be its push relay. */
 async function startFederation(t: Test, service: PushServiceHere) {
   const folder = temporaryFolder('rookery-rings-')
   t.teardown(() => folder.remove())
@@ -52,10 +52,13 @@ async function startFederation(t: Test, service: PushServiceHere) {
   return { nodes, invite: nodes[0]?.invite ?? '', mixnet: { kind: 'local', apiUrl } as const }
 }
 
-/** Where the stand-in keeps its address. */
+/** The `localStorage` key under which the stand-in keeps its push address. */
 const addressKey = 'test push address'
 
-/** The browser's border: an address of our own push service, which the browser keeps as it would its own. */
+/**
+ * Replaces the browser's `PushManager` with one that returns an address of the test's push service, and persists it as
+ * a browser would.
+ */
 function standInForMaker({ prototype }: typeof PushManager, origin: string, key: string): void {
   const address = () => localStorage.getItem(key)
   const subscription = () => {
@@ -76,7 +79,7 @@ function standInForMaker({ prototype }: typeof PushManager, origin: string, key:
   }
 }
 
-/** What the browser does when its maker has taken a ring. */
+/** Delivers a push event to the service worker, as the browser does when its push service has accepted one. */
 async function ring(context: BrowserContext, url: string): Promise<void> {
   const page = await context.newPage()
   const session = await context.newCDPSession(page)
@@ -95,7 +98,7 @@ async function ring(context: BrowserContext, url: string): Promise<void> {
   await page.close()
 }
 
-/** Does something where the chat's storage and notifications are, in a page that is not the chat. */
+/** Runs `work` in another page of the same origin, which shares the chat's storage and notifications. */
 async function beside<Given, Result>(
   context: BrowserContext,
   url: string,
@@ -109,7 +112,7 @@ async function beside<Given, Result>(
   return result as Awaited<Result>
 }
 
-/** What the browser shows. */
+/** Returns the bodies of the notifications that the browser shows. */
 async function notifications(): Promise<readonly string[]> {
   const registration = await navigator.serviceWorker.getRegistration()
   return ((await registration?.getNotifications()) ?? []).map(({ body }) => body)
@@ -133,7 +136,7 @@ export async function pushNotifications(t: Test, browser: Browser): Promise<void
   const count = (of: 'addresses' | 'devices') =>
     nodes.reduce((sum, node) => sum + node.status().rings[of], 0)
 
-  await t.test('once she has turned it on', async (t) => {
+  await t.test('turning push notifications on registers an address and a token', async (t) => {
     await alice.button('Settings')
     t.equal(await wakeSwitch.isChecked(), false, 'it is off until then')
     await wakeSwitch.click()
@@ -146,7 +149,7 @@ export async function pushNotifications(t: Test, browser: Browser): Promise<void
     await alice.button('Close')
   })
 
-  await t.test('when somebody writes', async (t) => {
+  await t.test('a new message triggers a push and a notification', async (t) => {
     await alice.page.close()
     const bob = await openRookery({ invite, mixnet, memory: true })
     t.teardown(() => bob.close())
@@ -165,7 +168,7 @@ export async function pushNotifications(t: Test, browser: Browser): Promise<void
   const again = await ChatUser.open(pocket, url)
   wakeSwitch = again.page.getByLabel('Also notify me when this page is closed')
 
-  await t.test('also when the browser has got another address meanwhile', async () => {
+  await t.test("registers again when the browser's push address has changed", async () => {
     const isAnew = ([key = '', origin = '']: readonly string[]) =>
       localStorage.getItem(key)?.startsWith(origin)
     await again.page.waitForFunction(isAnew, [addressKey, service.origin])
@@ -175,7 +178,7 @@ export async function pushNotifications(t: Test, browser: Browser): Promise<void
     await until(() => count('addresses') === 1, 'the former one is taken back')
   })
 
-  await t.test('until she turns it off', async (t) => {
+  await t.test('turning notifications off removes the registration from all nodes', async (t) => {
     await again.open('bob')
     await again.hears('are you there?')
     await again.button('Settings')
