@@ -88,7 +88,7 @@ t.test("the user's own tablet resyncs after half a year offline", async (t) => {
 
 for (const isListed of [true, false]) {
   t.test(
-    `a direct conversation survives the loss of its sequencer, ${isListed ? 'still' : 'no longer'} listed`,
+    `a direct conversation survives when its sequencer is gone, ${isListed ? 'and still' : 'no longer'} listed`,
     async (t) => {
       const place = world(440)
       const { clock, office } = place
