@@ -14,21 +14,21 @@ import { failureOf, ToldError, UsageError } from '../rpc/failures.js'
 
 export const exitCodes = {
   ok: 0,
-  /** Refused by a node, or something here failed. */
+  /** A node refused the request, or something failed on this computer. */
   failed: 1,
-  /** Wrong arguments, or no home yet. */
+  /** The arguments are wrong, or there is no home yet. */
   usage: 2,
-  /** Nobody holds the name. */
+  /** The name is not registered. */
   notFound: 3,
-  /** Another key holds the name. */
+  /** The name belongs to another owner key. */
   taken: 4,
-  /** No answer or no decision in time, too few members to ask, or the mixnet is out of reach. */
+  /** No answer or decision came in time, too few members could be asked, or the mixnet is unreachable. */
   timeout: 5,
-  /** A node's statement does not hold, or is older than what was verified here before. */
+  /** A node's answer failed verification, or is older than one that this home verified earlier. */
   unverified: 6,
-  /** What was written waits in this home: nobody could be reached. */
+  /** The message is saved in this home and will be sent later, because no node or recipient could be reached. */
   waiting: 7,
-  /** Ctrl-C: 128 and SIGINT's number, as shells have it. */
+  /** The user pressed Ctrl-C. By shell convention, the code is 128 plus the number of SIGINT. */
   interrupted: 130,
 } as const
 

@@ -1,21 +1,23 @@
-/** What a person reads while a command works: on stderr, and never in the way of the data on stdout. */
+/**
+ * Progress output for the user while a command runs. It goes to stderr, so that it never mixes with the data on stdout.
+ */
 
 import type { RookeryEvent } from '../library/index.js'
 import { type Told, toldOf } from '../rpc/progress.js'
 import { plainLine } from '../tui/text/plain-text.js'
 
 export interface Feedback {
-  /** A line that stays. */
+  /** Prints a permanent line. */
   show(line: string): void
-  /** What is being done now: a spinner on a terminal, a line after two seconds anywhere else. */
+  /** Starts a step. A terminal shows a spinner; any other stream gets a line once the step has taken two seconds. */
   doing(text: string): void
-  /** How far that is. */
+  /** Sets the progress text of the current step. */
   progress(text: string): void
   tell(told: Told): void
   onEvent(event: RookeryEvent): void
-  /** Takes the spinner away. */
+  /** Ends the current step and removes the spinner. */
   done(): void
-  /** Lines go there, and no spinner is shown, until the returned function is called. */
+  /** Redirects lines to a callback and suppresses the spinner, until the returned function is called. */
   divert(take: (line: string) => void): () => void
 }
 

@@ -4,7 +4,10 @@ import type { HomeCalls } from '../rpc/home-calls.js'
 import { canAsk, confirm } from './confirm.js'
 import type { Running } from './running.js'
 
-/** @returns undefined: no contact's name looks like the one that this conversation is with */
+/**
+ * Returns a warning if the peer of a direct conversation has a name that looks like a contact's, and otherwise
+ * undefined.
+ */
 export async function likenessIn(
   { ask }: Pick<HomeCalls, 'ask'>,
   conversation: string,
@@ -20,7 +23,10 @@ const actions = {
   invite: { question: 'Invite', refusal: 'Nobody was invited.' },
 } as const
 
-/** A person at the terminal decides; a program is told and goes on. @throws ClientError `aborted` */
+/**
+ * Asks for confirmation at a terminal if the name looks like a contact's. A script gets a warning and continues.
+ * @throws ClientError `aborted` if the user declines
+ */
 export async function heedLookAlikes(
   running: Running,
   calls: HomeCalls,

@@ -5,9 +5,9 @@ import { UsageError } from '../rpc/failures.js'
 import type { MixnetOptions } from './mixnet-options.js'
 
 /**
- * What is told stands over what the home was made with, and an address over one of the same kind of
- * mixnet only.
- * @throws UsageError for mixes that make no sense; CarrierError `configuration` for what is malformed
+ * Merges the options with the stored configuration. The options take precedence, and stored addresses are used only for
+ * the same kind of mixnet.
+ * @throws UsageError for contradictory options; CarrierError `configuration` for malformed values
  */
 export function mixnetOf(
   { mixnet, mixnetApi, nymClient, gateway, tls, traffic }: MixnetOptions,

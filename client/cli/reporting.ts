@@ -1,4 +1,4 @@
-/** Runs a command line to its exit code: what goes wrong is told as well. */
+/** Runs a command line, prints any error, and returns the exit code. */
 
 import { OutputError } from '../platform/files/stdout.js'
 import { plainJson } from '../rpc/connection/plain-json.js'
@@ -39,7 +39,7 @@ interface Typed {
 }
 
 function report(error: unknown, terminal: Terminal, { isJson, home }: Typed): ExitCode {
-  // Whoever has read enough needs no reason.
+  // The reader closed the pipe, as `head` does, which needs no error message.
   if (error instanceof OutputError && error.isClosed) return exitCodes.failed
   const show = (lines: readonly string[]) =>
     terminal.feedback.write(`${lines.map(plainLine).join('\n')}\n`)

@@ -15,24 +15,24 @@ import type { Terminal } from './terminal.js'
 
 export interface GlobalOptions extends MixnetOptions {
   readonly home?: string | undefined
-  /** The same, if it was typed: a command that is proposed needs it, too. */
+  /** The value of `--home`, if it was given on the command line. Suggested commands must repeat it. */
   readonly typedHome?: string | undefined
   readonly passphraseFile?: string | undefined
   readonly json: boolean
   readonly verbose: boolean
   readonly timeoutMs: number
-  /** How long receipts wait, on average. */
+  /** The average delay before receipts are sent. */
   readonly receiptDelayMs?: number
 }
 
-/** Where a command runs. */
+/** The environment in which a command runs. */
 export interface Surroundings {
   readonly signal: AbortSignal
   readonly terminal: Terminal
   readonly version: string
-  /** The home's folder, whatever is said. */
+  /** The folder of the home. It overrides `--home`. */
   readonly home?: string | undefined
-  /** Into a mixnet of this process, instead of the one that the home names. */
+  /** Transport factories for an in-process mixnet, which replace the mixnet that the home is configured for. */
   readonly ways?: Ways | undefined
   /** Runs a command line that another process sends to this one. It is passed in because the runner imports every command. */
   readonly runCommand: CommandRunner
@@ -47,9 +47,9 @@ export type CommandRunner = (words: readonly string[], options: ProgramOptions) 
 export interface Running extends Surroundings {
   readonly options: GlobalOptions
   readonly feedback: Feedback
-  /** Of the home's keys. */
+  /** Provides the passphrase of the home's keys. */
   readonly passphrase: PassphraseSource
-  /** Data: one JSON object with --json, otherwise lines for people. */
+  /** Prints a result to stdout: `data` as one JSON object with `--json`, and otherwise `lines`. */
   print(data: object, lines: readonly string[]): void
 }
 
@@ -85,15 +85,17 @@ export function knownPassphrase({ passphrase }: Running): ReturnType<PassphraseS
 }
 
 /**
- * For a command that goes on until it is stopped.
- * @throws HomeError `ended`: not by its user, but because the process that has the home open ends; OutputError: nobody
- *   can read what it prints
+ * Checks that a long-running command was stopped by the user.
+ * @throws HomeError `ended` if the process that has the home open exited instead; OutputError if stdout can no longer
+ *   be written
  */
 export function expectStoppedByUser({ signal }: Pick<Running, 'signal'>): void {
   if (isReasonToTell(signal.reason)) throw signal.reason
 }
 
-/** Whether a command was stopped by somebody else than its user. */
+/**
+ * Whether an abort reason means that something other than the user stopped the command, so that it must be reported.
+ */
 export function isReasonToTell(reason: unknown): reason is HomeError | OutputError {
   return reason instanceof HomeError || reason instanceof OutputError
 }

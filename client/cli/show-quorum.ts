@@ -2,7 +2,10 @@
 import { quorumFailures } from '../library/helpers.js'
 import type { quorumData } from '../rpc/answers/name-data.js'
 
-/** `3 of 4 members agree`, and who does not; nothing of members that did not have to be asked. */
+/**
+ * Returns a summary such as `3 of 4 members agree`, and a line for each member that does not. Members that were not
+ * asked are omitted.
+ */
 export function quorumText(quorum: ReturnType<typeof quorumData>): string[] {
   const { epoch, needed, agreeing, members, answers } = quorum
   const failures = quorumFailures(answers)

@@ -5,7 +5,10 @@ import type { certificateData, quorumData } from '../rpc/answers/name-data.js'
 import { table } from '../tui/text/table.js'
 import { quorumText } from './show-quorum.js'
 
-/** @param asked what each member said, when a quorum was asked */
+/**
+ * Formats a certificate as a table.
+ * @param quorumAnswers The answer of each member, if a quorum was asked.
+ */
 export function certificateLines(
   shown: Omit<ReturnType<typeof certificateData>, 'verified'>,
   asked?: ReturnType<typeof quorumData>,

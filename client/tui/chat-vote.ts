@@ -3,11 +3,14 @@ import { asTyped } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import { cardLines, choiceMeant, ownLines } from './text/poll-lines.js'
 
-/** @returns what answers the command, for a text with a link and the choice that was typed, if any */
+/**
+ * Creates the handler of `/vote`. It takes the message with the link and the typed choice, if any, and returns the text
+ * to show.
+ */
 export function chatVoting(
   ask: HomeCalls['ask'],
 ): (text: string, typed: string) => Promise<string> {
-  /** Nobody votes for a number without having seen what it stands for. */
+  /** The links of the polls that were already shown. The user must have seen the choices before voting by number. */
   const shown = new Set<string>()
   return async (text, typed) => {
     const poll = await asTyped(() => ask('polls.open', { link: text }))

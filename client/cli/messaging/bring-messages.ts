@@ -20,7 +20,11 @@ export interface BringOptions {
   readonly stop: boolean
 }
 
-/** @param device as people name it; undefined: goes on with what is under way, on either side, or stops it */
+/**
+ * Starts, resumes or stops a history transfer.
+ * @param device The device's number, code, key or fingerprint. If undefined, the command resumes the transfers in
+ *   progress, whether this device sends or receives, or stops them with `--stop`.
+ */
 export function bringMessages(
   running: Running,
   device: string | undefined,
@@ -44,7 +48,10 @@ async function devicesUnderWay(ask: HomeCalls['ask']): Promise<ReadonlySet<strin
   return new Set(transfers.filter(isUnderWay).map(({ device }) => device))
 }
 
-/** After a device was added: asks whether to bring the messages along. @param isWanted said already */
+/**
+ * Offers to transfer the history to a device that was just added.
+ * @param isRequested Whether `--bring` was given, which skips the question.
+ */
 export async function offerMessages(
   running: Running,
   ask: HomeCalls['ask'],
@@ -64,7 +71,11 @@ export async function offerMessages(
   return codeOf(transfers)
 }
 
-/** Until none is under way. @param device only that one; undefined: also waits for the first, as a new device does */
+/**
+ * Shows the progress until no transfer is in progress.
+ * @param device The only device to follow. If undefined, all are followed, and the function first waits for a transfer
+ *   to start, as a new device must.
+ */
 async function followTransfers(
   running: Running,
   ask: HomeCalls['ask'],

@@ -14,7 +14,7 @@ import { forHome } from '../next-steps.js'
 import type { Running } from '../running.js'
 import { conversationsMeant } from './inbox.js'
 
-/** One of both. */
+/** Selects a conversation by exactly one of `name` and `group`. */
 export interface MeantConversation {
   readonly as: string | undefined
   readonly name: string | undefined
@@ -34,7 +34,7 @@ export function listConversations(running: Running, as: string | undefined): Pro
     )
     const rows: (readonly [string, string])[] = []
     for (const one of sorted) {
-      // A process of an earlier version that has the home open knows no drafts.
+      // If an older version has the home open, it does not support the `draft` request.
       const draft = await ask('draft', { conversation: one.key }).catch(() => undefined)
       rows.push([nameOf(one), factsOf(one, draft?.text ?? '')])
     }
@@ -46,7 +46,10 @@ export function listConversations(running: Running, as: string | undefined): Pro
   })
 }
 
-/** @param options `stay`: also when something new comes */
+/**
+ * Archives a conversation.
+ * @param options With `stay`, it remains archived when new messages arrive.
+ */
 export function archiveConversation(
   running: Running,
   options: MeantConversation & { readonly stay: boolean },
@@ -68,7 +71,10 @@ export function unarchiveConversation(
   })
 }
 
-/** @param marks one of both */
+/**
+ * Mutes, unmutes, pins or unpins a conversation.
+ * @param marks Either `isMuted` or `isPinned`, not both.
+ */
 export function markConversation(
   running: Running,
   options: MeantConversation,
@@ -81,7 +87,10 @@ export function markConversation(
   })
 }
 
-/** @param options `time`: as typed, such as 1d */
+/**
+ * Sets how long new messages are kept before they disappear.
+ * @param options `time` is the duration as the user typed it, such as `1d`.
+ */
 export function setLifetime(
   running: Running,
   options: MeantConversation & { readonly time: string },
@@ -96,7 +105,10 @@ export function setLifetime(
   })
 }
 
-/** @param options `yes`: nobody is asked whether it is meant */
+/**
+ * Deletes a conversation, after a confirmation at a terminal.
+ * @param options `yes` skips the confirmation.
+ */
 export function deleteConversation(
   running: Running,
   options: MeantConversation & { readonly yes: boolean },
@@ -124,7 +136,7 @@ function whatGoes({ kind, key, standing }: Conversation): string[] {
   ]
 }
 
-/** Does something with one conversation, and says what has become of it. */
+/** Resolves the selected conversation, applies a change to it, and prints the outcome. */
 function changed(
   running: Running,
   { as, name, group }: MeantConversation,

@@ -1,4 +1,4 @@
-/** Says how far files are while a command waits for them. */
+/** Shows the progress of file uploads and downloads while a command waits for them. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { failureOf } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -7,7 +7,10 @@ import type { Running } from '../running.js'
 
 const lookEveryMs = 500
 
-/** @returns those that move that way, or wait for it; none where an earlier program has the home open, which does not tell */
+/**
+ * Returns the running and queued file transfers in one direction. The list is empty if an older version has the home
+ * open, because it does not report transfers.
+ */
 async function filesMoving(
   { ask }: HomeCalls,
   direction: Moving['direction'],
@@ -45,13 +48,13 @@ export async function withFileProgress<Done>(
   }
 }
 
-/** Waits until no file of ours is on its way to a node, or nothing has moved for as long as a command waits for an answer. */
+/** Waits until all uploads have finished, or until they have made no progress for the command's timeout. */
 export async function untilFilesLeft(running: Running, calls: HomeCalls): Promise<void> {
   const { signal, options, feedback } = running
   let [moved, sinceMs] = ['', performance.now()]
   while (!signal.aborted) {
     const files = await filesMoving(calls, 'up')
-    // What has just failed is tried again later.
+    // An upload with a `reason` has just failed and is retried later, so do not wait for it.
     if (files.every(({ reason }) => reason !== undefined)) return
     feedback.progress(progressWords(files))
     const now = files.map(({ message, doneBytes }) => `${message} ${doneBytes}`).join()

@@ -124,7 +124,8 @@ export function groupCommand(
 }
 
 function withRoleOptions<T>(y: Argv<T>) {
-  // Each can be repeated. With one value at a time, none takes the group's title for a further value.
+  // Each option can be repeated. It takes one value at a time, so that it does not consume the group's title as a
+  // further value.
   const repeated = { type: 'string', array: true, nargs: 1, requiresArg: true } as const
   const rights = { ...repeated, choices: ['invite', 'rename', 'timer'] } as const
   return y

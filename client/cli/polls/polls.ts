@@ -1,4 +1,4 @@
-/** `poll create`, `show` and `vote`. */
+/** The commands `poll create`, `poll show` and `poll vote`. */
 
 import { asTyped, ToldError, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -22,11 +22,11 @@ export interface NewPoll {
   readonly as: string | undefined
   readonly question: readonly string[]
   readonly choice: readonly string[]
-  /** The last day, as typed. */
+  /** The last day for voting, as the user typed it. */
   readonly until: string | undefined
-  /** In days. */
+  /** The minimum age, in days, of the names that can vote. */
   readonly age: string | undefined
-  /** Skips the confirmation after a warning. */
+  /** Whether to skip the confirmation after a warning. */
   readonly yes: boolean
 }
 
@@ -104,10 +104,10 @@ export function showPoll(
 export interface Vote {
   readonly as: string | undefined
   readonly link: string
-  /** A number from 1, or words. */
+  /** The choice: its number, counted from 1, or the words of its text. */
   readonly choice: readonly string[]
   readonly now: boolean
-  /** Nobody is asked whether it is meant. */
+  /** Whether to skip the confirmation. */
   readonly yes: boolean
 }
 
@@ -134,10 +134,13 @@ export function vote(
   })
 }
 
-/** How often the home is asked whether a ballot has come. */
+/** The interval at which the home is polled for the user's ballot. */
 const lookMs = 200
 
-/** With what has come of our ballot, which members are asked for now. */
+/**
+ * Opens a poll, and waits until the request for the user's ballot has an outcome, the poll is over, or the timeout
+ * passes.
+ */
 async function opened(running: Running, { ask }: HomeCalls, link: string): Promise<Poll> {
   const { feedback, signal, options } = running
   feedback.doing('Loading the poll')

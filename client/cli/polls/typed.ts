@@ -3,7 +3,12 @@
 import { brief } from '../../../proto/basics/brief.js'
 import { UsageError } from '../../rpc/failures.js'
 
-/** @param option `--days` @returns undefined: nothing was typed @throws UsageError */
+/**
+ * Parses a number of days.
+ * @param option The option's name for the error message, such as `--days`.
+ * @returns Undefined if the option was not given.
+ * @throws UsageError
+ */
 export function typedCount(typed: string | undefined, option: string): number | undefined {
   if (typed === undefined) return undefined
   if (/^\d{1,6}$/.test(typed)) return Number(typed)

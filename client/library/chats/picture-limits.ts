@@ -1,9 +1,14 @@
-/** How small pictures are made before they leave, in a page and in Node.js alike. */
+/**
+ * The sizes to which pictures and their previews are scaled down before they are sent, both in browsers and in Node.js.
+ */
 import { filePreviewBytesMax } from '../../../proto/limits.js'
 
 /** The dimensions and the file size to which a picture is reduced. */
 export interface PictureLimits {
-  /** The longest side, in pixels. What is still too large at one length is drawn at the next. */
+  /**
+   * The lengths to try for the longest side, in pixels. If the picture is too large at one length, it is rendered again
+   * at the next.
+   */
   readonly sides: readonly number[]
   readonly bytesMax: number
 }
@@ -31,7 +36,7 @@ export async function drawWithin<Drawn extends { readonly bytes: number }>(
   return undefined
 }
 
-/** The same shape, never larger. */
+/** Scales a size down so that its longest side is at most `side`. It keeps the aspect ratio, and never scales up. */
 export function sizeWithin(
   { width, height }: { readonly width: number; readonly height: number },
   side: number,

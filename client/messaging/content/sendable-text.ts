@@ -11,7 +11,7 @@ export function expectSendable(text: string): void {
   if (text === '') throw new ClientError('invalid-input', { code: 'message-empty' })
   const half = halfCharacterIn(text)
   if (half !== undefined) throw new ClientError('invalid-input', `This text has ${half}.`)
-  // In UTF-16 units, as `String.length` counts.
+  // The limit is in UTF-16 units, which is what `String.length` counts.
   if (text.length <= textLengthMax) return
   const characters = [...text].length
   const sizes = { characters: shown(characters), limit: shown(textLengthMax) }
@@ -24,8 +24,9 @@ export function expectSendable(text: string): void {
 }
 
 /**
- * Programs that cut a text by its length may cut an emoji in two. No encoding has what is left of it.
- * @returns what the text has, as the end of a sentence; undefined: it is whole
+ * Finds a lone surrogate, which appears when a program truncates a text in the middle of an emoji and which UTF-8
+ * cannot encode.
+ * @returns A description that completes the sentence "This text has …", or undefined if there is none.
  */
 export function halfCharacterIn(text: string): string | undefined {
   const at = text.search(/\p{Surrogate}/u)

@@ -30,12 +30,12 @@ export function deviceData({ key, fingerprint, isHere, isOwner }: Device) {
   return { key: bytesToHex(key), fingerprint, isHere, isOwner }
 }
 
-/** Old messages on their way. */
+/** Converts the progress of a history transfer to JSON. */
 export function historyData({ kind: _, device, ...progress }: HistoryProgress) {
   return { device: bytesToHex(device), ...progress }
 }
 
-/** Of `homeNodes.list`. */
+/** Converts an entry of the `homeNodes.list` result to JSON: a home node, and whether it answered a ping. */
 export function homeNodeData({ node, ...said }: HomeNode) {
   const { answers } = said
   const told = said.answers ? { answers, ms: said.ms } : { answers, reason: said.reason }
@@ -46,7 +46,10 @@ export function homeData({ node, state, reason }: HomeState) {
   return { node: bytesToHex(node), state, reason }
 }
 
-/** Of one that has answered. */
+/**
+ * Converts the state of a home node after a login to JSON. `isSupplied` says whether the node has key packages of this
+ * device.
+ */
 export function settledHomeData({ isSupplied = false, ...home }: HomeState) {
   return { ...homeData(home), isSupplied }
 }

@@ -18,7 +18,10 @@ interface Waiting {
 
 const lookAgainMs = 100
 
-/** Waits for a process that has the home for a moment. @throws HomeElsewhere, HomeError, ClientError `aborted` */
+/**
+ * Opens the home, and retries until the timeout while a short-lived command has it locked.
+ * @throws HomeElsewhere if the other process offers a socket; HomeError, ClientError `aborted`
+ */
 export async function untilFree<Opened>(
   { options, feedback, signal }: Waiting,
   open: () => Promise<Opened>,
@@ -41,8 +44,9 @@ export async function untilFree<Opened>(
 }
 
 /**
- * Does something with the home in this process, or else through the one that has it open.
- * @throws HomeElsewhere: that one is of an earlier version, and takes the whole command
+ * Runs `local` with the home open in this process. If another process has it open, it runs `viaRemote` against that
+ * process instead.
+ * @throws HomeElsewhere if that process is an older version, which accepts only whole command lines
  */
 export async function hereOrThere<T>(
   waiting: Waiting,
@@ -55,7 +59,7 @@ export async function hereOrThere<T>(
       return await writingTo(folder, here)
     } catch (error) {
       if (!(error instanceof HomeElsewhere)) throw error
-      // Loaded by those who need it: most commands do not.
+      // Imported lazily, because most commands open the home themselves.
       const { openRemoteCalls } = await import('./remote-calls.js')
       const remote = await openRemoteCalls(error.socket, waiting)
       if (remote !== undefined) {
@@ -71,7 +75,10 @@ export async function hereOrThere<T>(
   }
 }
 
-/** @param what needs the home: `rookery init` */
+/**
+ * Returns the error for a command that needs exclusive access while another process has the home open.
+ * @param what The command, such as `rookery init`.
+ */
 export function needsHomeAlone(
   what: string,
   { holder, process }: Pick<RemoteFacts, 'holder' | 'process'>,

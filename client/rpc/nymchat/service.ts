@@ -1,4 +1,4 @@
-/** Answers requests about accounts at nymCHAT servers, in the process that has the home open. */
+/** Answers JSON-RPC requests about nymCHAT accounts, in the process that has the home open. */
 
 import type { Home, OnlineAccount } from '../../library/home.js'
 import { needsHomeAlone } from '../connection/home-elsewhere.js'
@@ -9,9 +9,9 @@ import { parametersOf } from '../server/parameters.js'
 import { accountOf } from './accounts.js'
 import { type NymchatAsked, nymchatRequests, textData } from './requests.js'
 
-/** An account that is online in this process. */
+/** The nymCHAT account that is connected in this process. */
 export interface HeldAccount {
-  /** Mixnet address. */
+  /** The server's mixnet address. */
   readonly server: string
   readonly online: OnlineAccount
 }
@@ -19,7 +19,7 @@ export interface HeldAccount {
 interface Held {
   readonly home: Home
   readonly holder: string
-  /** Undefined: the home is open for the federation. */
+  /** The connected account. It is undefined if the home is open for the federation instead. */
   readonly nymchat: HeldAccount | undefined
 }
 
@@ -38,7 +38,7 @@ export function answerNymchat(connection: RpcConnection, held: Held): void {
   })
 }
 
-/** Every request says at which server, and may say as whom. */
+/** Selects the account of a request. The parameter `server` is required, and `as` is optional. */
 async function accountIn({ home, holder, nymchat }: Held, params: unknown) {
   const { server, as, ...rest } = isObject(params) ? params : {}
   const said = parametersOf({ server, as }, nymchatParameters)

@@ -1,4 +1,7 @@
-/** Who has asked for what is being done, where several share a connection: what it tells meanwhile is for that one. */
+/**
+ * Tracks which caller a piece of asynchronous work belongs to. Several callers share one library instance, and each
+ * should receive only the progress of its own requests.
+ */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { RookeryEvent } from '../../library/index.js'
 import { toldOf } from '../progress.js'

@@ -1,4 +1,4 @@
-/** Requests about the roles of a group, its link, and requests to join it. */
+/** The methods for a group's roles, join link and join requests. */
 
 import { groupEntries, memberRights } from '../../library/helpers.js'
 import { conversationData, joiningData } from '../answers/message-data.js'

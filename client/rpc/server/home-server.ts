@@ -12,15 +12,15 @@ import { rpcErrorOf } from '../connection/rpc-errors.js'
 import type { ProgressOutput } from '../progress.js'
 import { createProgramService, type SharedHome } from './program-service.js'
 
-/** Also for a text that a command has read from stdin. */
+/** The maximum length of a request. It is large enough for a message that a command has read from stdin. */
 export const lineBytesMax = 8 * 1024 * 1024
 
 export interface Sharing {
-  /** Undefined: the home's folder takes no socket. */
+  /** The path of the home's socket, or undefined if it could not be created. */
   readonly socketPath: string | undefined
-  /** Takes what is asked here, too. */
+  /** Serves requests on these streams, in addition to the home's socket. */
   answer(streams: RpcStreams): RpcConnection
-  /** Ends the connections of others. */
+  /** Closes the socket and all connections. */
   close(): Promise<void>
 }
 

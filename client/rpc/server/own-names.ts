@@ -4,8 +4,9 @@ import { type Home, namesIn, requestedCode } from '../../library/home.js'
 import { UsageError } from '../failures.js'
 
 /**
- * @param asked undefined: the only one
- * @throws UsageError when there is none, or more than one and none was asked for
+ * Returns the name to act as.
+ * @param input The name that the user gave. If undefined, the home's only name.
+ * @throws UsageError if the home lacks that name, has no name, or has several and none was given
  */
 export async function ownName(home: Home, asked: string | undefined): Promise<string> {
   return nameMeant(await namesIn(home), asked)
@@ -28,7 +29,9 @@ export function nameMeant(names: readonly string[], asked: string | undefined): 
   throw new UsageError(`You have several names: ${names.join(', ')}. Choose one with --as NAME`)
 }
 
-/** What to type where a name lists no device of this home. */
+/**
+ * Returns the error for a name whose registration lists no device of this home. Its message says which command to run.
+ */
 export async function unlistedError(home: Home, name: string): Promise<ClientError> {
   const code = await requestedCode(home, name)
   const advice =

@@ -1,4 +1,4 @@
-/** What `rookery serve` answers, for programs: an OpenRPC document, from the same table by which it checks requests. */
+/** Builds the OpenRPC document of `rookery serve` from the same tables that validate the requests. */
 
 import { version } from '../../library/helpers.js'
 import { failedCode } from '../connection/rpc-errors.js'
@@ -13,7 +13,7 @@ import {
 import { requests } from './methods.js'
 import type { Kinds } from './parameters.js'
 
-/** @returns JSON, by https://spec.open-rpc.org */
+/** Returns the document as JSON, as specified at https://spec.open-rpc.org */
 export function serviceSchema() {
   const common = { ...activeNameParameters, ...progressParameters }
   const ofServer = { ...nymchatParameters, ...progressParameters }
@@ -33,7 +33,7 @@ export function serviceSchema() {
     info: { title: 'rookery serve', version },
     methods: methods.map(([name, kinds]) => methodSchema(name, kinds)),
     components: { schemas: objectSchemas },
-    // OpenRPC has no word for them.
+    // OpenRPC cannot describe notifications from the server, so they go into an extension field.
     'x-notifications': Object.entries(notificationSchemas).map(([name, params]) => ({
       name,
       params,

@@ -39,7 +39,7 @@ export function editorRows(editor: Editor, columns: number): readonly Row[] {
   })
 }
 
-/** As many lines on both sides of the cursor as could be in sight: others are not measured. */
+/** Returns as many lines on each side of the cursor as could be visible, so that the others need not be measured. */
 function linesAround({ text, cursor }: Editor) {
   let begin = cursor
   let end = cursor

@@ -3,7 +3,10 @@ import { mediaTypeOf } from '../../library/browser.js'
 
 const played = ['audio/webm', 'audio/ogg', 'audio/mp4', 'audio/mpeg', 'audio/wav']
 
-/** @param parts at least the first one whole @returns undefined: the page does not play it */
+/**
+ * Returns the file as an audio blob, or undefined if the page does not play its type.
+ * @param parts The file's chunks. At least the first one must be complete.
+ */
 export function soundOf(parts: readonly Uint8Array<ArrayBuffer>[]): Blob | undefined {
   const [head] = parts
   const type = head && mediaTypeOf(head)

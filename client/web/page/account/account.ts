@@ -1,6 +1,6 @@
 /**
- * The home of this browser, open: at once without a connection, so that everything can be read and written, and with one as
- * soon as there is any. It connects again by itself for as long as it is open.
+ * Keeps this browser's home (the user's encrypted database) open. The account starts offline, so that the user can read
+ * and write at once, and connects as soon as it can. It reconnects automatically until it is closed.
  */
 import { type Signal, signal } from '@preact/signals'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
@@ -32,10 +32,10 @@ export interface AccountOptions {
 const delays = { firstMs: 1_000, longestMs: 60_000 }
 const connectMs = 60_000
 
-/** A Rookery that is not there yet, for all who wait for it. */
+/** A promise of a Rookery instance that is not available yet, together with the function that resolves it. */
 interface Coming {
   readonly rookery: Promise<Rookery>
-  /** Once more changes nothing. */
+  /** Resolves the promise. Further calls have no effect. */
   readonly tell: (rookery: Rookery) => void
   readonly isHere: () => boolean
 }
@@ -55,32 +55,38 @@ function coming(): Coming {
 
 export class Account {
   readonly reach: Signal<Reach>
-  /** The name has dropped this browser, which can read what is here, and nothing else. */
+  /** True if this browser was removed from the name's devices. It can then only read its stored messages. */
   readonly isDropped = signal(false)
-  /** Who speaks. */
+  /** The active name, if any. */
   readonly name: Signal<string | undefined> = signal(undefined)
-  /** Counts up when a new owner key that was begun with in an earlier visit is there. */
+  /** Incremented when an owner key replacement that began in an earlier visit has completed. */
   readonly keysFinished = signal(0)
-  /** Counts up whenever another Rookery takes over: what was read from the one before may be older. */
+  /**
+   * Incremented whenever another Rookery instance takes over, or the active name changes. Subscribers then reload,
+   * because data read from the previous instance may be stale.
+   */
   readonly turn = signal(0)
   readonly onEvent: (listener: (event: RookeryEvent) => void) => () => void
-  /** Seals what the page itself keeps, as the home seals messages. */
+  /** Encrypts the data that the page stores itself, in the same way as the home database encrypts messages. */
   readonly vault: Vault
   readonly #options: AccountOptions
-  /** Has dropped this browser. */
+  /** The name from which this browser was removed, if the browser has no other name. */
   readonly #former: string | undefined
   readonly #watch: ReachWatch
   readonly #home: BrowserHome
   readonly #closing = new AbortController()
   #current: Promise<Rookery>
   #online = coming()
-  /** Online, and the name lists this browser. */
+  /** Resolves once the account is online and the name lists this browser as a device. */
   #listed = coming()
-  /** Wake who waits before the next attempt. */
+  /** The callbacks that end the current retry delays early. */
   readonly #pauses = new Set<() => void>()
   readonly #connecting: Promise<void>
 
-  /** @throws HomeError `locked` (another page has it open), `passphrase`, `damaged` */
+  /**
+   * Opens the home database and starts connecting in the background.
+   * @throws HomeError `locked` if another tab has it open, `passphrase` or `damaged`.
+   */
   static async open(options: AccountOptions): Promise<Account> {
     const { home, secret } = options
     const stored = await openBrowserHome({ home, passphrase: secret, scryptCost: secretScryptCost })
@@ -90,7 +96,8 @@ export class Account {
     const account = new Account(options, stored, await stored.vault(), former)
     const { name, devices } = await account.#current
     const requests = await devices.requests()
-    // A name that this browser only asked to speak for is shown once it may.
+    // If this browser has only asked to become a device of the name, the name is not shown until the request is
+    // approved.
     const isOnlyAsked = former === undefined && requests.some((one) => one.name === name)
     if (!isOnlyAsked) account.name.value = name
     return account
@@ -115,10 +122,11 @@ export class Account {
     this.onEvent((event) => {
       if (event.kind !== 'home-state') return
       this.#watch.heedHomes(event.homes)
-      // Home nodes let in only whom the name lists.
+      // Home nodes accept logins only from devices that the name lists, so their state shows whether this one is
+      // listed.
       const isLive = event.homes.some(({ state }) => state === 'live')
       const isRefused = event.homes.some(({ state }) => state === 'refused')
-      // Whoever waits to be listed looks now.
+      // Wakes `#awaitListing`, so that it checks the device list at once.
       if (isLive && this.isDropped.value) this.hurry()
       if (isLive) this.isDropped.value = false
       else if (isRefused) void this.#lookWhetherDropped().catch(() => {})
@@ -129,51 +137,68 @@ export class Account {
     this.#connecting = this.#stayConnected()
   }
 
-  /** For what needs nobody: the history, and texts that may wait. */
+  /**
+   * Returns the current Rookery instance, which may be offline. Use it to read history and for work that can be queued.
+   */
   rookery(): Promise<Rookery> {
     return this.#current
   }
 
-  /** For what is said and decided: a restored home can do it once its name lists this browser. */
+  /**
+   * Returns a Rookery instance that may send messages and make changes for the name. After a restore from a backup,
+   * this waits until the name lists this browser as a device.
+   */
   speaking(): Promise<Rookery> {
     return this.#isRestored(this.name.value) ? this.#listed.rookery : this.#current
   }
 
-  /** For what needs nodes: waits until they can be reached, also by a browser that the name does not list. */
+  /**
+   * Returns a connected Rookery instance, waiting until nodes are reachable. It also resolves if the name does not list
+   * this browser.
+   */
   online(): Promise<Rookery> {
     return this.#online.rookery
   }
 
-  /** Tries now instead of later. */
+  /** Ends the current retry delays, so that the next attempt starts at once. */
   hurry(): void {
     for (const end of [...this.#pauses]) end()
   }
 
-  /** Lists this browser again, where the owner key still is. @throws ClientError as `replaceDevices` */
+  /**
+   * Makes this browser a device of the name again, using the owner key that it still has.
+   * @throws ClientError as `replaceDevices` does.
+   */
   async comeBack(): Promise<void> {
     await (await this.online()).replaceDevices()
     this.hurry()
   }
 
-  /** Claims a name, which speaks from then on. @throws ClientError as `register` */
+  /**
+   * Registers a name and makes it the active one.
+   * @throws ClientError as `Rookery.register` does.
+   */
   async register(typed: string, invitation?: string): Promise<void> {
     const { name } = await (await this.online()).register(typed, invitation ? { invitation } : {})
     this.spoken(name)
   }
 
-  /** A name is here now, by whatever way. */
+  /** Records the active name, after this browser has registered it, recovered it or been added to it. */
   spoken(name: string): void {
     this.name.value = name
     this.turn.value += 1
   }
 
-  /** The public key that has the name now. @returns undefined: its private part is on another device, or there is no name */
+  /**
+   * Returns the name's current public owner key, or undefined if there is no name or the private key is on another
+   * device.
+   */
   async ownerKeyHere(): Promise<Uint8Array | undefined> {
     const { name } = await this.#current
     return name === undefined ? undefined : this.#home.ownerKey(name)
   }
 
-  /** Gives the home back, so that another page may open it. */
+  /** Closes the home database, so that another tab can open it. */
   async close(): Promise<void> {
     if (this.#closing.signal.aborted) return
     this.#closing.abort()
@@ -219,7 +244,10 @@ export class Account {
     }
   }
 
-  /** Until the connection is given up, or the account is closed. @throws ClientError */
+  /**
+   * Connects, and runs until the connection fails for good or the account is closed.
+   * @throws ClientError
+   */
   async #beOnline(onOnline: () => void): Promise<void> {
     let onFailed = (_reason: string | undefined) => {}
     const failed = new Promise<string | undefined>((resolve) => {
@@ -246,10 +274,12 @@ export class Account {
   }
 
   /**
-   * Only one messenger at a time may use the home: the former one ends before the next begins.
-   * @param next undefined: one that reaches nobody
-   * @returns false: its name does not list this browser, which can still ask nodes, and change the name where the owner key is
-   * @throws ClientError when the next one cannot speak for another reason; then the home is open without a connection
+   * Replaces the current Rookery instance. Only one messenger at a time may use the home database, so the old instance
+   * is closed before the new one's messenger starts.
+   * @param next The connected instance, or undefined to continue offline.
+   * @returns False if the name does not list this browser. It can then still query nodes, and change the registration
+   *   if it has the owner key.
+   * @throws ClientError if the new messenger cannot start for another reason. The account then continues offline.
    */
   async #change(next: Rookery | undefined): Promise<boolean> {
     const former = this.#current
@@ -283,7 +313,7 @@ export class Account {
     })
   }
 
-  /** Somebody may add this browser on another device, or here. */
+  /** Polls until the name lists this browser. The user may add it on another device, or here with the owner key. */
   async #awaitListing(online: Rookery): Promise<void> {
     for (let attempt = 0; ; attempt++) {
       await this.#pause(retryDelayMs(attempt, delays))
@@ -296,7 +326,10 @@ export class Account {
     this.#listed.tell(online)
   }
 
-  /** @throws ClientError */
+  /**
+   * Returns whether the name lists this browser, and starts the messenger if so.
+   * @throws ClientError
+   */
   async #isListedNow(online: Rookery): Promise<boolean> {
     const devices = await online.devices.list()
     if (!devices.some(({ isHere }) => isHere)) return false

@@ -7,7 +7,10 @@ const marksByNote = [
   ['muted chats', { isMuted: true }],
 ] as const
 
-/** @throws ClientError `memory`: then the notes stay for the next time */
+/**
+ * Applies the old lists to the conversations, then deletes the lists.
+ * @throws ClientError `memory` if saving fails. The lists then remain for the next attempt.
+ */
 export async function takeFormerMarks(notes: SealedNotes, rookery: Rookery): Promise<void> {
   for (const [name, marks] of marksByNote) {
     const note = notes.read(name)

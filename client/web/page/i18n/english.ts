@@ -10,7 +10,7 @@ import {
 import type { WordsFault } from '../../../library/browser-words.js'
 import type { Reminder } from '../account/safe-keeping.js'
 
-/** A name, or undefined for the reader. */
+/** The name of the person who acted, or undefined for the user. */
 export type Who = string | undefined
 
 const messagesText = (count: string) => (count === '1' ? '1 message' : `${count} messages`)
@@ -25,8 +25,9 @@ const cannotInvite = () =>
   'You cannot invite anyone right now. Ask the people who run your community.'
 
 /**
- * What the page says. `german.ts` has the same in German: a further language is one more such file, and a line in `words.ts`.
- * Parts that few people open have their words in the other files here, in all languages.
+ * The page's English texts. `german.ts` has the same in German. To add a language, add such a file and a line in
+ * `translations.ts`. Rarely opened parts of the page have their texts, in all languages, in the other files of this
+ * folder.
  */
 export const english = {
   about: 'Private, end-to-end encrypted chats. A mixnet also hides who talks to whom.',
@@ -93,7 +94,7 @@ export const english = {
     others: 'Already have a name?',
     gone: 'Some browsers delete a page’s data. Safari does this after a week without a visit. Your name is still yours, and you can get it back here.',
   },
-  /** Why something can be no name. */
+  /** Explains why the input is not a valid name. */
   nameFault(fault: NameFault, { separators }: NameGrammar): string {
     const inner = [...separators].join(' ').replace(/ (?=\S+$)/, ' or ')
     switch (fault.kind) {
@@ -132,7 +133,7 @@ export const english = {
     connecting: 'Connecting …',
     online: 'Online',
     offline: 'Offline. Your messages will be sent later.',
-    /** Before there is a name. */
+    /** Shown instead of `offline` before the user has a name. */
     offlineFirst: 'Offline. Check your connection.',
     retry: 'Try now',
   },
@@ -218,7 +219,7 @@ export const english = {
     react: 'React',
     reactions: 'Reactions',
     otherEmoji: 'More emoji',
-    /** What one can do with a message. */
+    /** The label of the toolbar and menu of a message. */
     tools: 'Message options',
     moreTools: 'More',
     saving: 'Saving …',
@@ -266,7 +267,7 @@ export const english = {
     unreadable: 'Could not read this file. To send a folder, put it into a ZIP file.',
     noRoom: 'Not enough space on this device. Free up some space first.',
     picture: 'Picture',
-    /** One that has no name. */
+    /** The label of a file that has no name. */
     other: 'File',
     open: 'Open the picture',
     load: (size: string) => `Download the picture, ${size}`,
@@ -298,7 +299,7 @@ export const english = {
   /** Follows the state of a delivery. The other explanations are in `reasons`. */
   recipientNotRegistered: (name: string) => withoutQuotes({ code: 'name-not-registered', name }),
   deliveredTo: (arrived: number, all: number) => `Delivered to ${arrived} of ${all}`,
-  /** Of states that depend on somebody. */
+  /** The delivery states that name the recipient. */
   heldBy: (name: string) => `${name} has not accepted your message request yet`,
   heldLater: (name: string) =>
     `${name} has not accepted your message request yet. Your message will be delivered once ${name} accepts.`,
@@ -334,12 +335,12 @@ export const english = {
   changed: {
     text: (name: string) =>
       `${name}’s key has changed. Either ${name} has a new one, or someone else has taken the name. Compare safety numbers before you send a message.`,
-    /** After the reason. */
+    /** Appended to the reason for the key change. */
     before: 'Compare safety numbers before you send a message.',
     compare: 'Compare',
     accept: 'Trust the new key',
   },
-  /** Why a key has changed, as far as that can be known. */
+  /** The reasons for a key change, as far as they can be known. */
   keyChanges: {
     rotated: 'The old key confirmed the new one. This is usually harmless.',
     'devices-dropped':
@@ -348,7 +349,7 @@ export const english = {
   } as Readonly<Record<KeyChange, string>>,
 
   notes: {
-    /** The reader, as one to whom something was done, and after `with`. */
+    /** The pronoun for the user as the object of an action, and after "with". Some languages use different cases. */
     you: 'you',
     youAfterWith: 'you',
     created: (who: Who) => `${who ?? 'You'} started this chat.`,
@@ -389,7 +390,7 @@ export const english = {
       `${who ?? 'You'} changed the permissions: all members can ${actions}.`,
     restricted: (who: Who, actions: string) =>
       `${who ?? 'You'} changed the permissions: only admins can ${actions}.`,
-    /** @param time undefined: they stay */
+    /** @param time The lifetime of new messages, or undefined if they do not disappear. */
     lifetime: (who: Who, time: string | undefined) =>
       time === undefined
         ? `${who ?? 'You'} turned off disappearing messages.`

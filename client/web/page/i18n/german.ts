@@ -15,7 +15,7 @@ const did = (who: Who) => (who === undefined ? 'Du hast' : `${who} hat`)
 
 const messagesText = (count: string) => (count === '1' ? '1 Nachricht' : `${count} Nachrichten`)
 
-/** `nach 2 Tagen` */
+/** Puts a duration into the dative case, as in `nach 2 Tagen`. */
 const dative = (time: string) => time.replace(/Tage$/, 'Tagen')
 
 export const german: Words = {

@@ -2,7 +2,10 @@
 import { ClientError } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 
-/** @throws Error when the key is on another device, in the user's language */
+/**
+ * Runs `work`.
+ * @throws Error with a translated message if the owner key is on another device.
+ */
 export async function byOwner<Result>(work: () => Promise<Result>): Promise<Result> {
   try {
     return await work()

@@ -28,7 +28,8 @@ export function ChatFiles({ session, conversation, writing, isWritable }: ChatFi
   const isAbove = useDroppedFiles(writing, isWritable)
   const { value: files } = writing.files
   const [first] = files
-  // Each file has a window of its own, also when more are dropped while one closes.
+  // This counter is the dialog's key, so that each file gets a new dialog, even if more files are dropped while one
+  // closes.
   const closed = useRef(0)
   return (
     <>
@@ -73,7 +74,10 @@ export function ChatViewer({ open }: { readonly open: OpenChat }) {
   return <PictureViewer picture={viewed} text={message.text} onClose={closeViewer} />
 }
 
-/** @returns whether somebody holds files above the page */
+/**
+ * Queues dropped and pasted files for sending.
+ * @returns Whether the user is dragging files over the page.
+ */
 function useDroppedFiles(writing: Writing, isWritable: boolean): boolean {
   const isAbove = useSignal(false)
   useEffect(() => {
@@ -85,16 +89,16 @@ function useDroppedFiles(writing: Writing, isWritable: boolean): boolean {
     }
     const hold = (event: DragEvent) => {
       if (!event.dataTransfer?.types.includes('Files')) return
-      // Otherwise the browser would show the file in the place of the page.
+      // Otherwise the browser would replace the page with the dropped file.
       event.preventDefault()
-      // Others tell of elements within the page.
+      // A `dragleave` with a related target is only a move between elements within the page.
       const hasLeft = event.type === 'dragleave' && event.relatedTarget === null
       isAbove.value = isWritable && !hasLeft && event.type !== 'drop'
       if (event.type === 'drop') take(event.dataTransfer.files)
     }
     const paste = (event: ClipboardEvent) => {
       const { files, types } = event.clipboardData ?? {}
-      // Copied words may have a picture of them beside them.
+      // Copied text may come with a picture of itself. The text is pasted in that case.
       if (!files?.length || types?.includes('text/plain')) return
       event.preventDefault()
       take(files)

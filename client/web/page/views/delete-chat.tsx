@@ -24,7 +24,7 @@ export function DeleteChat({ session, conversation: key, onClose }: DeleteChatPr
   const title = titleOf(facts)
   const remove = async () => {
     const isDone = await task.run(async () => {
-      // First: one that left later would begin the chat again.
+      // Unsent messages are discarded first, because one that was sent afterwards would recreate the chat.
       session.unsent.discardAll(key)
       await session.unsentFiles.discardAll(key)
       await session.chats.delete(key)

@@ -135,7 +135,10 @@ export function GroupCard({ session, conversation: key, onClose, onOpen }: Group
   )
 }
 
-/** Nodes settle who is in a group. One that takes long is asked again, and the card says that it waits. */
+/**
+ * Ignores a timeout. Nodes order changes of membership, a slow node is asked again, and the dialog shows that the
+ * change is pending.
+ */
 function letGoOn(error: unknown): void {
   if (!(error instanceof ClientError && error.code === 'timeout')) throw error
 }

@@ -7,7 +7,7 @@ import { Problem } from './problem.js'
 import { useLikenesses } from './use-likenesses.js'
 import { useTask } from './use-task.js'
 
-/** The others come up as these are answered: texts need the room. */
+/** The number of requests shown at once, to leave space for messages. Further ones appear as these are answered. */
 const shownMax = 2
 
 interface KnocksProps {

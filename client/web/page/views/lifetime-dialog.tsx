@@ -33,7 +33,7 @@ export function LifetimeDialog({ session, conversation: key, onClose }: Lifetime
       </Modal>
     )
   }
-  // Programs can set any other.
+  // The current lifetime is included, because other clients can set values that are not among the choices.
   const all = [...new Set([...choicesMs, facts.lifetimeMs])].sort((a, b) => a - b)
   const save = async (chosen = '0') => {
     const isDone = await task.run(async () => {

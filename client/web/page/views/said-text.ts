@@ -3,7 +3,9 @@ import type { AttachedFile, Message } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import { pollLinkIn } from '../links.js'
 
-/** What was spoken has no name; a song has one. */
+/**
+ * Returns whether a file is a voice message: audio without a file name. Other audio files, such as songs, have a name.
+ */
 export function isVoice({ type, name }: Pick<AttachedFile, 'type' | 'name'>): boolean {
   return type.startsWith('audio/') && name === ''
 }
