@@ -382,7 +382,6 @@ export interface Driver {
   /** Notifies the driver that a peer has become reachable. */
   connected(peer: NodeId): void
   look(name: string): Known
-  /** Asks the other members when they stored a certificate, and lowers the stored time if enough of them had it earlier. */
   askStoredTimes(slot: Uint8Array): void
   /** Stops the driver because the store failed elsewhere. Waiting owners are answered with that fault. */
   fail(fault: unknown): void

@@ -1,4 +1,4 @@
-/** What the command lines of `rookery` and `rookery --nymchat` have in common. */
+/** The yargs setup that `rookery` and `rookery --nymchat` share. */
 
 import type { Argv } from 'yargs'
 import { explained } from '../platform/command-line/suggestions.js'

@@ -1,4 +1,7 @@
-/** The exit code is the answer. docs/command-line.md, "Exit codes", repeats this table. */
+/**
+ * The exit codes of `rookery`, and the mapping from errors to them. docs/command-line.md, "Exit codes", repeats this
+ * table.
+ */
 
 import {
   CarrierError,

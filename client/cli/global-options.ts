@@ -1,4 +1,4 @@
-/** The options that every command takes. */
+/** The options that every command accepts. */
 
 import type { Argv } from 'yargs'
 import { isTrafficMode, trafficModes } from '../library/helpers.js'

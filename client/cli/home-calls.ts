@@ -72,7 +72,11 @@ export async function withCalls<T>(
   }
 }
 
-/** @returns undefined: nobody @throws UsageError */
+/**
+ * Selects the active name among the names of the home.
+ * @returns Undefined if the command runs without one.
+ * @throws UsageError
+ */
 function activeNameAmong(
   names: readonly string[],
   { as, isNameless = false }: CallsWanted,
@@ -110,7 +114,7 @@ async function sharing<T>(
   feedback.doing('Opening the mailbox')
   await unlessAborted(opened.rookery.messenger(), signal)
   feedback.done()
-  // Loaded by those who need it: most commands do not.
+  // Imported lazily, because most commands do not share the home.
   const { shareHome } = await import('./share-home.js')
   const shared = await shareHome(running, { holder, opened, activeName: opened.rookery.name })
   try {

@@ -1,4 +1,4 @@
-/** `invite`: how somebody else joins the federation of this home. */
+/** The `invite` command: prints the invite with which others can join the federation of this home. */
 import { formatInvite, formatShortInvite, HomeError, parseInvite } from '../library/helpers.js'
 import { qrCodeLines, qrCodeWidth } from '../platform/files/qr-code.js'
 import { UsageError } from '../rpc/failures.js'

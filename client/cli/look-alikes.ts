@@ -1,4 +1,6 @@
-/** Warns of a name that somebody could take for a contact, before the first text goes there, or into a group with it. */
+/**
+ * Warns about a name that could be mistaken for a contact, before the user first writes to it or adds it to a group.
+ */
 import { ClientError } from '../library/helpers.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import { canAsk, confirm } from './confirm.js'

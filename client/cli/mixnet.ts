@@ -1,4 +1,7 @@
-/** Which mixnet a command uses: what it is told, or else what the home was made with. */
+/**
+ * Chooses the mixnet configuration of a command from its options, or else from the settings that the home was created
+ * with.
+ */
 import { checkCarrierConfiguration } from '../library/home.js'
 import type { CarrierConfiguration } from '../library/index.js'
 import { UsageError } from '../rpc/failures.js'

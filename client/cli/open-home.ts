@@ -23,7 +23,10 @@ import { exitCodeOf, exitCodes } from './exit-codes.js'
 import { mixnetOf } from './mixnet.js'
 import type { Running } from './running.js'
 
-/** Opens the home without asking anybody. @param opening `create` makes it where it is not there */
+/**
+ * Opens the home without connecting, runs `work`, and closes the home.
+ * @param opening With `create`, a missing home is created.
+ */
 export function withHome<T>(
   running: Running,
   opening: Pick<Opening, 'create'>,
@@ -34,9 +37,9 @@ export function withHome<T>(
 
 interface Opening {
   readonly create: boolean
-  /** Undefined: nobody is asked. */
+  /** How to connect to the federation. If undefined, the home stays offline. */
   readonly connecting?: Connecting
-  /** Whether the command goes on until it is stopped. */
+  /** Whether the command runs until it is stopped. */
   readonly isStaying?: boolean
 }
 
@@ -91,7 +94,7 @@ function withOpenedHome<T>(
   })
 }
 
-/** For `rookery report`. What was typed wrong is no problem. */
+/** Records an error for `rookery report`. Usage errors are not recorded. */
 export function noteFailure(error: unknown): void {
   if (exitCodeOf(error) !== exitCodes.usage) noteProblem('command', error)
 }
@@ -100,26 +103,26 @@ export interface Connected extends OpenedHome {
   readonly client: Client
 }
 
-/** What a command needs of the connection. */
+/** The requirements of a command for its connection. */
 export interface Wanted extends Pick<Opening, 'isStaying'> {
-  /** Instead of what the home says; kept once it has proved right. */
+  /** An invite to use instead of the stored one. The home saves it once it has been verified. */
   readonly newInvite?: string
-  /** Whether private keys will be used: the passphrase is asked for first. */
+  /** Whether the command uses private keys. If so, the passphrase is requested before connecting. */
   readonly keys?: boolean
-  /** Whether others are written to: nodes must not see whose contacts they are. */
+  /** Whether the command writes to other users. If so, nodes must not be able to see whose contacts they are. */
   readonly contacts?: boolean
-  /** Looks for what has to be there, before anybody is asked. */
+  /** Checks the command's preconditions on the home before connecting. */
   readonly expect?: (home: Home) => Promise<unknown>
 }
 
-/** Connects as the home says. */
+/** Opens the home, connects to its federation, runs `work`, and closes both. */
 export async function withClient<T>(
   running: Running,
   { newInvite, keys = false, contacts = false, expect, ...opening }: Wanted,
   work: (connected: Connected) => Promise<T>,
 ): Promise<T> {
   const { options, feedback, ways } = running
-  // What is wrong is said before a home is made.
+  // Validate the mixnet options before a home is created.
   if (!hasHome(options.home)) mixnetOf(options, undefined)
   const given = newInvite === undefined ? undefined : givenInvite(newInvite)
   const connecting = {
@@ -137,7 +140,7 @@ export async function withClient<T>(
   }
   const wanted = { ...opening, create: given !== undefined, connecting }
   return withOpenedHome(running, wanted, ({ client, ...opened }) => {
-    // Otherwise it would have been an error.
+    // This cannot happen: a failure to connect has already thrown.
     if (client === undefined) throw new Error('A connection without a client.')
     return work({ ...opened, client })
   })
@@ -156,7 +159,9 @@ export function inviteFaults({ folder }: Home): InviteFaults {
   }
 }
 
-/** The same of a command's home, also where it is open elsewhere. Nobody is asked for a passphrase. */
+/**
+ * Reads the stored invite and mixnet configuration, even if another process has the home open. It needs no passphrase.
+ */
 export function settingsFor(running: Running): Promise<ReturnType<typeof settingsOf>> {
   return hereOrThere(
     running,

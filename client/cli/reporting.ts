@@ -25,7 +25,7 @@ export async function runToExitCode(
   } catch (error) {
     const { reason } = options.signal
     const isStopped = exitCodeOf(error) === exitCodes.interrupted
-    // Somebody else than the user may have stopped it, and says why.
+    // If the command was stopped by something other than the user, report the abort reason instead.
     return report(isStopped && isReasonToTell(reason) ? reason : error, options.terminal, {
       isJson,
       home,

@@ -1,4 +1,4 @@
-/** Whoever gives a name up at a terminal types it again: it takes effect at once. */
+/** Confirms `retire` by having the user type the name again, because retiring takes effect immediately. */
 import { normalName } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import { ask } from './confirm.js'

@@ -78,7 +78,7 @@ export function createRunning(said: GlobalOptions, surroundings: Surroundings): 
   }
 }
 
-/** Asks for the passphrase that the home has. */
+/** Reads or prompts for the home's existing passphrase. */
 export function knownPassphrase({ passphrase }: Running): ReturnType<PassphraseSource> {
   const isNew = false
   return passphrase(isNew)

@@ -1,4 +1,4 @@
-/** Reads one line that nobody is to see, with the keys that an editor has. */
+/** Reads one secret line from the terminal without echo, with the usual line-editing keys. */
 import { ClientError } from '../library/helpers.js'
 import { type Editor, edit, emptyEditor } from '../tui/terminal/editor.js'
 import { type Key, readKeyboard } from '../tui/terminal/keyboard.js'

@@ -1,4 +1,4 @@
-/** `serve`: answers programs in any language, by JSON-RPC, until it is stopped. */
+/** The `serve` command: runs a JSON-RPC server for programs in any language, until it is stopped. */
 
 import type { Socket } from 'node:net'
 import { resolve } from 'node:path'

@@ -1,4 +1,4 @@
-/** Lets others use the home that this process keeps open: other commands of `rookery`, and programs. */
+/** Lets other `rookery` commands and other programs use the home that this process keeps open. */
 import { type Sharing, startHomeServer } from '../rpc/server/home-server.js'
 import type { SharedHome } from '../rpc/server/program-service.js'
 import type { Running } from './running.js'

@@ -1,4 +1,4 @@
-/** The nodes of a federation: what they say about themselves, and whether they answer. */
+/** Formats the nodes of a federation: their presence, and whether they answer. */
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { counted } from '../../proto/basics/count-with-noun.js'
 import { shortKey } from '../library/helpers.js'

@@ -1,4 +1,4 @@
-/** What each member said, when a quorum was asked. */
+/** Formats the answer of each member to a quorum lookup. */
 import { quorumFailures } from '../library/helpers.js'
 import type { quorumData } from '../rpc/answers/name-data.js'
 

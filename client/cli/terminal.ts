@@ -1,4 +1,4 @@
-/** Where a command reads and writes. */
+/** The input and output of a command. */
 
 import type { Passphrase } from '../library/home.js'
 import { readTextStream } from '../platform/files/text-file.js'

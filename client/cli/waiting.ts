@@ -25,7 +25,7 @@ export async function waitAtMost(
   }
 }
 
-/** @throws ClientError `aborted` */
+/** Throws the ClientError `aborted` if the signal has fired. */
 export function pause(delayMs: number, signal: AbortSignal): Promise<void> {
   return waitAtMost(new Promise(() => {}), delayMs, signal)
 }

@@ -97,9 +97,12 @@ export interface SendOptions extends CallOptions {
  */
 export type FileContent = Blob | Uint8Array | AsyncIterable<Uint8Array>
 
-/** What is said with a file. Its type is found from its content. */
+/** Options for sending a file. The media type is detected from the content. */
 export interface SendFileOptions extends Omit<SendOptions, 'id'> {
-  /** Instead of the one that it has; empty: none, as of a recording. */
+  /**
+   * The file name, which overrides the file's own. An empty string sends the file without a name, as for a voice
+   * recording.
+   */
   readonly name?: string
   /** A caption for the file. By default there is none. */
   readonly text?: string
@@ -766,9 +769,10 @@ export interface Rookery {
   /** Sends delayed reactions and the copies for our other devices now. Call it when the program may soon be suspended. */
   flush(): Promise<void>
   /**
-   * Takes all that waits at the home nodes, for a program that ends soon: `messages()` gives it out, and `history` has it.
-   * @returns how many letters have come there since it began
-   * @throws ClientError `timeout` when no home node answers
+   * Fetches all messages that wait at the home nodes, for a program that exits soon. Afterwards they are available from
+   * `messages()` and `history`.
+   * @returns the number of envelopes that still wait at the home nodes, normally those that arrived during the call
+   * @throws ClientError `timeout` if no home node answers
    */
   fetch(options?: Pick<CallOptions, 'signal'>): Promise<number>
   /**

@@ -17,7 +17,7 @@ import { FileError } from '../platform/files/errors.js'
 import { OutputError } from '../platform/files/stdout.js'
 import { quorumData } from './answers/name-data.js'
 
-/** The command line cannot be acted on. */
+/** The command line or the parameters of a request are invalid. */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
   constructor(sentence: string) {
@@ -25,10 +25,10 @@ export class UsageError extends Error {
   }
 }
 
-/** What the process that has the home open has answered. */
+/** An error response from the other process that has the home open. */
 export class ToldError extends Error {
   override readonly name = 'ToldError'
-  /** @param code as programs get it, the same as of an error of this process */
+  /** @param code The stable error code, which is the same as if the error had occurred in this process. */
   constructor(
     readonly code: string,
     sentence: string,
@@ -39,8 +39,8 @@ export class ToldError extends Error {
 }
 
 /**
- * What the library finds wrong with its input was typed here: `invalid-input` becomes a UsageError.
- * @param advice a sentence that says what to type instead
+ * Runs a library call on user input, and converts its `invalid-input` error to a UsageError.
+ * @param advice A sentence to append, which says what to type instead.
  */
 export async function asTyped<T>(work: () => T | Promise<T>, advice?: string): Promise<T> {
   try {
@@ -53,13 +53,16 @@ export async function asTyped<T>(work: () => T | Promise<T>, advice?: string): P
 }
 
 export interface Failure {
-  /** Stable, for programs. */
+  /** The stable error code for programs. */
   readonly code: string
   readonly message: string
   readonly details?: Readonly<Record<string, unknown>>
 }
 
-/** @returns undefined for what is a mistake of ours, and should show where it comes from */
+/**
+ * Maps an error to its exit code, error code and message.
+ * @returns Undefined for an unexpected error. That is a bug, which should be reported with its stack trace.
+ */
 export function failureOf(error: unknown): Failure | undefined {
   if (error instanceof ToldError) {
     const { code, message, details } = error
@@ -88,7 +91,7 @@ export function failureOf(error: unknown): Failure | undefined {
   }
   const code = error instanceof Error && 'code' in error ? error.code : undefined
   if (error instanceof Error && typeof code === 'string') {
-    // The system's own errors: a full disk, a folder that may not be written.
+    // Errors of the operating system, such as a full disk or a read-only folder.
     return { code, message: error.message }
   }
   return undefined
@@ -140,7 +143,7 @@ function carrierFailure({ code, message }: CarrierError): Failure {
   return { code: 'unreachable', message: sentence }
 }
 
-/** Another process keeps the home open, and answers at this socket. */
+/** Signals that another process keeps the home open and answers requests at this socket. */
 export class HomeElsewhere extends Error {
   override readonly name = 'HomeElsewhere'
   constructor(readonly socket: Socket) {

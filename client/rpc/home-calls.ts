@@ -4,29 +4,33 @@ import type { HomeEvent } from './server/home-events.js'
 import type { AnswerOf, Method, ParametersOf } from './server/methods.js'
 
 export interface HomeCalls {
-  /** Who speaks; empty: nobody. */
+  /** The active name, or an empty string if there is none. */
   readonly name: string
-  /** Whether anybody can be reached. */
+  /** Whether the home is connected to the mixnet. */
   readonly isOnline: boolean
-  /** The home is closed when the command ends: what has to leave cannot do it later. */
+  /** Whether the home is closed when this command ends. If so, the command must finish sending before it returns. */
   readonly isClosedAfter: boolean
-  /** How long it took to connect; 0 where another process is connected. */
+  /** The time that it took to connect, or 0 if another process holds the connection. */
   readonly connectMs: number
-  /** Fires when the command has to end: its user stops it, or the process ends that has the home open. */
+  /** Aborts when the command must end, because the user stopped it or the process that has the home open exited. */
   readonly signal: AbortSignal
   /**
-   * Waits as long as the command may take, unless it says otherwise. `as`: another name of the home than the one that speaks.
-   * @throws as the library does, or ToldError with the same code
+   * Makes a request. Its timeout is the command's `--timeout`, unless `params` sets one. The parameter `as` selects a
+   * name of the home other than the active one.
+   * @throws The library's errors, or a RemoteError with the same code
    */
   ask<Name extends Method>(
     method: Name,
     params: ParametersOf<Name> & { readonly as?: string },
   ): Promise<AnswerOf<Name>>
-  /** Tells what happens in the home from now on. */
+  /** Subscribes to all further events of the home. */
   follow(listener: (event: HomeEvent) => void): Promise<void>
 }
 
-/** What was asked for is done, also when the user has stopped the command, and nobody waits for the answer. */
+/**
+ * Awaits a request and ignores the error `aborted`. The request is still carried out when the user has stopped the
+ * command; only its answer is no longer awaited.
+ */
 export async function untilDone(asked: Promise<unknown>): Promise<void> {
   try {
     await asked

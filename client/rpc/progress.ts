@@ -2,15 +2,15 @@
 import { type Stage, shortAddress, showDuration } from '../library/helpers.js'
 import type { RookeryEvent } from '../library/index.js'
 
-/** What is told of a command while it works. */
+/** A progress update of a running command. It is also the payload of the JSON-RPC notification `progress`. */
 export interface Told {
-  /** What is being done now. */
+  /** The description of the step that is starting. */
   readonly doing?: string
-  /** How far that is. */
+  /** The progress of the current step, such as `2 of 5`. */
   readonly progress?: string
-  /** A line that stays. */
+  /** A line to print permanently, unlike the spinner's text. */
   readonly line?: string
-  /** The line is for who wants to know everything. */
+  /** Whether `line` is printed only with `--verbose`. */
   readonly isMinor?: boolean
 }
 
@@ -29,7 +29,7 @@ const stageTexts: Readonly<Record<Stage, string>> = {
   'waiting-for-decision': 'Waiting for the members to confirm',
 }
 
-/** What a person is told of an event. */
+/** Converts a library event to a progress update, which is empty if the user need not see the event. */
 export function toldOf(event: RookeryEvent): Told {
   if (event.kind === 'stage') return { doing: stageTexts[event.stage] }
   if (event.kind === 'working') {

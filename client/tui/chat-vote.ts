@@ -1,4 +1,4 @@
-/** `/vote` in a chat: shows a secret vote whose link somebody has sent, and votes in it. */
+/** The `/vote` command of the terminal chat: shows a poll whose link was sent in a message, and votes in it. */
 import { asTyped } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import { cardLines, choiceMeant, ownLines } from './text/poll-lines.js'

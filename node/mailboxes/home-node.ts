@@ -1,4 +1,4 @@
-/** This node as the home of names: which messages it keeps, whether they come by the mixnet or from a node. */
+/** This node's role as a home node: decides which messages it stores, whether they come from clients or other nodes. */
 
 import type { Known } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'

@@ -1,4 +1,7 @@
-/** Puts together all parts that handle messages: mailboxes, this node as a home node, and the relay to others. */
+/**
+ * Wires up the node's handling of messages: the mailboxes (mailboxes/mailboxes.ts), its role as a home node
+ * (mailboxes/home-node.ts), and the relay to other home nodes (relay/relay.ts).
+ */
 
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { Known, StoredCertificate, Timers } from '../../cluster/ports.js'

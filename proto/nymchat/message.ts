@@ -42,7 +42,7 @@ export const storedMessageVersion = 2
 export interface StoredMessage {
   readonly sender: string
   readonly recipient: string
-  /** The exact signed text. */
+  /** The exact text that the sender signed. */
   readonly content: string
   readonly fields: JsonObject
   /**

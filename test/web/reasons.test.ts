@@ -28,7 +28,7 @@ t.test('a stored reason and a refusal of a node are translated', async (t) => {
   t.match(translate(refused, english), /^You cannot invite anyone right now\./)
 })
 
-t.test('a rare refusal is named in German, with its English reason', async (t) => {
+t.test('an untranslated refusal gets a German introduction and its English reason', async (t) => {
   t.equal(
     german.otherProblem('refused', 'The shelf is full.'),
     'Das wurde abgelehnt. Der Grund auf Englisch: The shelf is full.',

@@ -1,4 +1,4 @@
-/** Whether a year would find a text that breaks its promise. */
+/** Tests that the ledger of the year simulation detects messages that break a guarantee. */
 
 import t from 'tap'
 import type { Conversation } from '../../client/messaging/events.js'
@@ -36,7 +36,7 @@ const at = (days: number, ...devices: readonly string[]) => ({
   devices,
 })
 
-t.test('what is wrong with a text', (t) => {
+t.test('detects lost messages and false delivery states', (t) => {
   type Case = [string, Parameters<typeof faultOf>, RegExp | undefined]
   const cases: readonly Case[] = [
     ['all is well', [{ shown: shownOn('a'), told: told('delivered') }, at(2, 'a'), 0], undefined],

@@ -1,4 +1,4 @@
-/** Prints messages as they come, until Ctrl-C. */
+/** Prints messages as they arrive, until Ctrl-C. */
 
 import { titleOf } from '../../library/helpers.js'
 import { type HomeCalls, untilDone } from '../../rpc/home-calls.js'

@@ -1,4 +1,7 @@
-/** After a registration: the home nodes get key packages of this device, so that others can begin to write to the name. */
+/**
+ * Logs in after a registration. This uploads key packages of this device to the home nodes, so that others can start
+ * conversations with the name.
+ */
 import { ClientError } from '../../library/helpers.js'
 import type { HomeState } from '../../library/index.js'
 import { ToldError } from '../../rpc/failures.js'

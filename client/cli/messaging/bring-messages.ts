@@ -1,4 +1,6 @@
-/** `devices bring`: old messages for another device, and what becomes of them on both. */
+/**
+ * The `devices bring` command: transfers the message history to another device, and shows the progress on both devices.
+ */
 import { ClientError, showDuration } from '../../library/helpers.js'
 import { asTyped } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'

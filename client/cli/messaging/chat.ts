@@ -1,4 +1,4 @@
-/** `chat`: one conversation on the whole terminal, until the user leaves it. */
+/** The `chat` command: shows one conversation in a full-screen terminal view until the user quits. */
 import { ClientError, HomeError, normalName } from '../../library/helpers.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'

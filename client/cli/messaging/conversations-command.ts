@@ -1,4 +1,7 @@
-/** `conversations …`: with whom you talk, and what becomes of that. */
+/**
+ * The `conversations` commands: list, archive, mute, pin and delete conversations, and set the lifetime of their
+ * messages.
+ */
 import { normalName, titleOf } from '../../library/helpers.js'
 import type { ConversationMarks } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'

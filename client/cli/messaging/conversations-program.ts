@@ -1,4 +1,4 @@
-/** `conversations …`: what may be said about whole conversations. */
+/** Defines the arguments and options of the `conversations` commands. */
 
 import type { Argv } from 'yargs'
 import { ours, required } from '../command-line.js'

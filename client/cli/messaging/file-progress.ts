@@ -24,7 +24,7 @@ async function filesMoving(
   }
 }
 
-/** Does something that files move for. */
+/** Runs `work`, and meanwhile shows the progress of the file transfers in one direction. */
 export async function withFileProgress<Done>(
   { feedback }: Running,
   calls: HomeCalls,

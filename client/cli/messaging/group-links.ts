@@ -1,4 +1,4 @@
-/** `group link`, `group join` and who comes with a link. */
+/** The commands for a group's join link and join requests: `group link`, `join`, `let-in` and `turn-away`. */
 import { isInvitingRestricted, normalName } from '../../library/helpers.js'
 import type { GroupEntry } from '../../library/index.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'

@@ -1,4 +1,4 @@
-/** `group …`: what may be said about groups and their links. */
+/** Defines the arguments and options of the `group` commands. */
 
 import type { Argv } from 'yargs'
 import { named, ours, required } from '../command-line.js'

@@ -92,7 +92,7 @@ function makeHome(
   backup: UnlockedBackup,
   backupPassphrase: string,
 ): Promise<RestoredHome> {
-  // One passphrase for both, unless the home is given another one.
+  // The new home gets the backup's passphrase, unless `--passphrase-file` gives another one.
   const passphrase = options.passphraseFile === undefined ? async () => backupPassphrase : ofHome
   feedback.doing('Restoring the backup')
   return writingTo(folder, () => backup.restore(folder, passphrase))

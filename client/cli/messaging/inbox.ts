@@ -1,4 +1,4 @@
-/** `inbox`: fetches, and shows what is new, or what was said before. */
+/** The `inbox` command: fetches messages, and shows the unread ones or the recent history. */
 import { ClientError, historyPageMax, normalName } from '../../library/helpers.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'

@@ -1,4 +1,4 @@
-/** `words` and `recover`: a name on paper, and back. */
+/** The `words` and `recover` commands: show the 24-word recovery phrase of a name, and recover a name from it. */
 import { HomeError, loadRecoveryWords, normalName } from '../../library/helpers.js'
 import { openedBy } from '../../library/home.js'
 import { asTyped, failureOf, UsageError } from '../../rpc/failures.js'

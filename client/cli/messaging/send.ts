@@ -1,4 +1,4 @@
-/** `send`: a text or files, and what became of them. */
+/** The `send` command: sends a message or files, and prints the delivery state. */
 import { enoughFor, expectSendable, normalName, reasonOf, showable } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 import { fileWords, uploadWords } from '../../tui/text/message-words.js'

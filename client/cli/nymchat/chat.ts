@@ -1,4 +1,7 @@
-/** `chat`: one contact on the whole terminal, until the user leaves it. */
+/**
+ * The `chat` command at a nymCHAT server: shows the messages with one contact in a full-screen view until the user
+ * quits.
+ */
 
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import { nameAtServer } from '../../rpc/nymchat/names.js'

@@ -1,4 +1,7 @@
-/** Asks an account at a nymCHAT server for one command: here, or through the process that has the home open. */
+/**
+ * Lets a command make requests for a nymCHAT account, either in this process or through the process that has the home
+ * open.
+ */
 import {
   type AccountAtHome,
   type Home,
@@ -175,7 +178,7 @@ async function sharing<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const { server, passphrase, signal } = running
-  // Loaded by those who need it: most commands do not.
+  // Imported lazily, because most commands do not share the home.
   const { shareHome } = await import('../share-home.js')
   const opened = await openHomeForCommand({
     home,

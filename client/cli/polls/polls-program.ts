@@ -1,4 +1,4 @@
-/** `poll …` and `pass …`: what may be said about votes, and about passes for services. */
+/** Defines the arguments and options of the `poll` and `pass` commands. */
 
 import type { Argv } from 'yargs'
 import { last } from '../../platform/command-line/repeated-option.js'

@@ -15,7 +15,7 @@ import { remoteTerminal } from './remote-terminal.js'
 /** The time that running commands get to stop on shutdown. After that, the home is closed under them. */
 const endingMsMax = 1_000
 
-/** @param here with the folder of the home */
+/** @param environment The environment for the commands, including the folder of the home. */
 export function createWholeCommands(
   runCommand: CommandRunner,
   here: Pick<Surroundings, 'version' | 'home' | 'ways'>,

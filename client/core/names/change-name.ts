@@ -1,4 +1,7 @@
-/** What owners do with names: register, update, rotate, retire. docs/protocol/names.md, "Actions". */
+/**
+ * Implements the operations of a name's owner: register, update, rotate and retire. See docs/protocol/names.md,
+ * "Actions".
+ */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Certificate } from '../../../proto/names/certificate.js'

@@ -11,7 +11,7 @@ import { type Answer, answerTo, memberIndex } from './nodes.js'
 export interface KnownNode {
   readonly nodeKey: Uint8Array
   readonly mixnetAddress?: string | undefined
-  /** Index in the newest manifest. */
+  /** The node's index among the members of the newest manifest. */
   readonly member?: number | undefined
 }
 
@@ -27,9 +27,9 @@ export function knownNodes(client: Client, keys: readonly Uint8Array[]): readonl
 /** A node as `listNodes` reports it. */
 export interface ListedNode {
   readonly presence: Verified<Presence>
-  /** Index in the newest manifest; undefined: no member of that epoch. */
+  /** The node's index among the members of the newest manifest, or undefined if it is not a member. */
   readonly member: number | undefined
-  /** Undefined: it was not asked. */
+  /** The result of a ping, or undefined if the node was not pinged. */
   readonly answer: Answer | undefined
 }
 

@@ -64,7 +64,7 @@ export async function createBackup(
   }
 }
 
-/** The same parts, and what they were once they have gone by. */
+/** Passes the parts of a backup through, and records its header and the number of messages for the summary. */
 function counting(all: AsyncIterable<BackupPart>, onMessage: (messages: number) => void) {
   let facts: BackupFacts | undefined
   let messages = 0

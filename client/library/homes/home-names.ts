@@ -14,7 +14,7 @@ export async function namesIn(home: Home): Promise<readonly string[]> {
   return [...new Set((await home.keys.list()).map(({ name }) => name))].sort()
 }
 
-/** The code of a device key of this home that was made for the name; undefined: there is none. */
+/** Returns the device code of the key that this home created for the name, or undefined if there is no such key. */
 export async function requestedCode(home: Home, name: string): Promise<string | undefined> {
   const federationId = federationOf(home)
   const { requestedCode: codeOf } = await import('../devices/device-requests.js')
@@ -22,8 +22,12 @@ export async function requestedCode(home: Home, name: string): Promise<string | 
 }
 
 /**
- * held: by a key of this home, as of the newest certificate seen; lost: another key holds it; retired;
- * under way: signed, outcome unknown; unused: a key was made and nothing signed with it.
+ * The status of a name, according to the newest certificate that this home has seen:
+ * - `held`: a key of this home owns the name.
+ * - `lost`: another key owns it.
+ * - `retired`: this home has given it up.
+ * - `under way`: a registration was signed, and its outcome is unknown.
+ * - `unused`: a key was created, but nothing was signed with it.
  */
 type NameStatus = 'held' | 'lost' | 'retired' | 'under way' | 'unused'
 

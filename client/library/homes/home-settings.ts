@@ -4,7 +4,7 @@ import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import type { Home } from '../../store/home.js'
 import { storedMixnet } from './mixnet.js'
 
-/** What a home keeps of its federation. */
+/** Returns the stored invite and mixnet configuration of a home. */
 export function settingsOf(home: Home) {
   return { invite: home.setting('invite'), mixnet: home.setting('mixnet') }
 }

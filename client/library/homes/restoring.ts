@@ -1,4 +1,4 @@
-/** From the file of a backup to a new home: what `restoreHome` does alike in Node.js and in pages. */
+/** Reads a backup file for `restoreHome`. Node.js and browsers share this code. */
 
 import { chunksOf } from '../../../proto/basics/stream-chunks.js'
 import { type BackupPart, decodeBackup } from '../../store/backup-content.js'

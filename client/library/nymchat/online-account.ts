@@ -46,7 +46,7 @@ export interface AccountAtHome {
 
 /** The nymCHAT server to connect to. */
 export interface NymchatServer {
-  /** In the mixnet. */
+  /** The server's mixnet address. */
   readonly address: string
   /**
    * Whether to ignore the stored server keys. The key that signs the next answers is then trusted and stored as the

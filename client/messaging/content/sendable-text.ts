@@ -1,4 +1,4 @@
-/** Whether a text can be sent, told to its writer before anybody is asked. */
+/** Validates the text of an outgoing message, so that the user gets the error before any node is contacted. */
 
 import { RefusedError } from '../../../proto/errors.js'
 import { groupTitleLengthMax, textLengthMax } from '../../../proto/limits.js'

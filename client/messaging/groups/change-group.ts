@@ -30,7 +30,7 @@ import { putChange } from './pending-changes.js'
 import { expectAllowed, isAdmin, mayRecreate } from './roles/permissions.js'
 import { firstClaim } from './roles/role-changes.js'
 
-/** How a new group is run. */
+/** Options for creating a group. */
 export interface GroupOptions {
   /**
    * Whether the group has admins, with its creator as the first one. By default it has none, and every member may do

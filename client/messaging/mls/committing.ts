@@ -1,4 +1,4 @@
-/** Changes of a group: who is in it, and fresh keys. */
+/** Creates commits, which change the members of a group or renew this device's keys. */
 
 import type { ClientState, CreateCommitResult, KeyPackage, Proposal } from 'ts-mls'
 import { createCommit } from 'ts-mls/createCommit.js'

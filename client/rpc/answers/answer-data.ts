@@ -1,4 +1,7 @@
-/** Contacts, devices, home nodes and polls as programs read them: `--json` and the answers of `rookery serve` have the same fields. */
+/**
+ * Converts contacts, devices, home nodes and polls to JSON. The output of `--json` and the results of `rookery serve`
+ * have the same fields.
+ */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { showTime } from '../../library/helpers.js'
 import type {

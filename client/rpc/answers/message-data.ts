@@ -32,7 +32,10 @@ export function messageData(message: Message) {
   }
 }
 
-/** Without what opens it: that is of no use to other programs, and would be in their logs. */
+/**
+ * Returns the metadata of a message's file without its decryption key. Other programs have no use for the key, and it
+ * would end up in their logs.
+ */
 function fileData({ file }: Message) {
   if (file === undefined) return undefined
   const { name, type, size, width, height, durationMs, preview } = file

@@ -25,7 +25,10 @@ export function quorumData({ epoch, needed, agreeing, members }: QuorumView) {
   }
 }
 
-/** Who certified: how many of the members of the epoch, and that those are enough was verified here. */
+/**
+ * Returns the certificate's number of votes, and the quorum and size of its epoch. This client has already verified
+ * that the votes suffice.
+ */
 function certifiedBy({ epoch, precommits }: Certificate, chain: ManifestChain) {
   const manifest = chain[epoch]?.manifest
   return {
@@ -35,7 +38,7 @@ function certifiedBy({ epoch, precommits }: Certificate, chain: ManifestChain) {
   }
 }
 
-/** Takes a certificate that was verified only, hence `verified: true`. */
+/** Converts a certificate to JSON. Only a verified certificate is accepted, so `verified` is always true. */
 export function certificateData(certificate: Verified<Certificate>, chain: ManifestChain) {
   const { registration, epoch, round } = certificate
   return {
@@ -55,7 +58,7 @@ export function certificateData(certificate: Verified<Certificate>, chain: Manif
   }
 }
 
-/** Whatever a lookup has found. */
+/** Converts a lookup result of any status to JSON. */
 export function lookupData(found: LookupResult, chain: ManifestChain) {
   const { status, name, node, quorum } = found
   const asked = {

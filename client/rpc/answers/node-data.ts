@@ -28,7 +28,7 @@ export interface MissingMember {
   readonly nodeKey: Uint8Array
 }
 
-/** Members of the newest epoch that have said nothing about themselves. */
+/** Returns the members of the newest epoch for which no presence was found. */
 export function membersWithout(
   found: readonly Presence[],
   chain: ManifestChain,

@@ -1,9 +1,12 @@
-/** How the names of a home stand, from what was verified before. */
+/** Derives the status of each of the home's names from certificates that were verified earlier. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { HomeError, parseInvite } from '../../library/helpers.js'
 import { type Home, nameStates } from '../../library/home.js'
 
-/** @throws HomeError `missing`: there is no federation yet */
+/**
+ * Returns the federation id and the status of each name.
+ * @throws HomeError `missing` if the home has not joined a federation yet
+ */
 export async function ownStates(home: Home) {
   const invite = home.setting('invite')
   if (invite === undefined) {

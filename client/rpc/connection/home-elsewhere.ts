@@ -1,4 +1,7 @@
-/** A home that another process has open: a command waits until it is free, or asks that process. */
+/**
+ * Handles a home that another process has open: the command either waits until the home is free, or sends its requests
+ * to that process.
+ */
 
 import { setTimeout as pause } from 'node:timers/promises'
 import { ClientError, HomeError } from '../../library/helpers.js'
@@ -9,7 +12,7 @@ import type { ProgressOutput } from '../progress.js'
 import { connectSocket, homeSocketPath } from './home-socket.js'
 import type { RemoteCalls, RemoteFacts } from './remote-calls.js'
 
-/** What is needed of a command. */
+/** The part of a command's context that is needed to wait for the home. */
 interface Waiting {
   readonly options: { readonly home?: string | undefined; readonly timeoutMs: number }
   readonly feedback: ProgressOutput

@@ -1,9 +1,15 @@
 /** Serializes JSON so that it is safe to show in a terminal. */
 
-/** All that a terminal could obey, and what is invisible but for the two joiners. */
+/**
+ * Matches control characters that a terminal could act on, and invisible characters other than the two zero-width
+ * joiners.
+ */
 const strange = /[\p{Cc}\p{Zl}\p{Zp}]|(?![\u200c\u200d])\p{Cf}/gu
 
-/** One line of JSON that a program reads to the same value, and a terminal shows unharmed. */
+/**
+ * Serialises to one line of JSON with unsafe characters escaped. It parses to the same value and is safe to show in a
+ * terminal.
+ */
 export function plainJson(data: object): string {
   return JSON.stringify(data).replace(strange, (character) =>
     character

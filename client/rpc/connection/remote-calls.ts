@@ -1,4 +1,4 @@
-/** Requests of a command to the process that keeps its home open. */
+/** The JSON-RPC client with which a command makes requests to the process that keeps its home open. */
 
 import type { Socket } from 'node:net'
 import { JSONRPCErrorException } from 'json-rpc-2.0'

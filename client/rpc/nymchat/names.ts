@@ -1,4 +1,7 @@
-/** Names at a nymCHAT server: its own rule is wider than ours, and `Bob` is another one than `bob` there. */
+/**
+ * Validates names at a nymCHAT server. Its rule is wider than Rookery's, and it is case-sensitive: `Bob` and `bob` are
+ * two names.
+ */
 import { copiedName, nymchatFrameBytesMax } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
 

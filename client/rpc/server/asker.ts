@@ -13,7 +13,10 @@ export function askedBy<T>(asker: Call, work: () => Promise<T>): Promise<T> {
   return asking.run(asker, work)
 }
 
-/** @param feedback of this process, for what nobody has asked for */
+/**
+ * Sends an event as a progress update to the caller of the current request.
+ * @param feedback This process's own output, which gets the update if there is no such caller.
+ */
 export function tellAsker(feedback: Pick<Call, 'tell'>, event: RookeryEvent): void {
   const asker = asking.getStore()
   const isThere = asker !== undefined && !asker.signal.aborted

@@ -1,4 +1,4 @@
-/** Requests about names and nodes of the federation. */
+/** The methods for names and for the nodes of the federation. */
 import {
   assurances,
   ClientError,

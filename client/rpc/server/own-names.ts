@@ -1,4 +1,6 @@
-/** Which of a home's names a command is about, and what to say where it does not list this home. */
+/**
+ * Selects which of the home's names a command acts as, and explains what to do if that name does not list this device.
+ */
 import { ClientError, normalName } from '../../library/helpers.js'
 import { type Home, namesIn, requestedCode } from '../../library/home.js'
 import { UsageError } from '../failures.js'
@@ -12,7 +14,11 @@ export async function ownName(home: Home, asked: string | undefined): Promise<st
   return nameMeant(await namesIn(home), asked)
 }
 
-/** @param names of the home @throws UsageError as `ownName` */
+/**
+ * Selects the name to act as from a list.
+ * @param names The names of the home.
+ * @throws UsageError in the same cases as `resolveOwnName`
+ */
 export function nameMeant(names: readonly string[], asked: string | undefined): string {
   if (asked !== undefined) {
     const name = normalName(asked)

@@ -1,4 +1,4 @@
-/** Tells programs what happens, once they have asked for that. */
+/** Sends the events of a home to the programs that have subscribed. */
 
 import type { Message, MessagesOptions, Rookery, RookeryEvent } from '../../library/index.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'

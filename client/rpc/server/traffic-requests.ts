@@ -1,4 +1,4 @@
-/** Requests about the traffic mode and the data used. */
+/** The methods for the traffic mode and the amount of data used. */
 import { ClientError, trafficModes } from '../../library/helpers.js'
 import type { Traffic, TrafficMode } from '../../library/index.js'
 import { oneOf } from './parameters.js'

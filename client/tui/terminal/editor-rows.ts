@@ -1,4 +1,4 @@
-/** What is being typed, as rows of the screen: those around the cursor, when there are too many for all. */
+/** Renders the input editor as screen rows. If it has too many, only those around the cursor are shown. */
 
 import type { Editor } from './editor.js'
 import type { Row, RowLook } from './painter.js'

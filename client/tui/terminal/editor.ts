@@ -1,4 +1,4 @@
-/** What is being typed: a text and the place of the cursor in it, changed by one key at a time. */
+/** The input editor of the chat: a text and a cursor position, which each key transforms into a new state. */
 
 import type { Key } from './keyboard.js'
 import { firstGrapheme, graphemesOf, harmlessText } from './width.js'

@@ -1,4 +1,4 @@
-/** The lines of a conversation, for so many columns: each text is laid out when it first comes into sight. */
+/** Lays out a conversation as lines of a given width. Each message is laid out when it first becomes visible. */
 
 import type { ChatItem } from './view.js'
 import { cut, harmlessLine, harmlessText, widthOf } from './width.js'

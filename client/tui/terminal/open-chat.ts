@@ -1,4 +1,4 @@
-/** A chat on a real terminal: its other screen, keys one by one, and everything as it was afterwards. */
+/** Runs the chat on a real terminal: it switches to the alternate screen and raw mode, and restores both afterwards. */
 import { readKeyboard } from './keyboard.js'
 import { enterScreen, leaveScreen } from './other-screen.js'
 import { createPainter } from './painter.js'

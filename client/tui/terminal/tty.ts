@@ -1,9 +1,9 @@
 /** The terminal streams on which the chat runs. */
 
-/** What a chat needs: keys one by one, and the whole screen. */
+/** An interactive terminal, with the raw key input and full-screen output that the chat needs. */
 export interface Screen {
   readonly input: NodeJS.ReadStream
   readonly output: NodeJS.WriteStream
-  /** In bits; 1: no colours. */
+  /** The colour depth in bits. 1 means no colours. */
   readonly colourDepth: number
 }

@@ -1,4 +1,4 @@
-/** What people read of the file of a message, and of what became of it: in lines and in the chat. */
+/** Formats the files, reactions and upload states of messages, for command output and for the terminal chat. */
 
 import { harmlessFileName, showDuration } from '../../library/helpers.js'
 import type { AttachedFile, FileProgress, Message, Reaction, Upload } from '../../library/index.js'
@@ -77,7 +77,7 @@ export function pollWords({ text }: Pick<Message, 'text'>): string | undefined {
 
 export type Moving = Omit<FileProgress, 'kind'>
 
-/** As `34 %, 2 minutes left`. */
+/** Formats the combined progress of file transfers, such as `34 %, 2 minutes left`. */
 export function progressWords(files: readonly Moving[]): string {
   const sum = (amount: (one: Moving) => number) => files.reduce((all, one) => all + amount(one), 0)
   const bytes = sum((one) => one.bytes)

@@ -1,4 +1,7 @@
-/** What others wrote may try to move the cursor, forge lines or turn the reading direction. */
+/**
+ * Sanitises output for the terminal. Text from other users could otherwise move the cursor, forge lines or reverse the
+ * writing direction.
+ */
 import { showable } from '../../library/helpers.js'
 
 const lineEnds = /[\n\v\f\r\u0085\u2028\u2029]/g

@@ -8,10 +8,14 @@ import { table } from './table.js'
 
 export type Poll = AnswerOf<'polls.open'>
 
-/** @returns its place, from 0 @throws UsageError */
+/**
+ * Finds the choice that the user typed by its text or number.
+ * @returns Its index, counted from 0.
+ * @throws UsageError
+ */
 export function choiceMeant({ choices }: Poll, typed: string): number {
   const isSame = (one: string) => one.trim().toLowerCase() === typed.trim().toLowerCase()
-  // A choice may itself be a number, as of a year.
+  // Match the text first, because a choice may itself be a number, such as a year.
   const byWords = choices.findIndex(isSame)
   if (byWords !== -1) return byWords
   const number = /^\d{1,2}$/.test(typed.trim()) ? Number(typed) : 0
@@ -24,7 +28,7 @@ export function lastDayOf({ endsAt }: Pick<Poll, 'endsAt'>): string {
   return dayText(dayOf(Date.parse(endsAt) - 1))
 }
 
-/** `2027-01-31 14:05 (UTC)` */
+/** Formats an ISO time, such as `2027-01-31 14:05 (UTC)`. */
 function minuteOf(time: string): string {
   return `${time.slice(0, 16).replace('T', ' ')} (UTC)`
 }
@@ -34,7 +38,7 @@ const whatIsKnown = [
   'A name has one vote. One person can have several names, unless names are by invitation.',
 ]
 
-/** What is asked, and what somebody should know before voting. */
+/** Formats the question and choices of a poll, and what the user should know before voting. */
 export function cardLines(poll: Poll): string[] {
   const { link, question, choices, organiser, isOver, ageDays } = poll
   return [
@@ -53,7 +57,7 @@ export function cardLines(poll: Poll): string[] {
   ]
 }
 
-/** What has become of our vote, and what to type next. */
+/** Formats the state of the user's vote, and the command to run next. */
 export function ownLines({ own, choices, isOver }: Poll): string[] {
   const chosen = 'choice' in own ? `'${choices[own.choice]}'` : ''
   const said = (): string[] => {

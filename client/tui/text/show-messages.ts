@@ -15,7 +15,7 @@ import type {
 import { type DescribedFile, reactionWords, saidWords, uploadWords } from './message-words.js'
 import { lifetimeText } from './typed-lifetime.js'
 
-/** What became of a text. */
+/** The fields of a message from which its status remark is made. */
 interface Remarked extends Progress {
   readonly isDoubtful?: boolean | undefined
   readonly isAfterRemoval?: boolean | undefined
@@ -219,7 +219,7 @@ export function shortKeyOf(key: string): string {
   return key.slice(0, 8)
 }
 
-/** Sixty digits in two lines, as people read them to each other. */
+/** Splits the 60 digits of a safety number into two lines, which are easier to read aloud. */
 export function halvesOf(number: string): string[] {
   const words = number.split(' ')
   const half = Math.ceil(words.length / 2)

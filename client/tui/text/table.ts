@@ -1,6 +1,6 @@
 /** Aligned lines of labels and values. */
 
-/** Lines `label  value`; each value of a list has a line of its own, indented to its column. */
+/** Formats rows as aligned `label  value` lines. Each value of a list gets its own line in the value column. */
 export function table(
   rows: readonly (readonly [label: string, value: string | readonly string[]])[],
 ): string[] {

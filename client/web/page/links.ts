@@ -1,4 +1,4 @@
-/** Links to a chat, with what stands behind their `#`, and to a vote. */
+/** Builds and parses the URL fragments that link to a chat, and finds links to secret votes. */
 import { normalName } from '../../library/browser.js'
 
 export interface Route {

@@ -1,4 +1,7 @@
-/** What the browser shows of texts that came while nobody looked at the page: until they are read. */
+/**
+ * Shows browser notifications for messages that arrive while the page is hidden, and closes them once the messages are
+ * read.
+ */
 import type { Message } from '../../library/browser.js'
 import type { Chats } from './account/chats.js'
 import type { GoneMessages } from './account/gone-messages.js'

@@ -73,7 +73,7 @@ export interface Session {
   readonly traffic: PageTraffic
   readonly home: string
   readonly secret: string
-  /** Whether the page asks for a passphrase when it opens. */
+  /** The settings section that sets or removes the passphrase that the page asks for when it opens. */
   readonly isLocked: Signal<boolean>
   readonly invite: Invite
   /** Whether shared links must include the invite, because the page's configuration does not name a federation. */
@@ -231,7 +231,10 @@ export class Page {
     }
   }
 
-  /** @throws Error when the home is of another federation: its names mean nothing here */
+  /**
+   * Checks that a restored home belongs to this page's federation.
+   * @throws Error if it belongs to another one, whose names mean nothing here.
+   */
   async #expectOurs(options: BrowserHomeOptions): Promise<void> {
     const home = await openBrowserHome(options)
     const text = home.invite

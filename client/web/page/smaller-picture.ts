@@ -1,4 +1,6 @@
-/** Makes pictures small enough to arrive soon. Drawn anew, they say nothing of where and with what they were taken. */
+/**
+ * Scales pictures down so that they arrive quickly. Redrawing also drops their metadata, such as location and camera.
+ */
 
 import { type PictureLimits, pictureLimits } from '../../library/browser.js'
 import {

@@ -1,4 +1,4 @@
-/** Which recordings the page plays, by what they hold. */
+/** Decides by their content which audio files the page plays. */
 import { mediaTypeOf } from '../../library/browser.js'
 
 const played = ['audio/webm', 'audio/ogg', 'audio/mp4', 'audio/mpeg', 'audio/wav']

@@ -65,7 +65,10 @@ function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
   return { group: sha256OfParts(slotDomain, group), epoch }
 }
 
-/** Judges the commit in a slot by a copy of the state that our commit was made for. */
+/**
+ * Whether the commit in a slot breaks the group's roles. It is judged on a copy of the state that our commit was made
+ * for.
+ */
 function judge(
   parts: MessengerParts,
   group: GroupRow,

@@ -219,6 +219,7 @@ export async function takeConflict(
   }
   if (received?.kind === 'commit')
     return takeCommit(parts, transaction, row, received, { message: winner })
-  // Ours, whose outcome we no longer have; or one of another branch, which a member follows who can add us again.
+  // The winner is either our own commit, whose resulting state we have lost, or belongs to another branch. In both
+  // cases a member must add this device again.
   fallBehind(parts, transaction, row.key)
 }

@@ -297,7 +297,8 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
       askAboutAbsence(parts, transaction, row.key),
     )
   } else if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
-    // The others may have gone on from this place so long ago that the node has forgotten it. Then nobody follows our commit.
+    // The slot may be free only because the members moved on so long ago that the sequencer has forgotten it. Then no
+    // member would follow our commit.
     const isSuspect = !ordered.isLater && isBehind(parts, parts.transactions, row.key)
     await parts.transactions.step(async (transaction) => {
       if (!isSuspect || isHarmless(transaction, row.key))

@@ -118,7 +118,10 @@ export function askAboutAbsence(
   if (doubt !== undefined) transaction.put('doubts', { ...doubt, isAfterAbsence: true })
 }
 
-/** A missed commit has arrived after all. The state is judged again once those behind it have had time to arrive. */
+/**
+ * Postpones the next resync check after a missed commit has arrived, so that the commits after it have time to arrive
+ * too.
+ */
 export function postponeDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
   const doubt = transaction.find('doubts', key)
   if (doubt === undefined || !(doubt.isForgotten || doubt.asked.length > 0)) return

@@ -131,7 +131,11 @@ export function isTakeover(
   return areSameSettings(claim, { admins: [sender], rights })
 }
 
-/** The successor may recreate a group too: the sequencer that would confirm her takeover may be gone. @throws NotAsked */
+/**
+ * Whether a member may recreate a group. The successor of the admins may too, because the sequencer that would confirm
+ * the takeover may be gone.
+ * @throws LookupNeeded
+ */
 export function mayRecreate(
   parts: MessengerParts,
   reading: Reading,

@@ -1,4 +1,7 @@
-/** Our own changes of roles, and the limits that roles put on our other changes. Both end in commits (`../commits/own-commits.ts`). */
+/**
+ * Queues our own changes of roles, and filters our other changes by what our role allows. `../commits/own-commits.ts`
+ * commits both.
+ */
 import { describeReason } from '../../../../proto/reasons.js'
 import { ClientError } from '../../../core/errors.js'
 import { expectTrusted } from '../../contacts/contacts.js'

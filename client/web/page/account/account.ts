@@ -91,7 +91,7 @@ export class Account {
     const { home, secret } = options
     const stored = await openBrowserHome({ home, passphrase: secret, scryptCost: secretScryptCost })
     const former = await stored.droppedName(options.invite.federationId)
-    // The first packets of a returning user must be paced, too.
+    // Cover traffic starts before connecting, because a returning user's first packets must be paced too.
     if ((await stored.names()).length > 0) options.traffic.startCover()
     const account = new Account(options, stored, await stored.vault(), former)
     const { name, devices } = await account.#current
@@ -302,7 +302,10 @@ export class Account {
     return isListed
   }
 
-  /** @throws ClientError `not-owner`: the name does not list this browser */
+  /**
+   * Completes any pending key or device replacement, then starts the messenger.
+   * @throws ClientError `not-owner` if the name does not list this browser.
+   */
   #speak(next: Rookery): Promise<void> {
     return this.#home.resume(next, {
       timeoutMs: connectMs,

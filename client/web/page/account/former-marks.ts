@@ -1,4 +1,6 @@
-/** Earlier pages kept pinned and muted chats in notes of their own. The home has them now. */
+/**
+ * Migrates the lists of pinned and muted chats from local storage, where older pages kept them, to the home database.
+ */
 import type { Rookery } from '../../../library/browser.js'
 import type { SealedNotes } from './sealed-notes.js'
 

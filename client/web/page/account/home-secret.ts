@@ -12,9 +12,9 @@ import {
 } from '../../../library/browser.js'
 import { loadFact, saveFact } from './page-facts.js'
 
-/** Of a home that is locked. */
+/** The secret of a locked home, encrypted with the user's passphrase. */
 export interface SealedSecret extends PassphraseSealed {
-  /** Missing for what earlier versions have locked: the disk may still hold the secret as it was before. */
+  /** Absent if an older version set the lock. The disk may then still hold the secret in plain text. */
   readonly wasNeverPlain?: true
 }
 

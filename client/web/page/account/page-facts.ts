@@ -41,7 +41,7 @@ async function isFirstShut(): Promise<boolean> {
   return all.some(({ name, version }) => name === firstName && version === shutVersion)
 }
 
-/** It is closed again at once: whoever removes it waits for nobody. */
+/** Runs `work` on the current database and closes it at once, so that it never blocks another tab from deleting it. */
 async function use<Result>(work: (store: KeyValueStore) => Promise<Result>): Promise<Result> {
   const store = await openKeyValueStore(nameOf(await lastNumber()))
   try {
@@ -55,7 +55,7 @@ export async function loadFact<Content>(name: string): Promise<Content | undefin
   return (await together('shared', () => use((store) => store.get(name)))) as Content | undefined
 }
 
-/** All whose name begins so. */
+/** Returns all rows whose name starts with `prefix`. */
 export async function factsNamed(
   begin: string,
 ): Promise<readonly { readonly name: string; readonly content: unknown }[]> {
@@ -71,7 +71,10 @@ export function forgetFact(name: string): Promise<void> {
   return changeFacts({}, [name])
 }
 
-/** All or none. @param saved by name */
+/**
+ * Writes and deletes several values in one transaction.
+ * @param saved The values to write, by name.
+ */
 export function changeFacts(
   saved: Readonly<Record<string, unknown>>,
   forgotten: readonly string[],
@@ -104,7 +107,7 @@ export async function removeFormerFacts(): Promise<void> {
     const former = (await databaseNumbers()).slice(0, -1)
     const isAgain = former.length === 0
     if (isAgain && (await use((store) => store.get(areMoved))) === undefined) return
-    // When this is on the disk, so is everything that was written before it.
+    // Once this write is on disk, so is everything that was written before it.
     await use((store) =>
       isAgain ? store.update({}, [areMoved]) : store.update({ [areMoved]: true }),
     )

@@ -1,4 +1,4 @@
-/** How people compare words, what is enough to look for, and which results remain valid. */
+/** The matching rules of message search: the minimum query, text normalisation, and keeping results up to date. */
 import type { Message, RookeryEvent } from '../../../library/browser.js'
 import { goneBy } from './gone-messages.js'
 

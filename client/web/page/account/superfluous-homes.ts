@@ -36,7 +36,7 @@ export async function removeHomes(): Promise<void> {
     // Rewriting the mark flushes earlier writes: once it is on disk, so is the home that replaces this one.
     await saveFact(name, content)
     await navigator.locks.request(homeLockName(home), { ifAvailable: true }, async (lock) => {
-      // A tab that has not noticed has it open. It goes when that one does.
+      // A tab that has not noticed the replacement still has this home open. It is removed after that tab has closed.
       if (lock === null) return
       await removeHome(home)
       for (const key of content as readonly string[]) localStorage.removeItem(key)

@@ -158,7 +158,7 @@ export class UnsentFiles {
     const { number } = file
     const name = factName(number, this.#home)
     const former = this.#noteOf(number)
-    // The same as before: whenever the page ends, the key that is noted opens what is there.
+    // An update reuses the key, so that the stored key decrypts the stored content whenever the page closes.
     const key = former?.key ?? bytesToHex(crypto.getRandomValues(new Uint8Array(keyBytes)))
     await saveFact(name, sealWithKey(hexToBytes(key), content, label))
     if (!this.#note(file, key)) {

@@ -119,7 +119,7 @@ export class Waking {
     this.isOn.value = rung !== undefined && rung.isOver !== true
     if (rung === undefined) return
     const rookery = await this.#online()
-    // The browser has dropped the address with its permission.
+    // If the notification permission was withdrawn, the browser has dropped the endpoint too.
     if (rung.isOver || Notification.permission !== 'granted') return this.#takeBack(rung, rookery)
     const { endpoint } = (await subscription()) ?? {}
     const isAtHome = rookery.homes.some(({ node }) => equalBytes(node, rung.node))
@@ -143,12 +143,15 @@ export class Waking {
     await setPushRegistration(rookery, rung)
   }
 
-  /** The browser has another address by now, or the node rings no more. While nobody does, it is off; the next visit tries again. */
+  /**
+   * Registers again, because the browser's endpoint has changed or the push relay can no longer be used. Push
+   * notifications are off until that succeeds, and the next visit tries again.
+   */
   async #leaveAnew(former: Rung, rookery: Rookery): Promise<void> {
     this.isOn.value = false
     await this.#leave(rookery)
     this.isOn.value = true
-    // A node that is not told finds out when it rings there.
+    // If the old push relay cannot be told, it finds out when it next pushes to the old endpoint.
     await unregisterPush(rookery, former, this.#callOptions()).catch(() => {})
   }
 
@@ -188,7 +191,10 @@ export class Waking {
     })
   }
 
-  /** @throws ClientError `unreachable` */
+  /**
+   * Returns the current Rookery instance and its client.
+   * @throws ClientError `unreachable` if the account is offline.
+   */
   async #online(): Promise<Rookery> {
     const rookery = await this.#account.rookery()
     if (rookery.client !== undefined) return rookery

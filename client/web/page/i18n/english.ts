@@ -15,7 +15,7 @@ export type Who = string | undefined
 
 const messagesText = (count: string) => (count === '1' ? '1 message' : `${count} messages`)
 
-/** Names have no quotes on this page. */
+/** The library's reasons for non-delivery, without the quotes around names, which this page does not use. */
 const withoutQuotes = (reason: Reason & { readonly name: string }) =>
   describeReason(reason).replace(`'${reason.name}'`, reason.name)
 

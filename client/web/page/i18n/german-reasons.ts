@@ -1,4 +1,4 @@
-/** The reasons that the library and the nodes give, in German. */
+/** German translations of the error messages of the library and the nodes. */
 import type { ReasonTranslations } from '../../../library/browser.js'
 
 export const germanReasons: ReasonTranslations = {

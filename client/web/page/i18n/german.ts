@@ -1,4 +1,4 @@
-/** Was die Seite sagt, auf Deutsch. */
+/** The page's German texts. */
 import type { ClientErrorCode } from '../../../library/browser.js'
 import type { Who, Words } from './english.js'
 import { germanReasons } from './german-reasons.js'

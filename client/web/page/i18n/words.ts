@@ -65,7 +65,7 @@ function translatedReason(source: unknown): string | undefined {
     : undefined
 }
 
-/** What went wrong, in the user's language where it is a known kind, or else as it was told. */
+/** Returns the text to show for an error: a translation if the error is known, otherwise its original message. */
 export function problemText(error: unknown): string {
   if (isNoRoom(error)) return words.value.diskFull.problem
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''

@@ -1,4 +1,4 @@
-/** What only the device with the owner key can do. */
+/** Wraps operations that only the device with the owner key can perform. */
 import { ClientError } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 

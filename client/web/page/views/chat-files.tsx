@@ -1,4 +1,7 @@
-/** Takes up files that are dropped or pasted, and shows those that are looked at: before they leave, and after they have come. */
+/**
+ * Handles dropped and pasted files, and shows the dialogs for files: the preview before sending, the voice recorder,
+ * and the viewer for received pictures.
+ */
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { OpenChat } from '../account/open-chat.js'

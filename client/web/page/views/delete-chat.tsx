@@ -1,4 +1,4 @@
-/** Says what goes with a chat before it is deleted. */
+/** The dialog that explains the consequences of deleting a chat, and asks for confirmation. */
 import { needsSuccessor, titleOf } from '../../../library/browser.js'
 import { groupAdminWords } from '../i18n/group-admin-words.js'
 import { words } from '../i18n/words.js'

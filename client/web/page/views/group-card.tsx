@@ -1,4 +1,4 @@
-/** The details of a group: its members, and everything that the user's role allows her to change. */
+/** The details of a group: its members, and everything that the user's role allows changing. */
 import {
   ClientError,
   isAllowedTo,

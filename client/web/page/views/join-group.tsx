@@ -83,7 +83,7 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
   )
 }
 
-/** Groups that are to let us in, where one begins new chats. */
+/** Lists the user's pending join requests, in the dialog for a new chat. */
 export function JoiningList({ session }: { readonly session: Session }) {
   const said = groupLinkWords.value
   const { account } = session

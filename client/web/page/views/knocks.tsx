@@ -1,4 +1,4 @@
-/** People who have the link of a group and ask its members to be let in. */
+/** Shows the join requests of people who have the group's link, with buttons to approve or ignore them. */
 import type { Conversation, Knocking } from '../../../library/browser.js'
 import { groupLinkWords } from '../i18n/group-link-words.js'
 import type { Session } from '../page.js'

@@ -1,4 +1,7 @@
-/** How long the messages of a chat stay: everybody in it can set that, unless the admins of a group restrict it. */
+/**
+ * The dialog for disappearing messages. Any member of a chat can set their lifetime, unless a group's admins restrict
+ * it.
+ */
 import { isAllowedTo } from '../../../library/browser.js'
 import { groupAdminWords } from '../i18n/group-admin-words.js'
 import { words } from '../i18n/words.js'

@@ -1,4 +1,4 @@
-/** What somebody calls himself, and how he looks: by his own word. */
+/** Shows a contact's display name and picture. The contact chooses both, and neither is verified. */
 import type { HiddenDisplayName } from '../../../library/browser.js'
 import { profileWords } from '../i18n/profile-words.js'
 import type { Session } from '../page.js'

@@ -7,7 +7,7 @@ export interface PollCardProps {
   readonly message: Message
   readonly text: string
   readonly ownName: string
-  /** Whether the reader has accepted who else is here, and can react. */
+  /** Whether the user has accepted this conversation, and so can react and vote. */
   readonly isChangeable: boolean
   readonly actions: RefObject<MessageActions>
 }

@@ -1,4 +1,7 @@
-/** A message that asks for votes, as a card. Until the page has fetched how to show it, its text stands there. */
+/**
+ * Renders a message with a poll or a secret vote as a card. The message's text is shown until the card's code has
+ * loaded.
+ */
 import type { OpenPoll } from '../../../library/browser.js'
 import { pollLinkIn } from '../links.js'
 import { later } from './later.js'

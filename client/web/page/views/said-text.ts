@@ -1,4 +1,4 @@
-/** A message in one line, where its file is not shown. */
+/** Summarises a message in one line, for places that do not show its file. */
 import type { AttachedFile, Message } from '../../../library/browser.js'
 import { words } from '../i18n/words.js'
 import { pollLinkIn } from '../links.js'

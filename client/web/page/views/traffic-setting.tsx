@@ -1,4 +1,4 @@
-/** The choice of the traffic mode, and the data used today. */
+/** The settings section for choosing the traffic mode. It also shows the data used today. */
 import { trafficModes } from '../../../library/browser.js'
 import { changeSettings } from '../account/settings.js'
 import type { PageTraffic } from '../account/traffic.js'

@@ -1,4 +1,4 @@
-/** Texts that were sent and are not saved yet, as the messages that they become. */
+/** Presents messages that were sent but not yet saved as `Message` objects, so that the log can render them. */
 import type { Message } from '../../../library/browser.js'
 import type { UnsentText } from '../account/unsent-texts.js'
 import { ownReason } from '../i18n/words.js'
