@@ -1,4 +1,7 @@
-/** What people do with texts that were said: reactions, edits and deletions. In the end everybody sees the same. */
+/**
+ * Simulates message updates (reactions, edits and deletions), and checks that all devices show the same result in the
+ * end.
+ */
 import { ClientError } from '../../client/core/errors.js'
 import { messageOf } from '../../client/messaging/conversations/history.js'
 import type { Message } from '../../client/messaging/events.js'
@@ -8,18 +11,20 @@ import { type Circumstances, differenceOf, patienceMs, type Written } from './le
 import { trace } from './traces.js'
 
 const emojis = ['👍', '❤️', '😂', '🎉', ''] as const
-/** Nobody looks further up. */
+/** The number of most recent messages of a conversation from which a user picks one to update. */
 const lastMax = 8
-/** Of a device: letters of older ones have expired. */
+/** The maximum time for which an update counts as in flight. The envelopes of older updates have expired. */
 const underwayMs = 30 * 86_400_000
 
-/** What this needs of the life in which people amend texts. */
+/** The parts of the simulation that `MessageUpdates` needs. */
 interface LifeWithDecisions extends Surroundings {
   readonly decisions: Decisions
   circumstancesOf(written: Written, name: string, nowMs: number): Circumstances
 }
 
-/** Of one text. `from` is who did it. */
+/**
+ * The updates of one message, which `head`, its first line, identifies. In each update, `from` is the user who made it.
+ */
 interface Amended {
   readonly head: string
   readonly amendments: Written[]
@@ -32,14 +37,17 @@ export class Amendments {
   readonly #texts = new Map<string, Amended>()
   readonly #excluded = new Set<string>()
   count = 0
-  /** Texts that several devices showed in the end. */
+  /** The number of updated messages that were compared across at least two devices at the end of the run. */
   compared = 0
 
   constructor(life: LifeWithDecisions) {
     this.#life = life
   }
 
-  /** Somebody looks at one of the last texts somewhere, and reacts to it, or changes it if it is his. */
+  /**
+   * Lets a random user react to a recent message in one of their conversations. If it is the user's own message, they
+   * may edit or delete it instead.
+   */
   async amend(): Promise<void> {
     const { chance, here, town, decisions } = this.#life
     const person = chance.pick(here.filter(({ isStranger }) => !isStranger))
@@ -77,31 +85,38 @@ export class Amendments {
     known.amendments.push({ ...facts, fates: new Map() })
   }
 
-  /** Records that some devices have accepted a forged update of a message, because they had not learned of a removal yet. */
+  /**
+   * Excludes a message from the final comparison. Some devices have accepted a forged update of it, because they had
+   * not learned of a removal yet.
+   */
   exclude(message: Message): void {
     this.#excluded.add(keyOf(message))
   }
 
   #failed(device: Device, error: unknown): void {
     const { code = '', message } = error as ClientError
-    // Whoever reads that knows why nothing has changed.
+    // These errors tell the user why the message was not updated, so they are not faults.
     if (error instanceof ClientError && ['key-changed', 'refused'].includes(code)) return
     if (device.disk !== 'works') return
     const sentence = `${device.id} could not amend a text: ${code} ${message}`
     this.#life.fault({ kind: 'not amended', sentence, about: `amend ${device.id} ${code}` })
   }
 
-  /** How many of a device may be on their way. */
+  /** Returns the number of updates made on a device that may still be in flight. */
   openOf(device: string): number {
     const sinceMs = this.#life.town.time.elapsedMs - underwayMs
     const all = [...this.#texts.values()].flatMap(({ amendments }) => amendments)
     return all.filter((one) => one.device === device && one.atMs > sinceMs).length
   }
 
-  /** Once everybody has been at home for days. */
+  /**
+   * Reports updated messages that differ between devices. Call it after all users have been online for several days.
+   */
   async compare(): Promise<void> {
     const seen = new Map<string, ReadonlyMap<string, string>>()
-    /** Their writers read that an edit has not arrived, and why. */
+    /**
+     * The messages with an edit that is shown to its sender as failed, with a reason. They may differ between devices.
+     */
     const failed = new Set<string>()
     for (const device of this.#life.here.flatMap(({ open }) => open)) {
       const rows = (await device.memory?.all('history')) ?? []
@@ -124,7 +139,7 @@ export class Amendments {
     }
   }
 
-  /** Those to which the text and all that was done with it should have come. */
+  /** Returns the ids of the devices that should have received both the message and all of its updates. */
   #devicesFor(head: string, amendments: readonly Written[]): readonly string[] {
     const { ledger, people, town } = this.#life
     const nowMs = town.time.elapsedMs

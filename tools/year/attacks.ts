@@ -13,13 +13,16 @@ import { headOf } from './traces.js'
 export interface Copy {
   readonly forger: Forger
   readonly setting: Setting
-  /** The id of the copied device. Its own store is no victim. */
+  /** The id of the copied device. Its own store is not checked for forged content. */
   readonly device: string
   /** The names to attack, including the sender's own, whose other devices are victims too. */
   readonly names: readonly string[]
 }
 
-/** More keys than a client uses for receipts between the copy and its removal. */
+/**
+ * The number of message keys that a copy skips. It exceeds the number that the original client uses for receipts
+ * between the copying and its removal.
+ */
 const skippedKeys = 20
 
 export async function settingOf(life: Life, device: Device, chat: Conversation): Promise<Setting> {
@@ -58,7 +61,10 @@ export async function encryptAll(forger: Forger, all: readonly Forged[]): Promis
   return messages
 }
 
-/** A device that has not learned of the removal yet takes a forgery for the owner's action. The ledger must expect its effects. */
+/**
+ * Tells the ledger to expect the effects of a forgery. A device that has not learned of the removal yet treats the
+ * forgery as an action of the real owner.
+ */
 function followForgery(life: Life, setting: Setting, name: ForgeryName): void {
   const { conversation, sender, own, foreign, member } = setting
   if (name === 'timer' || name === 'text with a timer')
@@ -71,7 +77,7 @@ function followForgery(life: Life, setting: Setting, name: ForgeryName): void {
   if (name.startsWith('deletion')) life.ledger.delete(headOf(message.text))
 }
 
-/** Sends every kind of content from a copy whose right has ended. */
+/** Sends every kind of content from a key copy whose right (`subject`) has been revoked. */
 export async function attackFromCopy(
   life: Life,
   copy: Copy,
@@ -98,7 +104,10 @@ export async function attackFromCopy(
   await life.town.time.pass(minuteMs)
 }
 
-/** Attacks within the 15 minutes in which texts are marked, just after them, and again after days and weeks. */
+/**
+ * Runs an attack four times: within the 15 minutes in which messages are still shown with a mark, just after them, two
+ * days later, and one to five weeks later.
+ */
 export async function attackRepeatedly(life: Life, attack: () => Promise<void>): Promise<void> {
   const { time } = life.town
   await time.pass(minuteMs)

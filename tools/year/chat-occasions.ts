@@ -1,11 +1,11 @@
-/** What people do with whole chats: they archive or delete them, and let texts disappear. */
+/** Events that affect a whole chat: a user archives it, deletes it, or sets its timer for disappearing messages. */
 import type { Life, Occasion } from './life.js'
 import { may } from './resident.js'
 import { dayMs } from './simulated-time.js'
 
 const lifetimeDays = [0, 1, 7, 28] as const
 
-/** A chat that somebody who is here can write in. */
+/** Picks an online user, one of their devices, and a chat in which that user can send messages. */
 async function someChat({ chance, here, decisions, retired }: Life) {
   const person = chance.pick(here.filter(({ isStranger }) => !isStranger))
   const device = person && chance.pick(person.open)

@@ -1,4 +1,7 @@
-/** Whom people accept, block or delete. Each says so on one device, as people do: soon all of theirs have to know. */
+/**
+ * Simulates users who accept, block or delete contacts. As in real life, a user decides on one device only, and the
+ * simulation checks that their other devices learn of the decision soon.
+ */
 import type { Device } from './device.js'
 import { type Fault, type Ledger, patienceMs, type Written } from './ledger.js'
 import type { Resident } from './resident.js'
@@ -6,7 +9,7 @@ import type { Chance } from './seeded-chance.js'
 import { dayMs } from './simulated-time.js'
 import type { Town } from './town.js'
 
-/** What this needs of the life in which people decide. */
+/** The parts of the simulation that its checkers need. */
 export interface Surroundings {
   readonly town: Town
   readonly chance: Chance
@@ -22,13 +25,16 @@ type Answer = 'accept' | 'block' | 'unblock'
 interface Decision {
   readonly answer: Answer
   readonly atMs: number
-  /** Where it was said, or was found to have come. */
+  /** The devices on which the decision was made, or on which it has been checked. */
   readonly known: Set<Device>
-  /** Where it still has to come. */
+  /** The devices that have yet to be checked for the decision. */
   readonly open: Set<Device>
 }
 
-/** A device that was away longer may have missed it for good. */
+/**
+ * The time within which a device must come online to learn of a decision. A device that was offline for longer may have
+ * missed it for good.
+ */
 const toldWithinMs = 10 * dayMs
 const isPair = (conversation: string) => conversation.startsWith('@')
 const keyOf = (person: string, conversation: string) => `${person} ${conversation}`
@@ -43,7 +49,11 @@ async function say(device: Device, conversation: string, answer: Answer): Promis
   })
 }
 
-/** @returns undefined: it cannot be said there */
+/**
+ * Returns whether a device has applied a decision.
+ * @returns Undefined if the device does not have the conversation or contact, so that the decision cannot be made
+ *   there.
+ */
 async function isKnown(device: Device, conversation: string, answer: Answer) {
   if (answer === 'accept') {
     const all = await device.do((one) => one.conversations())
@@ -57,7 +67,7 @@ async function isKnown(device: Device, conversation: string, answer: Answer) {
 
 export class Decisions {
   readonly #life: Surroundings
-  /** The last one, by person and conversation. */
+  /** The latest decision, by user and conversation. */
   readonly #made = new Map<string, Decision>()
   readonly #wantedSinceMs = new Map<string, number>()
 
@@ -69,26 +79,34 @@ export class Decisions {
     return this.#made.get(keyOf(person, `@${name}`))?.answer === 'block'
   }
 
-  /** Whether a name was unblocked on another device so recently that this one may not know. `look` checks that it learns of it. */
+  /**
+   * Returns whether a name was unblocked on another device so recently that this device may not know yet. The daily
+   * check verifies that it learns of it.
+   */
   mayStillBlock(device: Device, name: string): boolean {
     const made = this.#made.get(keyOf(device.name, `@${name}`))
     return made?.answer === 'unblock' && made.open.has(device)
   }
 
-  /** A recovered name has no contacts: docs/messages.md, "24 words". */
+  /** Forgets all decisions of a user, because a recovered name has no contacts: docs/messages.md, "24 words". */
   forget(person: string): void {
     for (const map of [this.#made, this.#wantedSinceMs]) {
       for (const key of map.keys()) if (key.startsWith(`${person} `)) map.delete(key)
     }
   }
 
-  /** Whether a device shows what somebody writes who is blocked there. */
+  /**
+   * Returns whether a device must hide the messages of `name`, because it knows that its user has blocked that name.
+   */
   isHidden(person: string, device: string, name: string): boolean {
     const made = this.#made.get(keyOf(person, `@${name}`))
     return made?.answer === 'block' && [...made.known].some(({ id }) => id === device)
   }
 
-  /** For how long the reader of a text has wanted what is written there. */
+  /**
+   * Returns for how long the recipient `name` has had the message's conversation accepted and unblocked, or 0 if it is
+   * not.
+   */
   wantedMs({ from, conversation }: Written, name: string): number {
     const key = keyOf(name, isPair(conversation) ? `@${from}` : conversation)
     const sinceMs = this.#wantedSinceMs.get(key)
@@ -117,7 +135,10 @@ export class Decisions {
     await device.do((one) => one.contacts.dismiss(name))
   }
 
-  /** Whoever writes to somebody has accepted him. */
+  /**
+   * Records that a user has sent a message in a conversation. That accepts the conversation, unless there is an earlier
+   * decision.
+   */
   wrote(person: Resident, conversation: string, device: Device): void {
     if (this.#made.has(keyOf(person.name, conversation))) return
     this.#note(person, conversation, 'accept', device)
@@ -127,7 +148,7 @@ export class Decisions {
     const atMs = this.#life.town.time.elapsedMs
     const others = owned.filter((one) => one.device !== device && one.joinedAtMs < atMs)
     const open = new Set(others.map((one) => one.device))
-    // He may go away before anybody looks.
+    // Record the block at once: the user may go offline before the next daily check would notice it.
     if (answer === 'block') this.#wantedSinceMs.delete(keyOf(name, conversation))
     this.#made.set(keyOf(name, conversation), { answer, atMs, known: new Set([device]), open })
   }
@@ -138,7 +159,10 @@ export class Decisions {
     if (row?.standing === 'request') this.#life.ledger.forget(conversation.slice(1), person.name)
   }
 
-  /** People take up what others of the town began, sooner or later. What strangers began waits for the occasion. */
+  /**
+   * Runs once a day: checks that decisions have reached all devices, and lets online users accept some of their pending
+   * requests. Requests from strangers are left to the `stranger` event.
+   */
   async look(): Promise<void> {
     const { here, people, chance } = this.#life
     for (const person of here) {
@@ -152,7 +176,7 @@ export class Decisions {
           const made = this.#made.get(keyOf(person.name, key))
           const maker = people.find(({ name }) => name === creator)
           if (made?.open.has(device) || made?.answer === 'block') continue
-          // A blocked stranger (`hostile-outsiders.ts`) is not among the people.
+          // The blocked strangers of `hostile-outsiders.ts` are not in `people`, so they are recognised by their names.
           if (maker?.isStranger || creator.startsWith('pest-') || chance.oneIn(3)) continue
           await this.#life.attempt(`${person.name} accepts`, () =>
             this.answer(person, key, 'accept', device),
@@ -176,7 +200,7 @@ export class Decisions {
     for (const key of now) if (!this.#wantedSinceMs.has(key)) this.#wantedSinceMs.set(key, nowMs)
   }
 
-  /** Whether what was said on one device has come to the others. */
+  /** Reports decisions that a user made on one device and that have not reached their other devices in time. */
   async #lookAtDevices(person: Resident): Promise<void> {
     const { time } = this.#life.town
     for (const [key, { answer, atMs, known, open }] of this.#made) {
@@ -193,7 +217,7 @@ export class Decisions {
         const [first] = known
         const sentence = `${first?.id} was told to ${answer} ${conversation.slice(0, 12)}, and ${device.id} does not know it`
         this.#life.fault({ kind: 'on one device', sentence, about: `${answer} on one device` })
-        // People say it again there.
+        // A real user would repeat the decision on this device.
         await this.#life.attempt(`${person.name} says it again`, () =>
           say(device, conversation, answer),
         )

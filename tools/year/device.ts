@@ -1,4 +1,7 @@
-/** A device of somebody: a whole client in a home of its own, which can be closed for months, be full, or have a wrong clock. */
+/**
+ * A simulated device: a complete client with its own data directory. It can be closed for months, run out of disk
+ * space, or have a wrong clock.
+ */
 import 'fake-indexeddb/auto'
 import { ClientError } from '../../client/core/errors.js'
 import { openInPlace, readInvite } from '../../client/library/homes/open-in-place.js'
@@ -17,7 +20,7 @@ import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { SimulatedTime } from './simulated-time.js'
 
-/** As the command line has it, or as a page does. */
+/** The storage backends of a device: that of the command line (`sqlite`), and that of the chat page (`page`). */
 export const stores = ['sqlite', 'page'] as const
 export type Store = (typeof stores)[number]
 
@@ -25,7 +28,7 @@ interface Surroundings {
   readonly time: SimulatedTime
   readonly network: MemoryNetwork
   readonly invite: string
-  /** Of its home on disk. */
+  /** The path of the device's data directory. */
   readonly folder: string
 }
 
@@ -36,7 +39,10 @@ interface DeviceFacts {
 }
 
 export const passphrase = 'horse'
-/** After months, every other member of a group may have a new key. */
+/**
+ * The maximum number of attempts in a call that accepts changed keys. After months, every other member of a group may
+ * have a new key.
+ */
 const keyChangesMax = 13
 const scryptCost = { costLog2: 4, blockSize: 1, parallelism: 1 }
 
@@ -44,17 +50,26 @@ export class Device {
   readonly id: string
   readonly name: string
   readonly store: Store
-  /** How far its clock is ahead, ms; negative: behind. */
+  /** The offset of the device's clock, in milliseconds. Positive if the clock is ahead, negative if it is behind. */
   aheadMs = 0
-  /** Whether small pictures come by themselves, as on the chat page; from the next opening on. */
+  /**
+   * Whether small pictures are downloaded automatically, as on the chat page. A change applies when the device is next
+   * opened.
+   */
   fetchesPictures = false
-  /** What its disk does with what is written. full: nothing is saved, as its store says; broken: nobody knows what was. */
+  /**
+   * The state of the device's disk. If it is `full`, writes fail with an error which guarantees that nothing was saved.
+   * If it is `broken`, writes fail and the client cannot tell what was saved.
+   */
   disk: 'works' | 'full' | 'broken' = 'works'
-  /** What its messenger has done to its store since it was made, which no machine does faster: transactions, and their rows. */
+  /**
+   * Counts the messenger's transactions (`steps`) and the rows that it has read or written, since the last reset.
+   * Unlike timings, these counts do not depend on the speed of the machine.
+   */
   readonly work = { steps: 0, rows: 0 }
-  /** Since when it has been open; undefined while it is closed. */
+  /** The simulated time at which the device was opened. Undefined while it is closed. */
   openedAtMs: number | undefined
-  /** Its device key; undefined until it has a name. */
+  /** The signer for the device key. Undefined until the device has a name. */
   signer: Signer | undefined
   onEvent: (event: RookeryEvent) => void = () => {}
   onSaved: (changes: readonly Change[]) => void = () => {}
@@ -69,7 +84,7 @@ export class Device {
     this.store = store
   }
 
-  /** Of its home, where that is on disk. */
+  /** The path of the data directory, if the device stores its data on disk. */
   get folder(): string {
     return this.#around.folder
   }
@@ -78,12 +93,12 @@ export class Device {
     return this.#rookery !== undefined
   }
 
-  /** What its messenger remembers; undefined until it was open. */
+  /** The messenger's store. Undefined until the device has been opened. */
   get memory(): MessageMemory | undefined {
     return this.#memory
   }
 
-  /** Opens its home, and goes online if it has a name. */
+  /** Opens the device's storage and client, and goes online if the device has a name. */
   async open(): Promise<void> {
     const { time, network, invite } = this.#around
     const place = await time.outcome(time.awaiting(() => this.#openPlace()))
@@ -96,7 +111,7 @@ export class Device {
         return () => clearTimeout(timer)
       },
     }
-    // Its clock goes to the client as the rest does.
+    // The device's clock is injected into the client together with the transports.
     const ways = { openCarrier, openSeparateCarrier: openCarrier, clock }
     const opening = openInPlace({
       place,
@@ -127,13 +142,16 @@ export class Device {
     await this.open()
   }
 
-  /** @throws what `work` throws, and Error when it takes longer than ten minutes */
+  /**
+   * Runs `work` on the device's client, and advances simulated time until it has finished.
+   * @throws Any error of `work`, or Error if the device is closed or `work` takes longer than ten simulated minutes.
+   */
   do<Value>(work: (rookery: Rookery) => Promise<Value>): Promise<Value> {
     if (this.#rookery === undefined) throw new Error(`${this.id} is closed.`)
     return this.#around.time.outcome(work(this.#rookery))
   }
 
-  /** Like `do`, but its user accepts changed keys if the call asks for that. */
+  /** Like `do`, but if the call fails with `key-changed`, the user accepts the new key and tries again. */
   async trusting<Value>(work: (rookery: Rookery) => Promise<Value>): Promise<Value> {
     for (let attempt = 1; ; attempt++) {
       try {
@@ -153,7 +171,7 @@ export class Device {
     }
   }
 
-  /** Stops its client, lets `work` change what it has stored, and starts it again. */
+  /** Stops the client, lets `work` modify its store directly, and starts the client again. */
   async tamper<Value>(work: (memory: MessageMemory) => Promise<Value>): Promise<Value> {
     const { time } = this.#around
     await this.close()
@@ -167,7 +185,7 @@ export class Device {
     }
   }
 
-  /** What it shows of a conversation. */
+  /** Returns the texts of the last 200 messages that the device shows in a conversation. */
   async texts(conversation: string): Promise<string[]> {
     const messages = await this.do((rookery) => rookery.history(conversation, { limit: 200 }))
     return messages.filter(({ kind }) => kind === 'text').map(({ text }) => text)
@@ -184,7 +202,8 @@ export class Device {
       messages: async (name, deviceKey) => {
         const memory = await place.messages(name, deviceKey)
         const signer = await place.keys.signer(deviceKey)
-        // The library also reads the rows of a name's other keys. The messenger's rows are those that are written.
+        // The library also opens the stores of a name's other keys, but only to read them. Keep the store that the
+        // messenger writes to.
         if (equalBytes(this.signer?.publicKey ?? deviceKey, deviceKey)) this.#memory = memory
         return this.#watched(memory, signer)
       },

@@ -1,7 +1,11 @@
-/** Pictures and files that people send, and fetch at once or after days: they come whole, or their reader is told the truth. */
+/**
+ * Simulates pictures and files that users send, and that recipients download at once or days later. Each download must
+ * be intact, or fail with a truthful error.
+ */
 import { createHash, randomBytes } from 'node:crypto'
 import { ClientError } from '../../client/core/errors.js'
-// The library fetches this when somebody sends the first file, which would take a moment that no seed knows.
+// The library imports this module lazily when the first file is sent. That takes real time, which the seed does not
+// determine, so load it in advance.
 import '../../client/messaging/files/picture-details/without-details.js'
 import type { Rookery, SentMessage } from '../../client/library/rookery.js'
 import type { Message } from '../../client/messaging/events.js'
@@ -12,16 +16,22 @@ import type { Chance } from './seeded-chance.js'
 import { dayMs, hourMs } from './simulated-time.js'
 import type { Town } from './town.js'
 
-/** Of one piece, of several, and the smallest ones. */
+/** The file sizes in bytes: the smallest possible files, files of one chunk, and files of several chunks. */
 const sizes = [0, 1, 2_000, 24_000, 60_000, 150_000] as const
-/** Most people look at once. Nodes keep files for 14 days. */
+/**
+ * The delays before a recipient downloads a file, picked at random. Most are short, and some exceed the 14 days for
+ * which nodes keep files.
+ */
 const fetchedAfterDays = [0, 0, 0, 1, 3, 8, 12, 16, 25] as const
-/** Shorter than what a node promises by the hour that it rounds to. */
+/**
+ * The age up to which a file is certainly still stored. It is a little under 14 days, because nodes round expiry times
+ * to whole hours.
+ */
 const surelyKeptMs = 14 * dayMs - 2 * hourMs
 const surelyGoneMs = 15 * dayMs
 const lookedThrough = 200
 
-/** What this needs of the life in which people send files. */
+/** The parts of the simulation that `SentFiles` needs. */
 interface Surroundings {
   readonly town: Town
   readonly chance: Chance
@@ -33,7 +43,10 @@ interface Surroundings {
   write(from: Resident, to: string, length?: number, file?: Uint8Array): Promise<string | undefined>
 }
 
-/** Writes to a name or a group. */
+/**
+ * Sends a message, with an optional file, to a name or a group. Resolves once the message is saved on the sending
+ * device.
+ */
 export function say(
   { groups, send, sendFile }: Rookery,
   to: string,
@@ -46,10 +59,10 @@ export function say(
 }
 
 interface SentFile {
-  /** The text beside it. */
+  /** The text of the message that carries the file. */
   readonly head: string
   readonly from: Resident
-  /** A name, or the key of a group. */
+  /** The recipient's name, or the key of a group. */
   readonly to: string
   readonly size: number
   readonly hash: string
@@ -73,7 +86,10 @@ export class SentFiles {
     return `${this.#sent.length} sent, ${whole} times fetched, ${late} times not there yet, ${expired} times expired`
   }
 
-  /** @returns what was sent to whom */
+  /**
+   * Sends a random file from a random user, and schedules the recipients' downloads.
+   * @returns A description for the log, or undefined if nothing was sent.
+   */
   async send(): Promise<string | undefined> {
     const { chance, here, people, town } = this.#life
     const from = chance.pick(here.filter(({ isStranger }) => !isStranger))
@@ -85,7 +101,7 @@ export class SentFiles {
     if (to === undefined) return undefined
     const size = chance.pick(sizes) ?? 0
     const content = new Uint8Array(randomBytes(size))
-    // By this it is a picture, which pages fetch by themselves.
+    // The JPEG signature makes the file a picture, which the chat page downloads automatically.
     if (chance.oneIn(2)) content.set([0xff, 0xd8, 0xff].slice(0, size))
     const head = await this.#life.write(from, to, 0, content)
     if (head === undefined) return undefined
@@ -99,7 +115,7 @@ export class SentFiles {
     return `'${head}' with ${size} bytes to ${group?.title ?? to}`
   }
 
-  /** Whoever is away looks when she is back. */
+  /** Schedules a download. If the recipient is offline on that day, it is postponed until they are back. */
   #fetchLater(reader: Resident, file: SentFile, days: number): void {
     this.#life.later(Math.max(1, days), async () => {
       const device = this.#life.chance.pick(reader.open)
@@ -112,7 +128,7 @@ export class SentFiles {
     const { from, to } = file
     const conversation = isGroup(to) ? to : `@${from.name}`
     const message = await messageWith(device, conversation, file.head)
-    // Whether the text should be there is for the ledger to say.
+    // A missing message is not reported here: the ledger decides whether it should have arrived.
     if (message?.file === undefined || device.disk !== 'works') return
     try {
       const parts = await device.do(async (rookery) => {
@@ -124,13 +140,16 @@ export class SentFiles {
       else this.#tell('changed', file, `came to ${device.id} as something else`)
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
-      // Its text has disappeared meanwhile.
+      // The message has disappeared during the download, which explains the failure.
       if ((await messageWith(device, conversation, file.head)) === undefined) return
       await this.#judge(device, file, error)
     }
   }
 
-  /** `timeout` says that it has expired, or that its sender has not sent all of it. One of these has to be true. */
+  /**
+   * Reports a failed download as a fault unless its error is truthful. The code `timeout` claims that the file has
+   * expired or is not fully uploaded, so one of these must be true, or the nodes must have been unreachable.
+   */
   async #judge(device: Device, file: SentFile, { code, message }: ClientError): Promise<void> {
     const { town, calmSinceMs } = this.#life
     const nowMs = town.time.elapsedMs
@@ -149,7 +168,7 @@ export class SentFiles {
     this.#tell('not fetched', file, `does not come to ${device.id}: ${code} ${message}`)
   }
 
-  /** By the word of its sender's device. */
+  /** Returns whether the upload is complete, according to the sender's online devices. */
   async #hasLeft(file: SentFile): Promise<boolean> {
     const messages = await this.#ownOf(file)
     return messages.some(({ upload }) => upload === undefined)
@@ -161,7 +180,10 @@ export class SentFiles {
     return (await Promise.all(found)).filter((message) => message !== undefined)
   }
 
-  /** Once everybody has been at home for days: what has not left was given up, and says why. */
+  /**
+   * Reports uploads that are still waiting. Call it after all users have been online for several days: by then each
+   * upload must have finished, or failed with a reason.
+   */
   async checkUploads(): Promise<void> {
     for (const file of this.#sent) {
       for (const { upload } of await this.#ownOf(file)) {

@@ -1,4 +1,4 @@
-/** Tells what each device hears of some texts, for whoever looks for the cause of a fault. */
+/** Implements `--follow`: logs each device's events about selected messages, to help find the cause of a fault. */
 import type { RookeryEvent } from '../../client/library/rookery.js'
 import type { Conversation, Message } from '../../client/messaging/events.js'
 import type { Device } from './device.js'
@@ -21,20 +21,23 @@ function changeOf({ key, standing, members }: Conversation): string {
   return `${key.slice(0, 12)} is ${standing}, with ${members.join(', ')}`
 }
 
-/** With its edits and reactions. */
+/** Formats a message as the device shows it, with its edits and reactions. */
 function shownOf({ note, text, reactions = [] }: Message): string {
   const emojis = reactions.map(({ name, emoji }) => `${name} ${emoji}`)
   return note ?? [text.replaceAll('\n', ' '), ...emojis].join(', ')
 }
 
-/** @param followed the first lines of the texts */
+/**
+ * Logs the device's events about the followed messages and their groups, and all of its warnings.
+ * @param followed The first lines of the messages to follow.
+ */
 export function follow(
   device: Device,
   followed: readonly string[],
   { elapsedMs, tell }: { readonly elapsedMs: () => number; readonly tell: (line: string) => void },
 ): void {
   const { onEvent } = device
-  /** As soon as they are known here: keys of messages, and their conversations. */
+  /** Maps the key of each followed message to its conversation, once this device has seen the message. */
   const known = new Map<string, string>()
   const isMeant = ({ key, conversation, text }: Message) => {
     const [head = ''] = text.split('\n', 1)

@@ -1,4 +1,7 @@
-/** Generates content of every kind with seeded values, and says which right each one needs by docs/protocol/messages.md. */
+/**
+ * Generates content of every kind with seeded values, and states which right each one requires according to
+ * docs/protocol/messages.md.
+ */
 import type { Content } from '../../client/messaging/content/content.js'
 import { openPollText } from '../../client/messaging/conversations/open-poll.js'
 import type { Message } from '../../client/messaging/events.js'
@@ -9,7 +12,12 @@ import type { Chance } from './seeded-chance.js'
 import { dayMs, minuteMs } from './simulated-time.js'
 import { trace } from './traces.js'
 
-/** `member`: every member may send it. `author`: only the writer of the message that it names. `pair`: it has no effect in a group. */
+/**
+ * The right that a sender needs for content to take effect.
+ * - `member`: every member may send it.
+ * - `author`: only the author of the message that it refers to may send it.
+ * - `pair`: it is for direct conversations, and has no effect in a group.
+ */
 export type Needs =
   | 'member'
   | 'rename'
@@ -22,7 +30,7 @@ export type Needs =
   | 'nobody'
 
 export interface Forged {
-  /** Sent in this order. */
+  /** The contents to send, in this order. */
   readonly contents: readonly Content[]
   readonly needs: Needs
   readonly traces: readonly string[]
@@ -35,12 +43,12 @@ export interface Setting {
   readonly sender: string
   /** The sender's device key. */
   readonly deviceKey: Uint8Array
-  /** Returns a text that no other message has. */
+  /** Returns a unique text, by which the forgery can be recognised. */
   marker(): string
   /** A real message of the sender and one of another member, if the conversation has them. */
   readonly own: Message | undefined
   readonly foreign: Message | undefined
-  /** Another member, and a registered name that may be none. */
+  /** The name of another member, and a registered name that is not a member if there is one. */
   readonly member: string
   readonly outsider: string
 }
@@ -48,7 +56,7 @@ export interface Setting {
 const offsetsMs = [0, 0, -minuteMs, -dayMs, -400 * dayMs, dayMs, 3_650 * dayMs] as const
 const timerSeconds = [0, 60, 3_600, 86_400, 28 * 86_400] as const
 
-/** Returns a time in the past, the present or the future. Its random part makes it recognisable. */
+/** Returns a time in the past, the present or the future. A random offset makes it recognisable in saved rows. */
 function anyTime({ chance }: Setting): number {
   return Date.now() + (chance.pick(offsetsMs) ?? 0) - chance.below(10_000)
 }
@@ -81,7 +89,10 @@ function identified(needs: Needs, id: Uint8Array, content: Content): Forged {
   return { needs, contents: [content], traces: [trace.id(bytesToHex(id))] }
 }
 
-/** A generator returns undefined if the conversation has no message for it. */
+/**
+ * The generators of forged content, by name. A generator returns undefined if the conversation has no suitable message
+ * to target.
+ */
 export const forgeries = {
   text(setting) {
     const content = { ...textOf(setting), replyTo: random(16) }
@@ -192,7 +203,8 @@ export const forgeries = {
     const part = { number: 1, file, messages: 1, allMessages: 1, isLast: true }
     return identified('own-device', transfer, { kind: 'history', transfer, step: 'part', ...part })
   },
-  // The remaining kinds have no trace. The ledger notices a non-member who is let in, and a false delivery state.
+  // The remaining kinds leave no trace in saved rows. The ledger would still notice their effects: a non-member being
+  // let in, or a false delivery state.
   'invented join request'(setting) {
     const { outsider: name, deviceKey } = setting
     const sentAtMs = anyTime(setting)
@@ -219,7 +231,7 @@ export const forgeries = {
 
 export type ForgeryName = keyof typeof forgeries
 
-/** Returns one forgery of each kind that the setting allows. */
+/** Returns one forgery of each kind that is possible in the given conversation. */
 export function forgeAll(setting: Setting): (Forged & { readonly name: ForgeryName })[] {
   return (Object.keys(forgeries) as ForgeryName[]).flatMap((name) => {
     const forged: Forged | undefined = forgeries[name](setting)

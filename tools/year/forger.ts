@@ -19,7 +19,9 @@ import { minuteMs } from './simulated-time.js'
 
 export const random = (length: number): Uint8Array => new Uint8Array(randomBytes(length))
 
-/** The keys that a device has for one conversation. A forger never follows a commit, like an old copy of a home. */
+/**
+ * A copy of a device's MLS state for one conversation. Like an old copy of a data directory, it never applies a commit.
+ */
 export class Forger {
   readonly #engine: Engine
   readonly #group: string
@@ -31,7 +33,7 @@ export class Forger {
     this.#state = state
   }
 
-  /** Returns undefined if the device has no keys for the conversation. */
+  /** Copies a device's MLS state for a conversation. Returns undefined if the device has no active keys for it. */
   static async copy(
     { name, signer }: Device,
     memory: MessageMemory | undefined,
@@ -53,13 +55,16 @@ export class Forger {
     return message
   }
 
-  /** Skips the keys that the original device may still use. Otherwise receivers would drop a forgery as a replay, unchecked. */
+  /**
+   * Skips the message keys that the original device may still use. Otherwise recipients would drop a forgery as a
+   * replay without checking its content.
+   */
   async skipKeys(count: number): Promise<void> {
     const filler = { kind: 'text-state', state: 'wanted', ids: [] } as const
     for (let i = 0; i < count; i++) await this.encrypt(filler)
   }
 
-  /** Returns a commit that the forger does not follow itself. */
+  /** Creates a commit, which optionally removes a member. The forger does not apply the commit to its own state. */
   async commit(claim: Change['claim'], removedName?: string): Promise<Uint8Array> {
     const group = decodeGroup(this.#engine, this.#state)
     const leaves = membersOf(group.mls.ratchetTree).filter(({ name }) => name === removedName)
@@ -75,7 +80,10 @@ export class Forger {
   }
 }
 
-/** Posts MLS messages to names, in order. Envelopes name no sender, so any open device can do it. */
+/**
+ * Sends MLS messages to the mailboxes of the given names, in order. Envelopes do not name their sender, so any open
+ * device can act as the courier.
+ */
 export function post(
   courier: Device,
   names: readonly string[],
@@ -100,7 +108,10 @@ export function post(
   })
 }
 
-/** An attack may fail, as when a mailbox is full or a name is retired. */
+/**
+ * Swallows a `ClientError` and rethrows any other error. An attack is allowed to fail, for example when a mailbox is
+ * full or a name is retired.
+ */
 export function ignoreRefusal(error: unknown): undefined {
   if (error instanceof ClientError) return undefined
   throw error

@@ -1,4 +1,7 @@
-/** Changes of groups that a user has asked for. Each must be made in the end, or be refused with a warning (pure). */
+/**
+ * Tracks group changes that users have requested. Each must eventually be applied, or be refused with a warning. This
+ * module does no I/O.
+ */
 import type { Conversation } from '../../client/messaging/events.js'
 import type { Fault } from './rights.js'
 import { dayMs } from './simulated-time.js'
@@ -6,7 +9,7 @@ import { dayMs } from './simulated-time.js'
 export interface RequestedChange {
   readonly description: string
   readonly device: string
-  /** The origin of the group (`Rights.originOf`). */
+  /** The key of the group, or of its first predecessor if it is an automatic successor (`Rights.originOf`). */
   readonly group: string
   /** The member or setting that changes. A later change of the same one replaces this change. */
   readonly topic: string
@@ -14,17 +17,23 @@ export interface RequestedChange {
   isMade(group: Conversation): boolean
 }
 
-/** The state of the device that has asked for a change. */
+/** The state of the device that requested a change. */
 export interface Progress {
-  /** The group or its current successor. Undefined: the device is no longer in it. */
+  /** The group or its current successor. Undefined if the device is no longer a member. */
   readonly group: Conversation | undefined
-  /** How long the device has been online since it asked. */
+  /** The time for which the device has been online since it requested the change. */
   readonly onlineMs: number
-  /** A node is off, and the user is no admin: "In a group with admins, only an admin's program does either." */
+  /**
+   * Whether the change may have to wait for an admin, because a node is down and the user is not an admin: "In a group
+   * with admins, only an admin's program does either."
+   */
   readonly needsAdmin: boolean
 }
 
-/** A device that was away waits two days for an answer, and then a day for the sequencer, before it creates a successor. */
+/**
+ * The maximum time that a change may take while its device is online. A device that was offline waits two days for a
+ * response, and then a day for the sequencer, before it creates a successor group.
+ */
 export const changeMsMax = 4.5 * dayMs
 
 export class GroupChanges {
@@ -44,12 +53,15 @@ export class GroupChanges {
     this.#open = this.#open.filter((one) => one.group !== group || one.topic !== topic)
   }
 
-  /** Records that a device has told its user that a change of the group was given up. */
+  /** Records that a device has warned its user that it gave up a change of the group. */
   refused(device: string, group: string): void {
     this.#open = this.#open.filter((one) => one.group !== group || one.device !== device)
   }
 
-  /** @param progressOf returns undefined while the device is closed */
+  /**
+   * Reports changes that are overdue, and stops tracking those that are finished.
+   * @param progressOf Returns the state of the requesting device, or undefined while that device is closed.
+   */
   async check(
     progressOf: (change: RequestedChange) => Promise<Progress | undefined>,
   ): Promise<void> {

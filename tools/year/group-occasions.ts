@@ -16,7 +16,7 @@ export interface Membership {
   readonly group: Conversation
 }
 
-/** Picks a member who is here, and a group in which that member has the right. */
+/** Picks an online user and one of their groups. If `right` is given, the user has that right in the group. */
 export async function someGroup(
   life: Life,
   right?: MemberRight | 'manage',
@@ -33,7 +33,10 @@ export async function someGroup(
   return life.chance.pick(found)
 }
 
-/** Returns the other members, without those whose removal is not confirmed yet. */
+/**
+ * Returns the other members of a group, except those that have been removed but are still listed because the removal is
+ * not confirmed yet.
+ */
 export function remainingMembers(life: Life, group: Conversation): string[] {
   const { rights } = life.ledger
   return others(life, []).filter(
@@ -42,7 +45,10 @@ export function remainingMembers(life: Life, group: Conversation): string[] {
   )
 }
 
-/** Makes a change. If the library says that it is not confirmed yet, the ledger waits for it. */
+/**
+ * Makes a group change and returns its description. If the library reports that the change is not confirmed yet, the
+ * ledger tracks it until it is.
+ */
 async function change(
   life: Life,
   { device, group }: Membership,
@@ -95,7 +101,10 @@ export async function leaveGroup(life: Life, { device, group }: Membership): Pro
   return `${device.name} leaves ${group.title}`
 }
 
-/** The creator turns admins on, or an admin appoints another one and changes one right of the members. */
+/**
+ * Changes the roles of a random group. Either its creator turns admins on, or an admin appoints further admins and
+ * toggles one right of the members.
+ */
 async function changeRoles(life: Life): Promise<string | undefined> {
   const found = await someGroup(life, 'manage')
   if (found === undefined) return undefined

@@ -1,15 +1,15 @@
-/** How much devices and nodes keep, and how much they do: both must not grow without need. */
+/** Measures how many rows devices and nodes store, and how much work they do. Neither may grow without a reason. */
 import { join } from 'node:path'
 import type { Table } from '../../client/messaging/store/message-store.js'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { Device } from './device.js'
 import type { TownNode } from './town.js'
 
-/** What is on its way, or waits for an answer: after some quiet days there is little of it. */
+/** The tables whose rows are in flight or await a response. They should be almost empty after a few quiet days. */
 const passingTables = [
   ...(['pendings', 'unproven', 'wishes', 'drafts', 'outbox', 'waiting', 'owed', 'doubts'] as const),
 ] satisfies readonly Table[]
-/** One or few for each conversation, contact or home node. */
+/** The tables with one or a few rows per conversation, contact or home node. */
 const lastingTables = [
   ...(['conversations', 'groups', 'states', 'packages', 'contacts', 'homes', 'returns'] as const),
 ] satisfies readonly Table[]
@@ -25,7 +25,7 @@ export async function rowsOfDevice({ memory }: Device): Promise<Rows> {
   return rows
 }
 
-/** The most that any of them has, by table. */
+/** Returns the highest row count of each table among the given devices or nodes. */
 export function mostOf(all: readonly Rows[]): Rows {
   const most: Record<string, number> = {}
   for (const rows of all) {
@@ -36,7 +36,7 @@ export function mostOf(all: readonly Rows[]): Rows {
   return most
 }
 
-/** Of every table of its databases. */
+/** Counts the rows in every table of a node's databases of names and messages. */
 export function rowsOfNode({ directory }: TownNode): Rows {
   const rows: Record<string, number> = {}
   for (const file of ['names.sqlite', 'messages.sqlite']) {
@@ -54,19 +54,28 @@ export function rowsOfNode({ directory }: TownNode): Rows {
 }
 
 const passingMax = 20
-/** What cannot be read, as of a group whose invitation has expired, waits for two weeks. */
+/**
+ * The maximum number of rows in the `waiting` table. Messages that cannot be decrypted, such as those of a group whose
+ * invitation has expired, stay there for two weeks.
+ */
 const unreadableMax = 256
-/** The newest MLS group of a pair, and those that are still read. */
+/**
+ * The maximum number of MLS states per conversation: the newest MLS group of a direct conversation, and older ones that
+ * are still read.
+ */
 const statesOfConversationMax = 4
 
-/** The three of now, and some that were left. */
+/** The maximum number of rows in the `homes` table: the three current home nodes, and a few former ones. */
 const homesMax = 8
-/** Letters, drafts and answers for each text that is on its way to somebody. */
+/**
+ * The maximum number of rows per table (envelopes, drafts, receipts) for each message that is in flight to a recipient.
+ */
 const rowsOfTextMax = 6
 
 /**
- * What a device keeps without need.
- * @param underway texts of its own that are on their way or held; 0 when everybody has been at home for days
+ * Describes the tables in which a device stores more rows than it needs, or returns undefined if there are none.
+ * @param inFlight The number of the device's own messages that are in flight or withheld. It is 0 once all users have
+ *   been online for several days.
  */
 export function needlessRows(rows: Rows, underway = 0): string | undefined {
   const mostOfTable = (table: string) => (table === 'waiting' ? unreadableMax : passingMax)
@@ -84,20 +93,23 @@ export function needlessRows(rows: Rows, underway = 0): string | undefined {
 }
 
 const comparedDays = 10
-/** The first days are full of people who come. */
+/** The day on which the baseline period starts. Earlier days are untypical, because users are still joining. */
 const comparedFromDay = 10
 const workGrowthMax = 3
 
-/** Counted, not timed: a busy machine does as much as an idle one. */
+/** The work done on one day. It is counted rather than timed, so that the load on the machine does not affect it. */
 export interface Work {
-  /** Timers that ran for each open device. */
+  /** The number of timers that fired, per open device. */
   readonly timers: number
-  /** Transactions of all devices, and the rows that these read and wrote. */
+  /** The number of transactions of all devices. `rows` is the number of rows that they read and wrote. */
   readonly steps: number
   readonly rows: number
 }
 
-/** @returns how often as much there is in the end, by what there is, where that is too much */
+/**
+ * Compares the work of the last days with that of the baseline period.
+ * @returns The growth factor of each measure that has grown by more than `workGrowthMax`.
+ */
 export function workGrowth(days: readonly Work[]): ReadonlyMap<string, number> {
   const grown = new Map<string, number>()
   if (days.length < comparedFromDay + 2 * comparedDays) return grown

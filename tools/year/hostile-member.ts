@@ -1,4 +1,7 @@
-/** A member whose client sends any content with any values. What its role allows must not harm anything else. */
+/**
+ * Simulates a group member whose client sends any content with any values. Content that its role forbids must have no
+ * effect, and content that its role allows must not harm anything else.
+ */
 import type { Conversation } from '../../client/messaging/events.js'
 import { encryptAll, settingOf } from './attacks.js'
 import { type Forged, type ForgeryName, forgeAll } from './forged-contents.js'
@@ -10,8 +13,8 @@ import { minuteMs } from './simulated-time.js'
 import { trace } from './traces.js'
 
 /**
- * These are sent only without the right. With it they are ordinary actions, which other events take through the member's own
- * client, so that the ledger knows what every device must show.
+ * The kinds of content that are forged only if the member lacks the right. With the right they are ordinary actions.
+ * Other events perform those through the member's real client, so that the ledger knows what every device must show.
  */
 const ordinary: readonly ForgeryName[] = [
   'edit',
@@ -28,12 +31,15 @@ function isAllowed({ needs }: Forged, group: Conversation, name: string): boolea
   return needs === 'admin' ? (group.roles?.admins.includes(name) ?? false) : may(group, name, needs)
 }
 
-/** Whether all members who are here see the same roles. Otherwise the sender's rights are changing. */
+/**
+ * Returns whether all online members see the same roles. If they do not, the sender's rights are in the middle of a
+ * change.
+ */
 async function areRolesSettled(life: Life, { group }: Membership): Promise<boolean> {
   const { rights } = life.ledger
   const hasLeft = (name: string): boolean =>
     life.retired.has(name) || rights.isRevoked(rights.memberSubject(group.key, name))
-  // docs/protocol/messages.md: the successor of admins who have left may recreate the group, even before taking over.
+  // docs/protocol/messages.md: if all admins have left, their successor may recreate the group even before taking over.
   if (group.roles?.admins.every(hasLeft)) return false
   const rolesOf = ({ roles }: Conversation) => JSON.stringify([roles?.admins, roles?.rights])
   for (const device of life.here.flatMap(({ open }) => open)) {
@@ -43,7 +49,10 @@ async function areRolesSettled(life: Life, { group }: Membership): Promise<boole
   return true
 }
 
-/** Returns a commit in which a member who is no admin appoints itself, or removes another member. */
+/**
+ * Creates a commit in which a member who is not an admin appoints itself or removes another member. Returns an empty
+ * list if the member is an admin or the group has none.
+ */
 async function forbiddenCommit(
   life: Life,
   forger: Forger,

@@ -21,7 +21,7 @@ import { trace } from './traces.js'
 
 const written = { wait: 'written' } as const
 
-/** Makes a call with the attacker's unchanged client, which may refuse it. */
+/** Makes a call with an unmodified client. Returns undefined if the client refuses the call. */
 function tryCall<Value>(
   device: Device,
   call: (rookery: Rookery) => Promise<Value>,
@@ -29,7 +29,10 @@ function tryCall<Value>(
   return device.trusting(call).catch(ignoreRefusal)
 }
 
-/** Until the owner reacts, the thief has the owner's rights: SECURITY.md, "act as you until then". */
+/**
+ * Lets the thief use the stolen device normally. Until the owner reacts, the thief has the owner's rights: SECURITY.md,
+ * "act as you until then".
+ */
 async function actAsOwner(life: Life, device: Device): Promise<void> {
   const group = life.chance.pick(await groupsOf(device))
   const to = life.chance.pick(others(life, [device.name]))
@@ -55,7 +58,10 @@ async function actAsOwner(life: Life, device: Device): Promise<void> {
   await life.town.time.pass(minuteMs)
 }
 
-/** Returns a marker that must not appear as a text or a title once the right has ended. */
+/**
+ * Returns a unique text, and tells the ledger that it must not appear in a message or a title once `subject` is
+ * revoked.
+ */
 function forbiddenMarker(
   life: Life,
   sender: Device,
@@ -74,7 +80,10 @@ function forbiddenMarker(
   return marker
 }
 
-/** The stolen device stays online for three days, so that the ledger sees what it can still read and send. */
+/**
+ * Attacks after the owner has revoked the stolen device. The device stays online for three days, so that the ledger
+ * sees what it can still read and send.
+ */
 async function attackAfterLoss(life: Life, device: Device, copies: readonly Copy[]): Promise<void> {
   const subject = deviceSubject(bytesToHex(device.signer?.publicKey ?? new Uint8Array()))
   const who = `the thief of ${device.id}`
@@ -93,7 +102,10 @@ async function attackAfterLoss(life: Life, device: Device, copies: readonly Copy
   life.later(3, () => device.close())
 }
 
-/** The owner of a second device runs `devices lost`. The owner of the first one runs `recover`. */
+/**
+ * Steals one of a user's devices. If it is a second device, the user runs `devices lost`. If it holds the owner key,
+ * the user runs `recover`.
+ */
 async function steal(life: Life, person: Resident): Promise<string> {
   const device = person.open.at(-1) ?? person.first
   const hasOwnerKey = device === person.first
@@ -110,7 +122,7 @@ async function steal(life: Life, person: Resident): Promise<string> {
   person.remove(device)
   await (hasOwnerKey ? recover(life, person, device) : reportLoss(life, person))
   revokeDevices(life, [device])
-  // One contact hears of it at once. The others may have to wait for their own check.
+  // One contact learns of the loss at once. The others may have to wait for their own periodic check.
   const contact = life.here.find(({ name }) => name === copies[0]?.setting.member)
   for (const one of contact?.open ?? [])
     await tryCall(one, ({ contacts }) => contacts.check(person.name))
@@ -133,13 +145,17 @@ async function formerMember(life: Life): Promise<string | undefined> {
     : await removeMember(life, found, device.name)
   const subject = life.ledger.rights.memberSubject(group.key, device.name)
   const who = `the former member ${device.name}`
-  // Her own devices rightly take her decisions and her profile, and pass them on.
+  // Do not attack the former member's own devices: they rightly accept that user's decisions and profile, and forward
+  // them.
   const onOthers = { ...copy, names: group.members }
   await attackRepeatedly(life, () => attackFromCopy(life, onOthers, who, subject))
   return outcome
 }
 
-/** The victim joins a stranger's group, leaves it, and blocks the stranger, who has the link of another group. */
+/**
+ * Lets a blocked stranger attack. The victim joins the stranger's group, leaves it, and blocks the stranger, who also
+ * knows the join link of one of the victim's groups.
+ */
 async function blockedStranger(life: Life, victim: Resident): Promise<string> {
   const { rights } = life.ledger
   const { time } = life.town

@@ -1,4 +1,7 @@
-/** In one process, many check the same signature: each is checked once. */
+/**
+ * Caches signature checks. Many nodes and clients in this process verify the same signature, so each is verified only
+ * once.
+ */
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
@@ -6,7 +9,10 @@ import type { Signatures } from '../../proto/signatures/signatures.js'
 
 const knownMax = 20_000
 
-/** For nodes and clients alike: the portable way, which clients have, agrees with that of nodes, and is slow. */
+/**
+ * Makes both nodes and clients use a cached version of the nodes' verifier. The portable verifier of clients gives the
+ * same results, but is slow.
+ */
 export function rememberSignatures(): void {
   const verifyEd25519 = remembered(nodeSignatures.verifyEd25519)
   const verifyP256 = remembered(nodeSignatures.verifyP256)

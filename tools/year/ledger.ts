@@ -1,4 +1,7 @@
-/** What was written, where it was shown, and what its writer was told: a text that breaks its promise is found here (pure). */
+/**
+ * Records which messages were sent, on which devices they were shown, and which delivery states their senders saw. It
+ * reports messages that break the delivery guarantee. This module does no I/O.
+ */
 import { timesAgainMax } from '../../client/messaging/runtime/limits.js'
 import { defaultTimings } from '../../client/messaging/runtime/timings.js'
 import type { DeliveryState } from '../../client/messaging/store/message-store.js'
@@ -14,72 +17,94 @@ export interface Told {
   readonly atMs: number
 }
 
-/** Whose program has it, and whether it could have done its part. All times are in ms; Infinity: it does not matter. */
+/**
+ * Describes whether the clients of a sender and a recipient have had the chance to deliver a message. All times are in
+ * milliseconds; Infinity means that the time does not matter.
+ */
 export interface Circumstances {
   readonly nowMs: number
-  /** How long both have been at home, with all that is between them. */
+  /** The time for which the sender and the recipient have both been online, with a working network between them. */
   readonly togetherMs: number
-  /** For how long its reader has wanted what is written there; 0: she has not accepted it, or has blocked its writer. */
+  /**
+   * The time for which the recipient has had the conversation accepted. It is 0 if the recipient has not accepted it,
+   * or has blocked the sender.
+   */
   readonly wantedMs: number
-  /** Devices that should show it by now. */
+  /** The recipient's devices that should show the message by now. */
   readonly devices: readonly string[]
-  /** When its writer last came back from an absence of weeks, in which receipts have expired. Infinity: he has left the group. */
+  /**
+   * The time at which the sender last returned from an absence of weeks, during which receipts expired. Infinity if the
+   * sender has left the group.
+   */
   readonly writerBackAtMs?: number | undefined
-  /** Devices that may be unable to follow its group until a node is back. */
+  /** The devices that may be unable to follow the message's group until a node is back. */
   readonly cutOff?: readonly string[]
 }
 
-/** Devices of a reader that should show a text, though they were away when others did. */
+/**
+ * The devices of a recipient that should show a message, although they were offline when the recipient's other devices
+ * showed it.
+ */
 export interface Latecomers {
-  /** All that may still get it. */
+  /** All devices that may still receive the message. */
   readonly expected: readonly string[]
-  /** Those of them that have been back for long enough. */
+  /** The expected devices that have been back online for long enough to show the message. */
   readonly back: readonly string[]
 }
 
 interface Fate {
-  /** How often, by device. */
+  /** The number of times that each device has shown the message, by device id. */
   readonly shown: Map<string, number>
   told: Told | undefined
   isSettled: boolean
-  /** Some device of its reader may have been away. */
+  /** Whether a device of the recipient may have been offline, and may still have to show the message. */
   isAwaited: boolean
-  /** All devices that were ever cut off from it: they need not show it, as long as its writer knows the truth. */
+  /**
+   * All devices that were ever cut off from the message by a node outage. They need not show it, provided that the
+   * sender sees a truthful delivery state.
+   */
   cutOff?: readonly string[]
 }
 
 export interface Written {
   readonly text: string
   readonly from: string
-  /** Its device. */
+  /** The id of the sending device. */
   readonly device: string
   readonly conversation: string
   readonly atMs: number
-  /** The removals and lost devices that its writer's device knew. Absent: none. */
+  /** The removals and lost devices that the sending device knew of. Absent if there were none. */
   readonly revoked?: ReadonlySet<Subject>
   readonly fates: ReadonlyMap<string, Fate>
 }
 
-/** So long after both are there, everything has come, and its writer knows. */
+/**
+ * The delivery deadline. Once the sender and the recipient have both been online for this long, every message must have
+ * arrived, and its sender must know that.
+ */
 export const patienceMs = 1.5 * dayMs
 /**
- * A text that was fetched and that nobody confirms is said again after a day and a half, and its reader is invited again where
- * she never came into the group. So long its writer may read no more than the word of her home node.
+ * The time for which a sender may see `delivered` on the word of the recipient's home node alone. A message that was
+ * fetched but not confirmed is resent after a day and a half, and its recipient is invited again if they never joined
+ * the group.
  */
 const nodesWordMs = 3.5 * dayMs
-/** The longest wait for a receipt of a text that was fetched. So long its writer may read that nobody has confirmed it. */
+/**
+ * The longest wait for the receipt of a message that was fetched. For this long, the sender may see the message as
+ * unconfirmed.
+ */
 const unconfirmedMs = defaultTimings.confirmMs * 2 ** timesAgainMax + patienceMs
-/** Nobody gives a text up sooner. */
+/** The minimum time before a client or node may give up on a message. */
 export const keptMsMin = 13 * dayMs
-/** Older texts are not said again to whoever comes later (`repeats.ts`). */
+/** The age after which a message is no longer resent to recipients that come online later (`resend.ts`). */
 const keptMsMax = 28 * dayMs
 
 const ranks = { waiting: 0, sent: 1, queued: 2, stored: 3, held: 3, delivered: 4 } as const
 
-/** Whether a writer may be told the one after the other. */
+/** Returns whether a sender may see the delivery state `after` following the state `before`. */
 export function mayFollow(before: Told, after: Told): boolean {
   if (before.state === after.state) return true
-  // Only its home node had said so.
+  // A `delivered` with a reason rests only on the word of the recipient's home node, so it may be taken back.
   if (before.state === 'delivered') return before.reason !== undefined
   if (before.state === 'held' || after.state === 'held') return true
   if (before.state === 'expired' || before.state === 'failed') return after.state === 'delivered'
@@ -87,13 +112,17 @@ export function mayFollow(before: Told, after: Told): boolean {
   return ranks[after.state] > ranks[before.state]
 }
 
-/** @returns undefined as long as nothing is wrong */
+/**
+ * Checks the delivery of one message to one recipient.
+ * @returns A description of the fault, or undefined as long as nothing is wrong.
+ */
 export function faultOf(
   { shown, told, cutOff = [] }: Pick<Fate, 'shown' | 'told' | 'cutOff'>,
   { nowMs, togetherMs, wantedMs, devices, writerBackAtMs = 0, cutOff: cutNow = [] }: Circumstances,
   writtenAtMs: number,
 ): string | undefined {
-  // He has to say whether he believes the new key, and reads that.
+  // The message waits until the sender decides whether to trust the recipient's new key, and the sender has been told
+  // so.
   if (/^The key of .* has changed/.test(told?.reason ?? '')) return undefined
   const isTime = togetherMs > patienceMs
   const state = told?.state ?? 'waiting'
@@ -111,7 +140,7 @@ export function faultOf(
       if (toldAtMs - writtenAtMs > keptMsMin) {
         return wasTime ? `was given up: ${state}, although both were there before` : undefined
       }
-      // Whoever never came into a group, or has left it, will not read what waits there.
+      // A recipient that never joined the group, or has left it, will not read the messages that wait there.
       if (/ is no longer in the group\.$/.test(told?.reason ?? '')) return undefined
       return `was given up early: ${state}, ${told?.reason ?? 'without a reason'}`
     }
@@ -121,10 +150,11 @@ export function faultOf(
     return isWanted ? 'is held, although its writer was accepted long ago' : undefined
   }
   if (!isTime || isLeftOpen(told)) return undefined
-  // Its receipt did not wait for him, and he reads that it is not confirmed.
+  // The receipt expired while the sender was offline, so the sender rightly sees the message as not confirmed.
   if (state === 'expired' && writtenAtMs < writerBackAtMs) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`
-  // A device that was away may show it before it hears that its writer is blocked, and the others hide it.
+  // A device that was offline may show the message before it learns that the sender is blocked, while the other devices
+  // hide it.
   if (wantedMs <= patienceMs) return undefined
   const missing = devices.filter((device) => !shown.has(device) && !cutOff.includes(device))
   return missing.length > 0 ? `is missing on ${missing.join(' and ')}` : undefined
@@ -134,31 +164,40 @@ function isUnconfirmed(told: Told | undefined): boolean {
   return told?.state === 'stored' && /has not confirmed that it can read it/.test(told.reason ?? '')
 }
 
-/** Whoever has left a group reads that nobody can say whether this was shown there. */
+/**
+ * Returns whether the sender has left the group, and has been told that delivery can therefore no longer be confirmed.
+ */
 function isLeftOpen(told: Told | undefined): boolean {
   const isSaid = /cannot confirm it: you are no longer in the group\.$/.test(told?.reason ?? '')
   return told?.state === 'stored' && isSaid
 }
 
-/** @param views what each device shows of one text @returns undefined: all show the same */
+/**
+ * Compares how several devices show one message.
+ * @param views The message as each device shows it, by device id.
+ * @returns A description of the difference, or undefined if all devices show the same.
+ */
 export function differenceOf(views: ReadonlyMap<string, string>): string | undefined {
   if (new Set(views.values()).size < 2) return undefined
   return [...views].map(([device, view]) => `${device} shows '${view}'`).join('; ')
 }
 
-/** Nothing more has to happen to it. */
+/** Marks a delivery as settled: the ledger expects nothing further of it. */
 function settle(fate: Fate | undefined): void {
   if (fate !== undefined) Object.assign(fate, { isSettled: true, isAwaited: false })
 }
 
 export class Ledger {
   readonly #open = new Map<string, Written>()
-  /** Nothing more has to happen to these. They are known, since they can still be shown again, or their state go back. */
+  /**
+   * The messages of which nothing further is expected. They are kept because they could still be shown twice, or their
+   * delivery state could go backwards.
+   */
   readonly #settled = new Map<string, Written>()
-  /** Of the settled ones, those that some device may still have to show. */
+  /** The messages with a settled delivery that some device, which was offline, may still have to show. */
   readonly #late = new Map<string, Written>()
   readonly #fault: (fault: Fault) => void
-  /** Who has left which conversation. */
+  /** The names that have left a conversation, as strings of the conversation's origin and the name. */
   readonly #gone = new Set<string>()
   readonly rights: Rights
   readonly changes: GroupChanges
@@ -182,12 +221,15 @@ export class Ledger {
     this.written += 1
   }
 
-  /** It was refused, and its writer knows. */
+  /** Forgets a message that the client refused to send. The sender knows of the refusal, so no delivery is expected. */
   withdraw(text: string): void {
     if (this.#open.delete(text)) this.written -= 1
   }
 
-  /** @param listing the device's right to read for its name */
+  /**
+   * Records that a device has shown a message. Reports a fault if the device must not read it, or has shown it before.
+   * @param listing The device's right to read on behalf of its name, which is revoked when the device is lost.
+   */
   show(text: string, name: string, device: string, listing?: Subject): void {
     const one = this.find(text)
     if (one === undefined) return
@@ -208,7 +250,11 @@ export class Ledger {
     if (times === 2) this.#tell('shown twice', one, name, `was shown twice on ${device}`)
   }
 
-  /** @param device of the writer: others of hers know less of it */
+  /**
+   * Records the delivery state that the sender sees for one recipient, and reports a state that goes backwards.
+   * @param device The reporting device. Only the sending device counts, because the sender's other devices know less
+   *   about the delivery.
+   */
   tell(text: string, name: string, device: string, told: Told): void {
     const one = this.find(text)
     const fate = one?.fates.get(name)
@@ -222,7 +268,7 @@ export class Ledger {
     fate.told = told
   }
 
-  /** Who is in a conversation no more need not get what was written there. */
+  /** Records that a name is no longer in a conversation, and so need not receive the messages that were sent there. */
   leave(conversation: string, name: string): void {
     const origin = this.rights.originOf(conversation)
     this.#gone.add(`${origin} ${name}`)
@@ -231,38 +277,47 @@ export class Ledger {
     }
   }
 
-  /** Records that a name has left a group or was removed. From now on it must neither read nor change anything there. */
+  /** Records that a name has left a group or was removed. After that it must neither read nor change anything there. */
   remove(group: string, name: string, atMs: number): void {
     this.leave(group, name)
     this.changes.withdraw(this.rights.originOf(group), name)
     this.rights.revoke(this.rights.memberSubject(group, name), atMs)
   }
 
-  /** Records that a name has lost all devices, and with them the messages on their way: docs/protocol/messages.md, "Mailboxes". */
+  /**
+   * Records that a name has lost all its devices, and with them the messages in flight: docs/protocol/messages.md,
+   * "Mailboxes".
+   */
   loseDevices(name: string): void {
     for (const one of this.#unfinished()) {
       for (const [reader, fate] of one.fates) if (reader === name || one.from === name) settle(fate)
     }
   }
 
-  /** Also whoever has come back since. */
+  /** Returns whether a name has ever left a conversation, even if it has rejoined since. */
   isGone(conversation: string, name: string): boolean {
     return this.#gone.has(`${this.rights.originOf(conversation)} ${name}`)
   }
 
-  /** Its writer has deleted it: nobody needs it any more. */
+  /** Records that the sender has deleted a message, so that no recipient needs to receive it. */
   delete(text: string): void {
     for (const fate of this.find(text)?.fates.values() ?? []) settle(fate)
   }
 
-  /** Its reader has deleted what somebody wrote: what was held of it need not come. */
+  /**
+   * Records that the recipient `name` has deleted the direct conversation with `from`. Messages that were withheld
+   * there need not arrive.
+   */
   forget(from: string, name: string): void {
     for (const one of this.#unfinished()) {
       if (one.from === from && one.conversation === `@${name}`) settle(one.fates.get(name))
     }
   }
 
-  /** Its writer has deleted the whole group, and is told nothing more of it. */
+  /**
+   * Records that a sender has deleted a whole group chat, and so sees no further delivery states for their messages in
+   * it.
+   */
   drop(from: string, group: string): void {
     for (const one of this.#unfinished()) {
       if (one.from !== from || one.conversation !== group) continue
@@ -270,7 +325,7 @@ export class Ledger {
     }
   }
 
-  /** How many texts of a device are still on their way to somebody, or held. */
+  /** Counts the deliveries from a device that are still in flight or withheld, one for each message and recipient. */
   openOf(device: string): number {
     let count = 0
     for (const one of [...this.#open.values(), ...this.#settled.values()]) {
@@ -282,7 +337,7 @@ export class Ledger {
     return count
   }
 
-  /** Looks at every text that is not settled. */
+  /** Checks every delivery that is not settled, and settles those that are complete, faulty or given up. */
   check(circumstancesOf: (one: Written, name: string) => Circumstances): void {
     for (const [text, one] of this.#open) {
       for (const [name, fate] of one.fates) {
@@ -304,7 +359,10 @@ export class Ledger {
     }
   }
 
-  /** Looks again at texts that were shown on some device of their reader, for those that were away. */
+  /**
+   * Rechecks messages that one device of the recipient has shown, to verify that devices which were offline show them
+   * too.
+   */
   checkLate(latecomersOf: (one: Written, name: string) => Latecomers): void {
     for (const [text, one] of this.#late) {
       for (const [name, fate] of one.fates) {
@@ -330,7 +388,10 @@ export class Ledger {
     return this.#open.get(text) ?? this.#settled.get(text)
   }
 
-  /** For good, as far as its writer knows; it must not be shown after all. */
+  /**
+   * Returns whether the sender has seen the message as expired or failed for long enough that this is final. Until then
+   * the ledger watches that it is not shown after all.
+   */
   #isGivenUp({ told }: Fate, { nowMs, togetherMs }: Circumstances): boolean {
     if (told?.state !== 'expired' && told?.state !== 'failed') return false
     return togetherMs > patienceMs && nowMs - told.atMs > patienceMs

@@ -1,4 +1,7 @@
-/** Days of people who write to each other while ordinary things happen. After each of them, every text is looked at. */
+/**
+ * The main loop of the simulation. Day by day, users send each other messages while random events happen. At the end of
+ * each day, the ledger checks every message.
+ */
 
 import type { ClientError } from '../../client/core/errors.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -34,13 +37,17 @@ import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 import type { Town } from './town.js'
 import { forgedPrefix, headOf, observeChanges } from './traces.js'
 
-/** Something that happens besides talk. */
+/** A random event that happens besides ordinary messaging, such as a holiday or a node outage. */
 export interface Occasion {
   readonly name: string
   readonly describe: string
-  /** On average. */
+  /** The average number of days between two occurrences. */
   readonly everyDays: number
-  /** @returns what happened; undefined: nothing, since nobody was there for it */
+  /**
+   * Performs the event.
+   * @returns A description for the log, or undefined if nothing happened because no suitable user or node was
+   *   available.
+   */
   happen(life: Life): Promise<string | undefined>
 }
 
@@ -50,17 +57,17 @@ export interface LifeOptions {
   readonly store: Store | 'mixed'
   readonly people: number
   readonly textsPerDay: number
-  /** How many times as often as usual things happen. */
+  /** The factor by which events are more frequent than usual. */
   readonly often: number
-  /** What can happen. */
+  /** The events that can happen in this run. */
   readonly occasions: readonly Occasion[]
-  /** Texts of which is told whatever happens to them. */
+  /** The first lines of the messages whose every event is logged. */
   readonly follow?: readonly string[]
   readonly journal?: Journal | undefined
   readonly tell: (line: string) => void
 }
 
-/** A fault, and how often it was seen again. */
+/** A fault, with the day on which it first occurred and its number of occurrences. */
 export interface CountedFault extends Fault {
   readonly day: number
   times: number
@@ -68,7 +75,10 @@ export interface CountedFault extends Fault {
 
 const firstNames = 'alice bob carol dave erin frank grace heidi ivan judy mallory niaj olivia'
 const peopleMax = 12
-/** So long after its creator has left a node that is gone for good, everybody follows a group again. */
+/**
+ * The time that all members may need to follow a group again, after its creator has moved away from a node that is gone
+ * for good.
+ */
 const movingMs = 3 * dayMs
 
 export class Life {
@@ -87,13 +97,13 @@ export class Life {
   readonly retired = new Set<string>()
   today = 0
   texts = 0
-  /** When the last thing ended that concerned all. */
+  /** The time at which the last disruption that affected all users ended, such as an outage or a wrong clock. */
   calmSinceMs = 0
-  /** When a node last went for good, with all that waited there. */
+  /** The time at which a node last disappeared for good, with all messages that were stored there. */
   lostAtMs = 0
   readonly #startMs: number
   readonly #appointments: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
-  /** By the keys of groups. */
+  /** The name of each group's creator, by group key. */
   readonly #creators = new Map<string, string>()
   #markers = 0
   #names = firstNames.split(' ')
@@ -119,17 +129,19 @@ export class Life {
     this.options.tell(`day ${this.today}  FAULT  ${fault.sentence}`)
   }
 
-  /** Returns a text for an attacker that no other message or title has. */
+  /** Returns a unique text for an attacker to use as a message or title. */
   marker(): string {
     return `${forgedPrefix}${++this.#markers}`
   }
 
-  /** Does it on the morning of a later day. */
+  /** Schedules `work` for the morning of the day that is `days` days from today. */
   later(days: number, work: () => Promise<unknown>): void {
     this.#appointments.push({ day: this.today + days, work })
   }
 
-  /** Somebody new, registered and online. */
+  /**
+   * Adds a user with one device, registered and online. Returns undefined if the maximum number of users is reached.
+   */
   async settle(name = this.#names.shift()): Promise<Resident | undefined> {
     if (name === undefined || this.people.length >= peopleMax) return undefined
     const person = new Resident(name)
@@ -208,10 +220,11 @@ export class Life {
   }
 
   /**
-   * @param to a name, or the key of a group
-   * @param length in characters, at least; most texts are short
-   * @param file what goes with it
-   * @returns what tells it from all others, if it was written
+   * Sends a message from one of the user's open devices, and records it in the ledger.
+   * @param to The recipient's name, or the key of a group.
+   * @param length The minimum length in characters. By default the message is short.
+   * @param file The content of a file to attach.
+   * @returns The message's first line, which is unique, or undefined if it was not sent.
    */
   async write(
     from: Resident,
@@ -255,7 +268,7 @@ export class Life {
     }
   }
 
-  /** Something that people do: that it fails is a fault. */
+  /** Runs an action of a user, and reports a fault if it throws. */
   async attempt(what: string, work: () => Promise<unknown>): Promise<void> {
     try {
       await work()
@@ -311,7 +324,10 @@ export class Life {
     return { ...day, ...done }
   }
 
-  /** @param isQuiet nothing is on its way */
+  /**
+   * Reports devices that store more rows than they need.
+   * @param isQuiet Whether to assume that no messages are in flight.
+   */
   async #judgeRows(isQuiet = false): Promise<void> {
     for (const device of this.here.flatMap(({ open }) => open)) {
       const { id } = device
@@ -420,7 +436,10 @@ export class Life {
     }
   }
 
-  /** A device that comes to a group while the node is off that orders its changes may have to wait for that node. */
+  /**
+   * Returns the recipient's devices that a node outage may keep from receiving a message. A device that joins a group
+   * or comes back online while the group's sequencer is down may have to wait for that node.
+   */
   #cutOff(
     { conversation, atMs }: Written,
     writing: OwnedDevice | undefined,
@@ -431,13 +450,13 @@ export class Life {
     if (off === undefined) return []
     const hasCome = (one: OwnedDevice | undefined) => (one?.cameAtMs ?? 0) >= off.stoppedAtMs
     if (conversation.startsWith('@')) {
-      // docs/messages.md, "Home nodes": the message may be at the node that is off.
+      // docs/messages.md, "Home nodes": the message may be stored at the node that is down.
       const mayWait = !off.isGone && atMs < off.stoppedAtMs
       return (mayWait ? (reader?.owned ?? []) : []).filter(hasCome).map(({ device }) => device.id)
     }
     const creator = this.people.find(({ name }) => name === this.#creators.get(conversation))
     if (off.isGone && nowMs - (creator?.movedAtMs ?? 0) > movingMs) return []
-    // Whoever has left it stays a member for so long.
+    // A user who has left the group remains a member until its sequencer is back.
     const isEach = hasCome(writing) || this.ledger.isGone(conversation, reader?.name ?? '')
     const cut = reader?.owned.filter((one) => isEach || hasCome(one)) ?? []
     return cut.map(({ device }) => device.id)
@@ -465,7 +484,10 @@ export class Life {
     return stores[this.#stores++ % stores.length] ?? 'sqlite'
   }
 
-  /** Everybody comes home, everything works, and nobody writes. */
+  /**
+   * Ends the run with four quiet days, in which all users are online, the network works and no new messages are sent.
+   * Then runs the final checks.
+   */
   async #end(): Promise<void> {
     const { time, nodes, network } = this.town
     network.restore()
@@ -478,7 +500,8 @@ export class Life {
     for (let i = 0; i < 8; i++) {
       for (const device of this.here.flatMap(({ open }) => open)) await device.acceptKeys()
       await time.leap(12 * hourMs)
-      // Hundreds of texts may have to leave, and nothing does while a machine is asleep.
+      // Hundreds of messages may still have to be sent, and none are sent during a leap, which is like a sleeping
+      // machine.
       await time.pass(15 * minuteMs)
     }
     this.#check()

@@ -1,4 +1,4 @@
-/** Texts that disappear: whether each goes in its time on every device, and no sooner. */
+/** Checks that disappearing messages are removed from every device on time, and not earlier. */
 
 import { unreadMsMax } from '../../client/messaging/conversations/endings.js'
 import type { Message, MessengerEvent } from '../../client/messaging/events.js'
@@ -16,9 +16,9 @@ interface Lifetime {
   readonly ms: number
   readonly writtenAtMs: number
   readonly device: Device
-  /** Somebody has set another one, of which its writer's program did not know. */
+  /** Whether the lifetime is uncertain, because a user has set another one that the sender's client did not know of. */
   isOpen: boolean
-  /** Since when a node has it. */
+  /** The time at which a node accepted the message. */
   leftAtMs?: number
 }
 
@@ -26,30 +26,38 @@ interface Shown {
   readonly head: string
   readonly device: Device
   readonly key: string
-  /** It is of another device of the same name, or of another name. */
+  /** Whether the message was sent by the device's own name, rather than by another name. */
   readonly isOwn: boolean
-  /** Since when it is there, and since when its owner has seen it. */
+  /** The time at which the message arrived on the device. `readAtMs` is the time at which the user read it. */
   readonly atMs: number
   readAtMs: number | undefined
-  /** Its owner had answered elsewhere before it was here. This device may know that, or show it as new. */
+  /**
+   * The time of the user's reply, if they replied on another device before the message arrived on this one. This device
+   * may know of that, or show the message as unread.
+   */
   readonly answeredAtMs: number | undefined
 }
 
-/** Programs draw some moments, and nodes differ by as much. */
+/**
+ * The tolerance for a message that disappears early. Clients randomise some of their timings, and nodes differ by as
+ * much.
+ */
 const slackMs = hourMs
 
 export class Lifetimes {
   readonly #life: Surroundings
-  /** By the first line of a text, as its writer's program had it. */
+  /** The lifetime of each message as the sender's client knew it, by the message's first line. */
   readonly #lifetimes = new Map<string, Lifetime>()
-  /** By what both sides of a conversation call it. */
+  /**
+   * The lifetime that was last set in each conversation, by a key that is the same for all participants (`sharedKey`).
+   */
   readonly #set = new Map<string, number>()
   readonly #shown = new Map<string, Shown>()
-  /** What people wrote, by name and conversation. */
+  /** The device and time of each message that a user has sent, by name and conversation. */
   readonly #answers = new Map<string, { readonly device: Device; readonly atMs: number }[]>()
-  /** When each person first read a message on any device, by name and message key. */
+  /** The time at which each user first read a message on any device, by name and message key. */
   readonly #firstReadAtMs = new Map<string, number>()
-  /** How many have gone. */
+  /** The number of messages that have disappeared, counted once for each device. */
   gone = 0
 
   constructor(life: Surroundings) {
@@ -60,12 +68,18 @@ export class Lifetimes {
     this.#set.set(sharedKey(device, conversation), lifetimeMs)
   }
 
-  /** Records a timer with a forged time, which may or may not win. Earlier messages must keep their lifetimes. */
+  /**
+   * Records a timer with a forged time, which may or may not replace the current timer. Earlier messages must keep
+   * their lifetimes.
+   */
   unsettle(name: string, conversation: string): void {
     this.#set.set(sharedKey({ name }, conversation), Number.NaN)
   }
 
-  /** @param lifetimeMs of its conversation, where it was written */
+  /**
+   * Records a sent message.
+   * @param lifetimeMs The lifetime that the conversation had on the sending device.
+   */
   wrote(device: Device, message: Message, lifetimeMs: number): void {
     const writtenAtMs = this.#nowMs
     const { conversation } = message
@@ -81,7 +95,7 @@ export class Lifetimes {
     this.show(device, message)
   }
 
-  /** Its writer reads how far it is. */
+  /** Handles a new delivery state on the sending device, to record when the message first reached a node. */
   told(device: Device, message: Message): void {
     const one = this.#lifetimes.get(headOf(message.text))
     const states = Object.values(message.deliveries ?? {}).map(({ state }) => state)
@@ -90,7 +104,7 @@ export class Lifetimes {
     )
     if (one?.device !== device || !hasLeft || one.leftAtMs !== undefined) return
     one.leftAtMs = this.#nowMs
-    // A file leaves later than it was written: it has the time that somebody has set meanwhile.
+    // A message with a file is sent later than it was written, and gets any lifetime that was set in the meantime.
     one.isOpen ||= (this.#set.get(sharedKey(device, message.conversation)) ?? 0) !== one.ms
   }
 
@@ -98,7 +112,10 @@ export class Lifetimes {
     return this.#answers.get(`${name} ${conversation}`) ?? []
   }
 
-  /** Whoever answers has read what came before, and his other devices learn that. This one knows what was read here. */
+  /**
+   * Returns the time at which the user first replied to a message on another device, if they did. A reply marks earlier
+   * messages as read, and the user's other devices learn that. Reads on this device are tracked separately.
+   */
   #answeredAtMs(
     { device, head, isOwn }: Pick<Shown, 'device' | 'head' | 'isOwn'>,
     conversation: string,
@@ -110,7 +127,7 @@ export class Lifetimes {
 
   show(device: Device, message: Message): void {
     const { key, kind } = message
-    // An attacker chooses the lifetime of its own messages.
+    // Skip forged messages: an attacker can choose any lifetime for them.
     if (headOf(message.text).includes(forgedPrefix)) return
     if (kind !== 'text' || this.#shown.has(`${device.id} ${key}`)) return
     const isOwn = message.sender === device.name
@@ -124,7 +141,7 @@ export class Lifetimes {
     if (one === undefined) return
     this.#shown.delete(`${device.id} ${key}`)
     this.gone += 1
-    // Its writer's program says nothing more of it.
+    // The sender's client reports no further delivery states for a message that has disappeared.
     if (one.isOwn) this.#life.ledger.delete(one.head)
     const endMs = this.#earliestEndMs(one)
     if (this.#nowMs + slackMs >= endMs) return
@@ -135,7 +152,7 @@ export class Lifetimes {
     this.#life.fault({ kind: 'vanished', sentence, about: `vanished ${device.id}` })
   }
 
-  /** People look at some of what came. */
+  /** Lets users read their unread disappearing messages, on a random half of the open devices. */
   async read(): Promise<void> {
     const { here, chance } = this.#life
     for (const device of here.flatMap(({ open }) => open)) {
@@ -155,7 +172,7 @@ export class Lifetimes {
     }
   }
 
-  /** Whether any device still shows what should be gone. */
+  /** Reports messages that a device still stores although they should have disappeared. */
   async check(): Promise<void> {
     for (const [id, one] of this.#shown) {
       const { device, head, key } = one
@@ -172,7 +189,7 @@ export class Lifetimes {
     }
   }
 
-  /** When it may go; Infinity: never. */
+  /** Returns the earliest time at which a message may disappear, or Infinity if it must stay. */
   #earliestEndMs(one: Shown): number {
     const { ms = 0, writtenAtMs = 0, isOpen = false } = this.#lifetimes.get(one.head) ?? {}
     if (isOpen) return 0
@@ -183,12 +200,16 @@ export class Lifetimes {
     return Math.min(hereAtMs, readAtMs ?? hereAtMs) + ms
   }
 
-  /** When it has to go; Infinity: never, or not yet. */
+  /**
+   * Returns the time by which a message must have disappeared. Infinity if it has no certain lifetime, or that has not
+   * started yet.
+   */
   #latestEndMs(one: Shown): number {
     const { ms, device, isOpen, leftAtMs } = this.#lifetimes.get(one.head) ?? {}
     if (!ms || isOpen) return Number.POSITIVE_INFINITY
     if (!one.isOwn) return countsAsReadAtMs(one) + ms
-    // Where it was written, its time begins when it leaves; a copy may come later.
+    // On the sending device, the lifetime starts when the message reaches a node. On the sender's other devices it
+    // starts when their copy arrives, which may be later.
     return (device === one.device ? (leftAtMs ?? Number.POSITIVE_INFINITY) : one.atMs) + ms
   }
 
@@ -197,11 +218,17 @@ export class Lifetimes {
   }
 }
 
-/** Also when somebody reads it later. */
+/**
+ * Returns the time at which a message counts as read: when it was read, but at most `unreadMsMax` after its arrival,
+ * even if the user reads it later.
+ */
 const countsAsReadAtMs = ({ atMs, readAtMs = Number.POSITIVE_INFINITY }: Shown) =>
   Math.min(readAtMs, atMs + unreadMsMax)
 
-/** Two who write to each other call that by the other name. */
+/**
+ * Returns a key for a conversation that is the same for all participants. The usual key of a direct conversation is
+ * not, because each side uses the other's name.
+ */
 const sharedKey = ({ name }: Pick<Device, 'name'>, conversation: string) =>
   conversation.startsWith('@') ? [name, conversation.slice(1)].sort().join() : conversation
 

@@ -1,4 +1,4 @@
-/** `npm run year`: months of ordinary life in minutes. Ends with 0 when no text broke its promise. */
+/** `npm run year`: simulates months of ordinary use in minutes. The exit code is 0 if no fault was found. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import process from 'node:process'
 import yargs from 'yargs'
@@ -15,7 +15,8 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.once(signal, () => process.exit(130))
 }
 const seed = options.seed ?? Math.floor(Math.random() * 1_000_000)
-// First of all: the rest takes clocks, timers and chance as it finds them.
+// This must come before the other modules are imported, because they keep the clocks, timers and random sources that
+// they find.
 const time = simulateTime()
 replaceChance(seed)
 const { runYear } = await import('./run.js')

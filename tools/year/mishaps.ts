@@ -1,16 +1,16 @@
-/** What goes wrong in machines: clocks, disks, and mailboxes without room. */
+/** Events in which machines fail: wrong clocks, full or broken disks, and full mailboxes. */
 import { ClientError } from '../../client/core/errors.js'
 import type { Device } from './device.js'
 import type { Life, Occasion } from './life.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 import { between, somebody } from './somebody.js'
 
-/** How far clocks are ahead that are set wrongly; negative: behind. */
+/** The possible offsets of a wrong clock, in days. Positive if the clock is ahead, negative if it is behind. */
 const wrongDays = [60, 2, -2, -60] as const
-/** A clock without a battery begins anew, years ago. */
+/** The offset of a clock whose battery is empty: it restarts at a date years in the past. */
 const emptyBatteryMs = -5 * 365 * dayMs
 
-/** For an hour, in which the program runs. */
+/** Sets the clock of a running device or node wrong for an hour. Returns a description of the offset. */
 async function wrongClock(life: Life, one: { aheadMs: number }): Promise<string> {
   const days = life.chance.pick(wrongDays) ?? 0
   one.aheadMs = days * dayMs
@@ -27,7 +27,10 @@ function someDevice({ chance, here }: Life): Device | undefined {
   return chance.pick(here.flatMap(({ open }) => open))
 }
 
-/** @returns whose disk it is, which works again once that is said */
+/**
+ * Makes the disk of a random device fail for an hour, while its user sends and receives messages.
+ * @returns The device, whose disk keeps failing until the caller resets it. Undefined if no device is open.
+ */
 async function failingDisk(life: Life, disk: Device['disk']): Promise<Device | undefined> {
   const device = someDevice(life)
   if (device === undefined) return undefined
@@ -64,7 +67,7 @@ export const mishaps: readonly Occasion[] = [
       device.aheadMs = emptyBatteryMs
       if (isStarted) {
         await device.restart().catch((error: unknown) => {
-          // Its user reads that, and sets the clock.
+          // A `clock` error is expected: the user reads it and corrects the clock.
           if (!(error instanceof ClientError) || error.code !== 'clock') throw error
         })
       } else await life.town.time.leap(8 * hourMs)
@@ -100,7 +103,7 @@ export const mishaps: readonly Occasion[] = [
     async happen(life) {
       const device = await failingDisk(life, 'broken')
       if (device === undefined) return undefined
-      // Until it is closed it says that texts may be lost, which is true.
+      // Close the client before the disk is repaired. Until it is closed, it rightly warns that messages may be lost.
       await device.close()
       device.disk = 'works'
       await device.open()
@@ -116,7 +119,8 @@ export const mishaps: readonly Occasion[] = [
       const away = life.people.filter(({ isHere, isStranger }) => !isHere && !isStranger)
       const to = life.chance.pick(away)
       if (from === undefined || to === undefined) return undefined
-      // Half of its size, and the rest of its number.
+      // The long messages take about half of the mailbox's byte quota. The short ones count against its limit on the
+      // number of messages.
       for (let i = 1; i <= 120; i++) {
         await life.write(from, to.name, i % 2 === 0 ? 16_000 : 0)
         if (i % 20 === 0) await life.town.time.pass(minuteMs)

@@ -1,4 +1,4 @@
-/** A short story in which a node is off that has taken changes of a group for people who were away. */
+/** A scenario in which a group changes while two members are offline, and its sequencer is down when they return. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { back, groupOfThree, type Scenario, say, toldOf } from './stage.js'
 

@@ -19,12 +19,16 @@ export async function addDevice(life: Life, person: Resident): Promise<Device> {
     await rookery.devices.joined(person.name)
     await rookery.login()
   })
-  // Conversations let it in one after the other.
+  // Conversations add the new device one after another, so it is expected to receive every message only from a day
+  // later.
   person.add(device, life.town.time.elapsedMs + dayMs)
   return device
 }
 
-/** The contacts who are here accept a new key on the next day. The others do so when they next write. */
+/**
+ * Schedules the online contacts of a name to accept its new key on the next day. The other contacts accept it when they
+ * next send a message.
+ */
 export function acceptKeyLater(life: Life, name: string): void {
   life.later(1, async () => {
     for (const device of life.here.flatMap(({ open }) => open)) {
@@ -68,7 +72,7 @@ export async function reportLoss(life: Life, person: Resident): Promise<void> {
   acceptKeyLater(life, person.name)
 }
 
-/** Replaces all devices of a name by a new one that has only the 24 words of the `old` one. */
+/** Replaces all devices of a name with a new device that has only the recovery phrase of the `old` one. */
 export async function recover(life: Life, person: Resident, old: Device): Promise<void> {
   const { name } = person
   const words = await old.do((rookery) => rookery.words())
@@ -77,7 +81,7 @@ export async function recover(life: Life, person: Resident, old: Device): Promis
   await device.open()
   await device.do((rookery) => rookery.recover(words, { name }))
   await dropDevices(life, person)
-  // Groups invite the name again when a member has accepted its key.
+  // Groups invite the name again only after a member has accepted its new key, so allow a day.
   person.add(device, life.town.time.elapsedMs + dayMs)
   life.decisions.forget(name)
   life.ledger.loseDevices(name)
@@ -85,7 +89,10 @@ export async function recover(life: Life, person: Resident, old: Device): Promis
   life.later(1, () => expectReturn(life, name, groups))
 }
 
-/** docs/messages.md, "24 words": "Each of your groups invites you again when a member accepts the new key." */
+/**
+ * Tells the ledger to expect that a recovered name rejoins its groups. docs/messages.md, "24 words": "Each of your
+ * groups invites you again when a member accepts the new key."
+ */
 async function expectReturn(
   life: Life,
   name: string,

@@ -1,4 +1,4 @@
-/** What happens in the life of a town besides talk, and how often. */
+/** The list of all events that happen in a simulation besides ordinary messaging, with their frequencies. */
 import { chatOccasions } from './chat-occasions.js'
 import { groupOccasions } from './group-occasions.js'
 import { hostileMember } from './hostile-member.js'
@@ -18,7 +18,7 @@ async function goAway(life: Life, days: number): Promise<string | undefined> {
   return `${person.name} for ${days} days`
 }
 
-/** At most one node is away at a time: the federation tolerates that. */
+/** Stops a random node for some days. At most one node is down at a time, which is what the federation tolerates. */
 async function nodeAway(life: Life, days: number): Promise<string | undefined> {
   const { nodes, time } = life.town
   const node = life.chance.pick(nodes)
@@ -31,7 +31,10 @@ async function nodeAway(life: Life, days: number): Promise<string | undefined> {
   return `node ${node.number} for ${days} days`
 }
 
-/** Two days later, or after coming back from a holiday. */
+/**
+ * Schedules a user to move away from a home node that is gone for good. The move happens two days later, or after the
+ * user is back from a holiday.
+ */
 function leaveGone(life: Life, person: Resident, node: string): void {
   person.movedAtMs = Number.POSITIVE_INFINITY
   life.later(2, async () => {

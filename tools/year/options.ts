@@ -1,4 +1,4 @@
-/** What can be said of a year on the command line. */
+/** The command-line options of `npm run year`. */
 import type { Argv } from 'yargs'
 import { occasions } from './occasions.js'
 import { scenarioNames, scenarioSettings } from './scenario-settings.js'

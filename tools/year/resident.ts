@@ -1,4 +1,7 @@
-/** Somebody with one or two devices, who reads, writes, travels, and forgets things in drawers. */
+/**
+ * A simulated user with one or two devices, who reads and sends messages, goes on holiday, and leaves a device unused
+ * for months.
+ */
 
 import type { RookeryEvent } from '../../client/library/rookery.js'
 import type { Conversation, Message } from '../../client/messaging/events.js'
@@ -6,29 +9,34 @@ import type { MemberRight } from '../../client/messaging/mls/roles.js'
 import type { Device } from './device.js'
 import { dayMs, hourMs } from './simulated-time.js'
 
-/** A device that was away longer may have missed what no mailbox keeps. */
+/**
+ * The longest absence after which a device must still receive every message. One that was offline for longer may have
+ * missed messages that its mailboxes no longer keep.
+ */
 const shortAbsenceMs = 10 * dayMs
 
 export interface OwnedDevice {
   readonly device: Device
-  /** When its owner could expect to find everything new on it. */
+  /** The time from which the user can expect every new message to arrive on this device. */
   readonly joinedAtMs: number
-  /** It lies in a drawer until this day. */
+  /** The day until which the device stays closed, as if it were left in a drawer. */
   drawerUntilDay: number
   closedAtMs: number
-  /** When it was added, or last came back. */
+  /** The time at which the device was added, or last came back online. */
   cameAtMs: number
-  /** When it came back from an absence of weeks. */
+  /** The time at which the device last came back from an absence longer than `shortAbsenceMs`. */
   returnedAtMs: number
 }
 
 export class Resident {
   readonly owned: OwnedDevice[] = []
-  /** On holiday until this day. */
+  /** The day until which the user is on holiday, with all devices closed. */
   awayUntilDay = 0
-  /** Nobody accepts what strangers write. */
+  /** Whether the user is a stranger, whose requests the other users do not routinely accept. */
   isStranger = false
-  /** Since when the name has no home node that is gone for good. */
+  /**
+   * The time at which the user moved away from a home node that is gone for good. Infinity while that move is pending.
+   */
   movedAtMs = 0
 
   constructor(readonly name: string) {}
@@ -37,7 +45,7 @@ export class Resident {
     return this.owned.some(({ device }) => device.isOpen)
   }
 
-  /** The one with the owner key. */
+  /** The user's first device, which holds the owner key. */
   get first(): Device {
     const [first] = this.owned
     if (first === undefined) throw new Error(`${this.name} has no device.`)
@@ -48,7 +56,7 @@ export class Resident {
     return this.owned.map(({ device }) => device).filter(({ isOpen }) => isOpen)
   }
 
-  /** Since when somebody has been reading; Infinity: nobody is. */
+  /** The earliest time at which one of the user's open devices was opened. Infinity if none is open. */
   get hereSinceMs(): number {
     return Math.min(...this.open.map(({ openedAtMs }) => openedAtMs ?? Number.POSITIVE_INFINITY))
   }
@@ -63,7 +71,7 @@ export class Resident {
     if (index !== -1) this.owned.splice(index, 1)
   }
 
-  /** Closes or opens each device, as the day has it. */
+  /** Starts a day: closes the devices that are not used on it, and opens the others. */
   async begin(day: number, nowMs: number): Promise<void> {
     for (const one of this.owned) {
       const isUsed = this.awayUntilDay <= day && one.drawerUntilDay <= day
@@ -79,14 +87,17 @@ export class Resident {
     }
   }
 
-  /** Those that should show a text that was written then. */
+  /** Returns the ids of the devices that should by now show a message that was sent at `sentAtMs`. */
   devicesFor(writtenAtMs: number, nowMs: number): string[] {
     return this.#expected(writtenAtMs)
       .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > 36 * hourMs)
       .map(({ id }) => id)
   }
 
-  /** The same, and those that will have to once they are back, unless they stay away for too long. */
+  /**
+   * Returns the ids of the devices that are expected to show a message that was sent at `sentAtMs`. This includes
+   * offline devices, which must show it once they are back, unless they stay offline for too long.
+   */
   expectedFor(writtenAtMs: number): string[] {
     return this.#expected(writtenAtMs).map(({ id }) => id)
   }
@@ -98,11 +109,11 @@ export class Resident {
   }
 }
 
-/** What the ledger needs of an event. */
+/** Passes the events of a device that the ledger needs to the given handlers. */
 export function listen(
   device: Device,
   hear: {
-    /** Of others, or of another device of the same name. */
+    /** Called for a message from another name, or from another device of the same name. */
     readonly shown: (message: Message) => void
     readonly told: (message: Message) => void
     readonly removed: (event: Extract<RookeryEvent, { kind: 'message-removed' }>) => void
@@ -118,13 +129,15 @@ export function listen(
   }
 }
 
-/** Whether a member has a right, by docs/messages.md, "Admins". Only admins can `manage`. */
+/**
+ * Returns whether a member has a right in a group, according to docs/messages.md, "Admins". Only admins can `manage`.
+ */
 export function may({ roles }: Conversation, name: string, right: MemberRight | 'manage'): boolean {
   if (roles === undefined || roles.admins.includes(name)) return true
   return right !== 'manage' && roles.rights.includes(right)
 }
 
-/** Groups that it can write in. */
+/** Returns the groups in which a device can send messages. */
 export async function groupsOf(device: Device): Promise<readonly Conversation[]> {
   const all = await device.do((rookery) => rookery.groups.list())
   return all.filter(

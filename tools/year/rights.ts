@@ -1,65 +1,80 @@
 /**
- * The ledger's record of who may read and change what. It reports a message that is shown to a non-member, and forged content that
- * takes effect (pure). Every exception quotes the manual.
+ * The ledger's record of read and write permissions. It detects messages that are shown to non-members, and forged
+ * content that takes effect. Every exception quotes the manual. This module does no I/O.
  */
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 
 export interface Fault {
   readonly kind: string
   readonly sentence: string
-  /** A fault often repeats. Faults with the same `about` are reported once. */
+  /**
+   * The key by which faults are deduplicated. A fault often repeats, and all faults with the same `about` are reported
+   * once.
+   */
   readonly about: string
 }
 
-/** Names a right that can end: a name's membership, a device's listing, or a name's access to a person. */
+/**
+ * Identifies a right that can be revoked: a name's membership of a group, a device's listing under its name, or a
+ * name's permission to contact a user.
+ */
 export type Subject = `member ${string}` | `device ${string}` | `contact ${string}`
 
 export const deviceSubject = (deviceKey: string): Subject => `device ${deviceKey}`
 export const contactSubject = (person: string, name: string): Subject => `contact ${person} ${name}`
 
-/** A device at the moment when it writes or stores something. */
+/** A device at the moment when it sends or stores something. */
 export interface Witness {
   readonly device: string
   readonly nowMs: number
-  /** Since when it has been open, with a working network and correct clocks. */
+  /** The time since which the device has been open, with a working network and correct clocks. */
   readonly onlineSinceMs: number
 }
 
 export interface Forgery {
-  /** Names the sender and the content in a fault. */
+  /** Describes the sender and the content, for use in a fault message. */
   readonly description: string
-  /** The rows that show it, as `traces.ts` writes them. */
+  /** The traces (see `traces.ts`) that appear in a device's saved rows if it accepts the forgery. */
   readonly traces: readonly string[]
   readonly sentAtMs: number
-  /** The attacker's own device, if its client stores what it sends. */
+  /** The id of the attacker's own device, if its client stores what it sends. That device is not checked. */
   readonly device?: string
-  /** The right that its sender has lost. Absent: the sender never had the right to send this. */
+  /** The right that the sender has lost. Absent if the sender never had the right to send this content. */
   readonly subject?: Subject | undefined
-  /** Members pass it on in good faith, as they do with the timer and the link. */
+  /** Whether members forward this content in good faith, as they do with the timer and the join link. */
   readonly isRelayed?: boolean
-  /** Called when a device that cannot know better accepts it. */
+  /** Called when a device accepts the forgery without being at fault, because it could not know of the revocation. */
   readonly onExcused?: () => void
 }
 
 interface Revocation {
   readonly atMs: number
-  /** A device that has been online for this long must know of it. */
+  /** The time online after which a device must know of the revocation. */
   readonly noticeMs: number
-  /** When the notice reached each device that has it. */
+  /** The time at which the notice of the revocation reached each device that has it, by device id. */
   readonly arrivals: Map<string, number>
-  /** The name of a lost device. */
+  /** The name that the device belonged to, if the revocation is of a lost device. */
   readonly name: string | undefined
-  /** When that name was last changed after the loss. */
+  /** The time at which the record of that name was last changed after the loss. */
   changedAtMs?: number
 }
 
-/** docs/messages.md, "Groups" and "A lost or stolen device". It is not imported, so that a change of the product fails here. */
+/**
+ * The time after a revocation in which messages are still shown, with a mark: docs/messages.md, "Groups" and "A lost or
+ * stolen device". The value is not imported from the client, so that a change there makes this check fail.
+ */
 const graceMs = 15 * minuteMs
-/** "It learns of it from your remaining device, or at its own check within six hours." Timers run late after a leap in time. */
+/**
+ * The time online after which a device must know of a lost device: "It learns of it from your remaining device, or at
+ * its own check within six hours." The extra hour is for timers, which fire late after a leap in simulated time.
+ */
 export const lossNoticeMs = 7 * hourMs
-/** A removal or a block is a message, and has as long to arrive as any other. */
+/**
+ * The time online after which a device must know of a removal or a block. The notice is a message, and has as long to
+ * arrive as any other.
+ */
 export const noticeMs = 1.5 * dayMs
-/** Prefixes the trace of a text that is shown with the mark `isAfterRemoval`. */
+/** The prefix for the trace of a message that is shown with the mark `isAfterRemoval`. */
 export const markedPrefix = 'marked '
 
 export class Rights {
@@ -68,16 +83,19 @@ export class Rights {
   readonly #predecessors = new Map<string, string>()
   readonly #everMembers = new Set<Subject>()
   readonly #revocations = new Map<Subject, Revocation>()
-  /** By trace. `judged` lists devices, because a row is saved again whenever it changes. */
+  /**
+   * The forgeries by trace. `judged` lists the devices that have been checked already, because a row is saved again
+   * whenever it changes.
+   */
   readonly #forgeries = new Map<string, Forgery & { readonly judged: Set<string> }>()
-  /** The number of forgeries that had to be refused. */
+  /** The number of forgeries sent, all of which devices had to refuse. */
   forged = 0
 
   constructor(fault: (fault: Fault) => void) {
     this.#fault = fault
   }
 
-  /** Returns the first of the groups that have automatically continued in each other. */
+  /** Returns the first group in the chain of automatic successors to which `group` belongs. */
   originOf(group: string): string {
     const predecessor = this.#predecessors.get(group)
     return predecessor === undefined ? group : this.originOf(predecessor)
@@ -106,7 +124,10 @@ export class Rights {
     this.#revocations.set(subject, { atMs, noticeMs: withinMs, arrivals: new Map(), name })
   }
 
-  /** "If you have changed your name again before a contact learns of it, that contact cannot tell when the device was lost." */
+  /**
+   * Records a change of a name's record, which extends the grace period for its lost devices: "If you have changed your
+   * name again before a contact learns of it, that contact cannot tell when the device was lost."
+   */
   changeName(name: string, atMs: number): void {
     for (const revocation of this.#revocations.values()) {
       if (revocation.name === name) revocation.changedAtMs = atMs
@@ -130,7 +151,10 @@ export class Rights {
     return new Set(subjects.filter((subject) => this.#endMs(subject, witness) !== undefined))
   }
 
-  /** @param known the revocations that the writer's device knew when it wrote the message */
+  /**
+   * Returns whether a name may read a message in a group.
+   * @param known The revocations that the sending device knew of when it sent the message.
+   */
   mayRead(group: string, name: string, known: ReadonlySet<Subject>): boolean {
     const subject = this.memberSubject(group, name)
     return this.#everMembers.has(subject) && !(known.has(subject) && this.isRevoked(subject))
@@ -144,12 +168,18 @@ export class Rights {
     this.forged += 1
   }
 
-  /** Records that somebody with the right now makes the change that a forger tried before. */
+  /**
+   * Stops treating a trace as forged, because a user with the right is making the same change that a forger tried
+   * earlier.
+   */
   allow(trace: string): void {
     this.#forgeries.delete(trace)
   }
 
-  /** Checks one trace of a row that a device has saved. */
+  /**
+   * Checks one trace of a row that a device has saved, and reports a fault if it comes from a forgery that the device
+   * had to refuse.
+   */
   observe(seen: string, witness: Witness): void {
     const isMarked = seen.startsWith(markedPrefix)
     const trace = isMarked ? seen.slice(markedPrefix.length) : seen
@@ -170,7 +200,10 @@ export class Rights {
     this.#fault({ kind: 'forgery accepted', sentence, about: `accepted ${description}` })
   }
 
-  /** Returns when a right ended for a device, or undefined if the right holds or the device cannot know yet. */
+  /**
+   * Returns the time at which a right ended from a device's point of view. Undefined if the right still holds, or the
+   * device cannot know yet that it has ended.
+   */
   #endMs(subject: Subject, { device, nowMs, onlineSinceMs }: Witness): number | undefined {
     const revocation = this.#revocations.get(subject)
     if (revocation === undefined) return undefined

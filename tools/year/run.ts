@@ -1,4 +1,4 @@
-/** Plays a year or a scenario, and prints what came of it. */
+/** Runs a simulated year or a single scenario, and prints the results. */
 import { join } from 'node:path'
 import process from 'node:process'
 import type { NodeOptions } from '../../node/compose.js'
@@ -15,12 +15,15 @@ import { playScenario } from './stage.js'
 import { buildTown } from './town.js'
 
 const faultsShown = 30
-/** Of one name; a bot can fill it while somebody is away. */
+/** The mailbox quota of each name. It is small enough for a bot to fill it while the user is offline. */
 const mailbox = { messagesPerName: 300, bytesPerName: 2 * 2 ** 20 }
 
 const tell = (line: string) => void process.stderr.write(`${line}\n`)
 
-/** @returns the exit code */
+/**
+ * Runs the simulation, or the scenario that the options select.
+ * @returns The exit code: 0 if no fault was found, and 1 otherwise.
+ */
 export async function runYear(
   options: YearOptions & { readonly seed: number },
   directory: string,
@@ -86,7 +89,7 @@ function withMailbox({ settings, ...others }: NodeOptions): NodeOptions {
   return { ...others, settings: { ...settings, mailboxes } }
 }
 
-/** On each store that was asked for, one after the other. */
+/** Runs a scenario on each requested storage backend in turn. Returns the exit code. */
 async function runScenario(
   name: ScenarioName,
   options: YearOptions,

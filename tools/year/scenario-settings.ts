@@ -1,4 +1,4 @@
-/** Names of the short stories of `scenarios.ts`, and what can be said of them. */
+/** The names of the scenarios in `scenarios.ts`, and their command-line options. */
 export const scenarioNames = [
   'fork',
   'sender-away',

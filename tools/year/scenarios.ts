@@ -1,4 +1,7 @@
-/** Short stories, each of one absence, with a clear end: what must be so when everybody is back. */
+/**
+ * Short scripted scenarios. In each, a user, device or node is offline for a time, and fixed expectations must hold
+ * afterwards.
+ */
 import { missedChange } from './missed-change.js'
 import type { ScenarioName } from './scenario-settings.js'
 import { minuteMs } from './simulated-time.js'
@@ -238,7 +241,7 @@ const lateMember: Scenario = {
     const members = await alice.do(
       async (one) => (await one.messenger()).conversation(key)?.members,
     )
-    // Whoever could not be added is not called a member.
+    // If Bob could not be added, he must not be listed as a member.
     const isTrue = texts.includes('welcome back') || members?.includes('bob') === false
     stage.expect('bob reads the group, or is none of its members', isTrue, { members, texts })
     for (const [device, text] of [
@@ -326,7 +329,8 @@ const left: Scenario = {
     for (const reader of [bob, carol]) {
       const texts = await reader.texts(key)
       const told = (await toldOf(alice, key, 'bye all'))[reader.name]
-      // Nobody can confirm it to her any more: `stored` says no more than she knows.
+      // Alice has left the group and gets no more receipts, so `stored` is truthful whether or not the message was
+      // read.
       const isTrue = told === 'stored' || texts.includes('bye all') === (told === 'delivered')
       stage.expect(`she knows whether ${reader.name} has read her`, isTrue, { told, texts })
     }

@@ -1,16 +1,19 @@
-/** Chance from a seed, in place of this process's own: the same seed gives the same draws. No secret may come from it. */
+/**
+ * Seeded randomness, which can also replace the random sources of this process, so that the same seed gives the same
+ * run. It must never be used for real secrets.
+ */
 import nodeCrypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
 
 export interface Chance {
-  /** A whole number from 0, lower than the bound. */
+  /** Returns a random integer from 0 up to, but not including, `bound`. */
   below(bound: number): number
-  /** True once in so many times. */
+  /** Returns true with a probability of 1 in `times`. */
   oneIn(times: number): boolean
   pick<Item>(items: readonly Item[]): Item | undefined
 }
 
-/** Mulberry32. */
+/** Returns a Mulberry32 generator of unsigned 32-bit integers. */
 function numbers(seed: number): () => number {
   let state = seed >>> 0
   return () => {
@@ -31,7 +34,10 @@ export function seededChance(seed: number): Chance {
   }
 }
 
-/** Whoever asks this process for random numbers or keys gets those of the seed. */
+/**
+ * Replaces the random sources of this process (`Math.random`, WebCrypto and `node:crypto`), so that random numbers and
+ * keys derive from the seed.
+ */
 export function replaceChance(seed: number): void {
   const next = numbers(seed)
   const fill = <View extends ArrayBufferView>(view: View): View => {
@@ -59,7 +65,10 @@ export function replaceChance(seed: number): void {
   syncBuiltinESMExports()
 }
 
-/** Of P-256, which is all that the product lets WebCrypto draw. */
+/**
+ * Derives a WebCrypto key pair from seeded bytes. It supports only P-256, the only kind of key that Rookery generates
+ * with WebCrypto.
+ */
 async function drawnKeyPair(
   secret: Uint8Array,
   asked: {

@@ -1,24 +1,30 @@
 /**
- * Time that passes only when it is told to. It takes the place of this process's clocks and timers, so that whole nodes and
- * clients live in it. Replace them before anything of the product is imported: some of it keeps what it finds.
+ * A simulated clock that advances only on request. It replaces the clocks and timers of this process, so that complete
+ * nodes and clients run on it. Install it before importing any of Rookery's modules, because some of them keep
+ * references to the clocks and timers that they find.
  */
 import { orderTurns } from './turns.js'
 
 export interface SimulatedTime {
-  /** Since the start, ms. */
+  /** The simulated time since the start, in milliseconds. */
   readonly elapsedMs: number
-  /** Timers that ran, and those that wait. */
+  /** The number of timers that have fired. `timers` is the number that are still queued. */
   readonly steps: number
   readonly timers: number
-  /** What a clock on the wall shows, ms: for how long a run takes. */
+  /** Returns the real time in milliseconds, for measuring how long a run takes. */
   wallMs(): number
-  /** Lets so much time pass, timer by timer. */
+  /** Advances the clock by `ms`, firing each timer at its due time. */
   pass(ms: number): Promise<void>
-  /** So much time passes at once, as for a machine that was asleep: each timer runs once, late. */
+  /**
+   * Advances the clock by `ms` in one jump, as for a machine that was asleep. Each timer that is due fires once, late.
+   */
   leap(ms: number): Promise<void>
-  /** Goes on until it is settled. @throws Error when that takes longer than `withinMs` */
+  /**
+   * Advances the clock until the promise settles, and returns its result.
+   * @throws Error if that takes longer than `withinMs` of simulated time, by default ten minutes.
+   */
   outcome<Value>(promise: Promise<Value>, withinMs?: number): Promise<Value>
-  /** Time stands still while this is under way: it waits for another thread, or a disk. */
+  /** Runs work that waits for another thread or a disk. The simulated clock stands still until it has finished. */
   awaiting<Value>(work: () => Promise<Value>): Promise<Value>
 }
 
@@ -35,7 +41,7 @@ export function simulateTime(): SimulatedTime {
   let elapsedMs = 0
   let steps = 0
   let made = 0
-  /** The next one is the last. */
+  /** The pending timers, sorted so that the next one to fire is last. */
   const queue: Timer[] = []
 
   class Timer {
@@ -114,7 +120,10 @@ export function simulateTime(): SimulatedTime {
   Date.now = () => startMs + Math.floor(elapsedMs)
   performance.now = () => elapsedMs
 
-  /** @returns false when there is none until then */
+  /**
+   * Fires the next timer that is due by `endMs`.
+   * @returns False if there is none.
+   */
   async function runNext(endMs: number): Promise<boolean> {
     await settle()
     while (queue.at(-1)?.isOff) queue.pop()

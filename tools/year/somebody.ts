@@ -1,13 +1,13 @@
-/** Whom something happens to, and for how long: drawn for `occasions.ts` and its like. */
+/** Helpers with which events pick their users and durations at random. */
 import type { Life } from './life.js'
 import type { Resident } from './resident.js'
 
-/** Somebody who is here, and has the device with the owner key at hand. */
+/** Picks a user who is not a stranger, and whose device with the owner key is open. */
 export function somebody({ chance, here }: Life): Resident | undefined {
   return chance.pick(here.filter((one) => one.first.isOpen && !one.isStranger))
 }
 
-/** Names that somebody could write to, without those given. */
+/** Returns the names of all users, except strangers and the given names. */
 export function others({ people }: Life, names: readonly string[]): string[] {
   return people.flatMap(({ name, isStranger }) =>
     names.includes(name) || isStranger ? [] : [name],

@@ -1,4 +1,7 @@
-/** Where short stories are played: a town, its people, and what must be so in the end. */
+/**
+ * Runs scripted scenarios. It gives each one a federation, a way to add users and advance time, and checks of its
+ * expectations.
+ */
 import type { Device, Store } from './device.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 import type { Town } from './town.js'
@@ -6,7 +9,7 @@ import type { Town } from './town.js'
 export interface Scenario {
   readonly describe: string
   readonly away: number
-  /** Nodes of its federation; 4 when absent. */
+  /** The number of nodes in the scenario's federation. The default is 4. */
   readonly members?: number
   run(stage: Stage): Promise<void>
 }
@@ -17,13 +20,19 @@ export interface Stage {
   /** Registers a name on a new device. */
   person(name: string): Promise<Device>
   days(count: number): Promise<void>
-  /** A minute passes timer by timer, and the rest in some steps: most of what nodes do in an hour is the same again. */
+  /**
+   * Advances the clock by about `count` hours. One minute passes timer by timer, and the rest in leaps, because most of
+   * what nodes do in an hour is repetition.
+   */
   hours(count: number): Promise<void>
-  /** @param what must be so */
+  /**
+   * Logs an expectation, and records a fault if it is not met.
+   * @param what A description of the expected state.
+   */
   expect(what: string, isSo: boolean, seen?: unknown): void
 }
 
-/** What the writer is told of a text, for each name. */
+/** Returns the delivery state that the sender sees for a message, by recipient name. */
 export async function toldOf(device: Device, conversation: string, text: string) {
   const all = await device.do((rookery) => rookery.history(conversation, { limit: 200 }))
   const one = all.find((message) => message.direction === 'out' && message.text === text)
@@ -63,7 +72,10 @@ export async function secondDevice(first: Device, { town }: Stage): Promise<Devi
   return device
 }
 
-/** @returns what is not as it must be */
+/**
+ * Runs a scenario.
+ * @returns The descriptions of the expectations that were not met.
+ */
 export async function playScenario(
   scenario: Scenario,
   { town, store, away }: { readonly town: Town; readonly store: Store; readonly away: number },

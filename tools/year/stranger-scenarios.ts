@@ -1,7 +1,10 @@
-/** Short stories of somebody who writes more than is kept of a stranger, and of an answer that all devices have to know. */
+/**
+ * Scenarios in which a stranger sends more than a recipient stores before accepting, or in which a decision to accept
+ * or block must reach all of a user's devices.
+ */
 import { back, type Scenario, secondDevice, toldOf } from './stage.js'
 
-/** More than the characters that are kept. */
+/** Messages that together exceed the number of characters that a client stores from a stranger. */
 const longTexts = Array.from({ length: 16 }, (_, i) => `text ${i + 1}\n`.padEnd(16_000, '.'))
 
 export const held: Scenario = {

@@ -1,10 +1,13 @@
-/** People and programs that write to somebody who does not know them, or does not want them. */
+/** Events in which users and bots send messages to a user who does not know them, or does not want their messages. */
 import type { Life, Occasion } from './life.js'
 import type { Resident } from './resident.js'
 import { hourMs, minuteMs } from './simulated-time.js'
 import { between, others, somebody } from './somebody.js'
 
-/** What is kept of a stranger are 500 texts with 200,000 characters: the last two write more. */
+/**
+ * The possible numbers and lengths of a stranger's messages. A client stores up to 500 messages and 200,000 characters
+ * from a stranger; the last two entries exceed that.
+ */
 const zeal = [
   { texts: 1, length: 0 },
   { texts: 4, length: 0 },
@@ -22,11 +25,13 @@ async function writeMany(
     await life.write(from, to, length)
     if (i % 20 === 0) await life.town.time.pass(minuteMs)
   }
-  // Whoever writes so much waits until it has left.
+  // After a large batch, the sender stays online until all of it has been sent.
   if (texts >= 20) await life.town.time.pass(15 * minuteMs)
 }
 
-/** What becomes of a stranger, and after how many days that is over. */
+/**
+ * The ways in which a user can respond to a stranger. Each returns the number of days until the response is complete.
+ */
 const answers: Readonly<
   Record<string, (life: Life, to: Resident, stranger: string) => Promise<number>>
 > = {
@@ -61,7 +66,7 @@ const answers: Readonly<
   ignored: async () => 0,
 }
 
-/** As soon as the person is at home. */
+/** Schedules a user's action for a later day. If the user is offline then, it is postponed until they are back. */
 function later(life: Life, days: number, to: Resident, work: () => Promise<unknown>): void {
   life.later(days, async () => {
     if (!to.isHere) later(life, 1, to, work)
@@ -87,7 +92,7 @@ export const strangers: readonly Occasion[] = [
       await life.town.time.pass(minuteMs)
       const days = await answer(life, to, person.name)
       life.later(3, () => life.write(person, to.name))
-      // A program that nobody uses costs time, and does not die.
+      // Take the stranger offline for good: an idle client would keep running and slow the simulation down.
       life.later(days + 10, async () => {
         person.awayUntilDay = Number.POSITIVE_INFINITY
       })
@@ -101,7 +106,7 @@ export const strangers: readonly Occasion[] = [
     async happen(life) {
       const person = somebody(life)
       const device = life.chance.pick(person?.open ?? [])
-      // A device that was added just now shows fewer.
+      // Ask the device itself for its contacts, because a device that was added recently has fewer.
       const contacts = await device?.do((one) => one.contacts.list())
       const names = others(life, [person?.name ?? ''])
       const known = contacts?.filter((one) => names.includes(one.name) && !one.isBlocked)

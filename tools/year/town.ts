@@ -1,4 +1,7 @@
-/** A federation in this process: real nodes on disk, an overlay and a mixnet in memory, and devices of people. */
+/**
+ * A federation inside this process, called the town: real nodes with data on disk, an in-memory overlay and mixnet, and
+ * the users' devices.
+ */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { IdentityStore } from '../../client/mixnet/carrier.js'
@@ -19,29 +22,32 @@ export interface Town {
   readonly network: MemoryNetwork
   readonly nodes: readonly TownNode[]
   readonly invite: string
-  /** A device that is not open yet. */
+  /** Creates a device for a name, without opening it. */
   device(name: string, store: Store): Device
 }
 
-/** A node that can be off, and whose clock can be wrong. */
+/** A node that can be stopped, and whose clock can be set wrong. */
 export interface TownNode {
   readonly number: number
   readonly isOn: boolean
-  /** When it was last stopped. */
+  /** The simulated time at which the node was last stopped. */
   stoppedAtMs: number
   readonly running: RunningNode | undefined
-  /** Hex. */
+  /** The node's public key, in hex. */
   readonly key: string
   readonly directory: string
-  /** How far its clock is ahead, ms. */
+  /** The offset of the node's clock in milliseconds, positive if the clock is ahead. */
   aheadMs: number
-  /** It never comes back. */
+  /** Whether the node is gone for good and will never be restarted. */
   isGone: boolean
   start(): Promise<void>
   stop(): Promise<void>
 }
 
-/** Nothing is lost here, and people do not hurry: what only costs time is done rarely. */
+/**
+ * The node settings of the simulation. No packets are lost and latency does not matter here, so periodic work, which
+ * only slows the run down, happens rarely.
+ */
 const settings: NodeSettings = {
   ...defaultSettings,
   requestsPerMinute: 60_000_000,
@@ -61,8 +67,9 @@ const settings: NodeSettings = {
 }
 
 /**
- * @param directory an empty one, which the caller removes
- * @param watch changes what a node is started with, by its number
+ * Founds a federation of `members` nodes and starts them.
+ * @param directory An empty directory for the data of nodes and devices. The caller removes it.
+ * @param adjustOptions Modifies the options with which a node is started, given the node's number.
  */
 export async function buildTown(
   directory: string,

@@ -1,4 +1,7 @@
-/** Describes what a saved row shows as short strings, by which the ledger recognises forged content that took effect (pure). */
+/**
+ * Converts the rows that devices save into short strings, called traces. The ledger uses them to recognise forged
+ * content that has taken effect. This module does no I/O.
+ */
 import type {
   Change,
   ConversationRow,
@@ -7,20 +10,20 @@ import type {
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { contactSubject, deviceSubject, markedPrefix, type Rights, type Witness } from './rights.js'
 
-/** Returns the first line of a text, which identifies it. */
+/** Returns the first line of a message's text, which identifies the message in the simulation. */
 export const headOf = (text: string): string => text.split('\n', 1)[0] ?? ''
 
-/** Begins every text and title that an attacker writes. */
+/** The prefix of every message and title that an attacker writes. */
 export const forgedPrefix = 'forged '
 
 export const trace = {
   text: (writer: string, text: string) => `text ${writer} ${headOf(text)}`,
   deletion: (writer: string, id: string) => `deletion ${writer} ${id}`,
   reaction: (name: string, id: string, atMs: number) => `reaction ${name} ${id} ${atMs}`,
-  /** A title, the text of a note, or a mixnet address. */
+  /** Returns the trace of a title, the text of a system message, or a mixnet address. */
   label: (text: string) => `label ${text}`,
   timer: (seconds: number, setAtMs: number) => `timer ${seconds} ${setAtMs}`,
-  /** The id of a link, a successor, a profile or a history transfer. */
+  /** Returns the trace for the id of a join link, a successor group, a profile or a history transfer. */
   id: (hex: string) => `id ${hex}`,
   removal: (group: string, by: string, name: string) => `removal ${by} ${name} ${group}`,
   roles: (group: string, admins: readonly string[], rights: readonly string[]) =>
@@ -30,7 +33,10 @@ export const trace = {
   joined: (owner: string, group: string) => `joined ${owner} ${group}`,
 } as const
 
-/** @param owner the name whose device has saved the row */
+/**
+ * Returns the traces of a saved row.
+ * @param owner The name whose device saved the row.
+ */
 export function tracesOf(change: Change, owner: string): string[] {
   if (!('put' in change)) return []
   switch (change.table) {
@@ -86,7 +92,10 @@ function conversationTraces(row: ConversationRow, owner: string): string[] {
   ]
 }
 
-/** Reports one transaction of a device to the ledger: first what the device has learned, and then what it shows. */
+/**
+ * Reports one transaction of a device to the ledger: first the revocations that the device has learned of, and then the
+ * content that it has stored.
+ */
 export function observeChanges(
   rights: Rights,
   changes: readonly Change[],

@@ -1,23 +1,30 @@
 /**
- * What other threads give, and what this process does in a later turn of its event loop: one thing at a time, in the order in which
- * it was asked for. So a busy machine changes nothing, and the same seed gives the same year.
+ * Makes asynchronous work deterministic. Results from other threads, and callbacks for later turns of the event loop,
+ * are delivered one at a time in the order in which they were requested. The load on the machine therefore changes
+ * nothing, and the same seed gives the same run.
  */
 import nodeCrypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
 
 export interface Turns {
-  /** Resolves when nothing more goes on by itself. */
+  /** Resolves when no asynchronous work is left, so that only a timer can cause further activity. */
   settle(): Promise<void>
-  /** Nothing is settled until this is done: it waits for something outside. */
+  /**
+   * Runs work that waits for something outside the queue, such as a disk. The scheduler does not count as idle until it
+   * has finished.
+   */
   during<Value>(work: () => Promise<Value>): Promise<Value>
 }
 
 type Turn = () => void | Promise<void>
 
-/** After so many turns without work, nothing goes on but by a timer: closing a socket takes one or two. */
+/**
+ * The number of event loop turns without work after which only a timer can cause further activity. Closing a socket
+ * takes one or two turns.
+ */
 const quietTurns = 3
 
-/** Takes the place of `setImmediate`, WebCrypto and `scrypt`. */
+/** Replaces `setImmediate`, WebCrypto and `scrypt` with versions that complete in a deterministic order. */
 export function orderTurns(): Turns {
   const { setImmediate: inNextTurn } = globalThis
   const queue: Turn[] = []
@@ -27,7 +34,7 @@ export function orderTurns(): Turns {
   async function run(): Promise<void> {
     await queue.shift()?.()
     isUnderway = queue.length > 0
-    // Whatever was waiting for this goes on before the next one.
+    // Yield to the event loop, so that all continuations of this task run before the next task starts.
     if (isUnderway) inNextTurn(run)
   }
 
@@ -38,7 +45,10 @@ export function orderTurns(): Turns {
     inNextTurn(run)
   }
 
-  /** @param asked is under way already, beside others */
+  /**
+   * Returns a promise that settles like `pending`, but only when its turn in the queue comes.
+   * @param pending An operation that has already started, and may run concurrently with others.
+   */
   function inOrder<Value>(asked: Promise<Value>): Promise<Value> {
     return new Promise((resolve, reject) => {
       asked.catch(() => undefined)

@@ -1,4 +1,7 @@
-/** Overlays of several nodes in one process: what one says, the others hear a moment later. */
+/**
+ * An in-memory overlay network for several nodes in one process. A message that one node sends reaches the others in a
+ * later turn of the event loop.
+ */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { OpenOverlay, OverlayOptions } from '../../cluster/overlay/options.js'
 import { RelayError } from '../../cluster/overlay/relay-streams.js'
@@ -14,11 +17,14 @@ interface Joined {
 
 export interface Wire {
   open(options: OverlayOptions): Promise<OpenOverlay>
-  /** Cuts the network into parts; nodes that are in none can reach each other. */
+  /** Splits the network into the given partitions. Nodes that are in none of them can still reach each other. */
   partition(...parts: readonly (readonly NodeId[])[]): void
 }
 
-/** A network in this process. Messages arrive in order, each in a turn of its own, and nothing is lost. */
+/**
+ * Creates an in-memory overlay network. Messages arrive in order, each in its own turn of the event loop, and none are
+ * lost.
+ */
 export function createWire(): Wire {
   const nodes = new Map<NodeId, Joined>()
   let parts: readonly (readonly NodeId[])[] = []
