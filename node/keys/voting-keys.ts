@@ -1,6 +1,6 @@
 /**
  * Stores this node's voting keys in one file per epoch, so that each can be erased with its epoch
- * (docs/protocol/epochs.md, "CLOSE"). The files are next to the store, never in it. No snapshot or export contains
+ * (docs/protocol/epochs.md, "Epoch close"). The files are next to the store, never in it. No snapshot or export contains
  * them, and a manual copy of the data directory for a backup must leave out `voting-*.key`.
  *
  * Erasing a key unlinks its file and syncs the directory. The bytes are not overwritten first: flash translation

@@ -1,4 +1,4 @@
-/** Reads what a nym-node reports about itself over HTTP. See docs/protocol/nym.md, "What nym-nodes tell". */
+/** Reads what a nym-node reports about itself over HTTP. See docs/protocol/nym.md, "HTTP API of a nym-node". */
 import { connect, isIP } from 'node:net'
 import { base58 } from '@scure/base'
 import { fetchReason } from '../../client/mixnet/fetch-reason.js'

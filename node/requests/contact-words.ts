@@ -1,6 +1,6 @@
 /**
  * Handles ContactWords, with which a device uploads its name's contact tokens, so that contacts' messages get their
- * reserved space. See docs/protocol/messages.md, "Room for contacts".
+ * reserved space. See docs/protocol/messages.md, "Contact tokens".
  *
  * Refusals: `no-session`, `not-ready`, `not-home`, `busy`.
  */

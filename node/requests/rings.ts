@@ -1,6 +1,6 @@
 /**
  * Handles RingKey, LeavePushAddress and LeaveRingNumber, which set up push notifications ("rings" on the wire). See
- * docs/protocol/messages.md, "Rings".
+ * docs/protocol/messages.md, "Push notifications".
  *
  * Limits: see push/settings.ts.
  *

@@ -1,6 +1,6 @@
 /**
  * Handles Send, which sends a message to a name, and Status, which asks for its delivery state. See
- * docs/protocol/messages.md, "The way of a message".
+ * docs/protocol/messages.md, "Path of a message".
  *
  * Limits: `mailboxes.recipientMessagesPerSecond` to one name from all senders together, `mailboxes.statesPerMinute` for
  * one sender, and the quotas of the mailboxes (mailboxes/settings.ts) and the outbox (relay/outbox.ts).

@@ -1,7 +1,7 @@
 /**
  * The epoch close (CLOSE): a member's final statement in an epoch. It commits to the member's certificates and locks,
  * which are its content. On the wire an epoch close is called `closing`, and its content `cover`. See
- * docs/protocol/epochs.md, "CLOSE".
+ * docs/protocol/epochs.md, "Epoch close".
  */
 import { bytesToHex, compareBytes, equalBytes } from '../basics/bytes.js'
 import { decodeExact, encode, expectInteger, expectLength, expectPresent } from '../codec.js'

@@ -1,7 +1,7 @@
 /**
  * Contact tokens, by which home nodes recognise envelopes from a name's contacts. The sender derives each message id
  * from the token, so older nodes and relays see nothing new. On the wire and on disk a token is called a `word`. See
- * docs/protocol/messages.md, "Room for contacts".
+ * docs/protocol/messages.md, "Contact tokens".
  */
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'

@@ -1,7 +1,7 @@
 /**
  * Requests for Web Push notifications, which wake a page that the browser has suspended. The page stores its push
  * address at one node, the push relay, and gives its home nodes only a push token. On the wire a notification is called
- * a `ring`, and the push token a `number`. See docs/protocol/messages.md, "Rings".
+ * a `ring`, and the push token a `number`. See docs/protocol/messages.md, "Push notifications".
  */
 import { decodeExact, encode, expectLength, expectLine, expectTime } from '../codec.js'
 import {

@@ -1,4 +1,4 @@
-/** The ways in which a liar falsifies its own CLOSE. See docs/protocol/epochs.md, "CLOSE". */
+/** The ways in which a liar falsifies its own CLOSE. See docs/protocol/epochs.md, "Epoch close". */
 import { sha256 } from '@noble/hashes/sha2.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { compareBytes, uint32Bytes } from '../../proto/basics/bytes.js'

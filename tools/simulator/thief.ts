@@ -1,4 +1,4 @@
-/** Steals every voting key that a node keeps for longer than docs/protocol/epochs.md, "CLOSE", allows. */
+/** Steals every voting key that a node keeps for longer than docs/protocol/epochs.md, "Epoch close", allows. */
 import type { MemberNode, Stage } from './stage.js'
 
 /** The time within which a node must have erased the key after a CLOSE or a restart. */

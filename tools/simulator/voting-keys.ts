@@ -1,4 +1,4 @@
-/** One member's voting keys, including which of them a thief would find. See docs/protocol/epochs.md, "CLOSE". */
+/** One member's voting keys, including which of them a thief would find. See docs/protocol/epochs.md, "Epoch close". */
 import type { VotingKeys } from '../../cluster/ports.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { nodeSigner } from './signatures.js'

@@ -472,7 +472,7 @@ export class Life {
 
   /**
    * Returns the devices of a reader who has never joined a group whose admins are all away. docs/messages.md, "Admins": "Only an
-   * admin's program repeats an invitation that has expired after 14 days."
+   * admin's client repeats an invitation that has expired after 14 days."
    */
   #awaitingAdmin({ conversation }: Written, reader: Resident | undefined): string[] {
     const admins = this.#admins.get(conversation)

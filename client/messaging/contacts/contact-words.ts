@@ -3,7 +3,7 @@
  * token at our home nodes and attach it to our messages. A contact's token goes into the ids of our envelopes to that
  * contact.
  *
- * `word` is the wire and stored name of a token. See docs/protocol/messages.md, "Room for contacts".
+ * `word` is the wire and stored name of a token. See docs/protocol/messages.md, "Contact tokens".
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { contactWordBytes, messageIdBytes } from '../../../proto/limits.js'

@@ -1,6 +1,6 @@
 /**
  * Registers this browser's Web Push address at a push relay: a node that does not learn our name. Our home nodes get
- * only a push token, which they send to that relay. See docs/protocol/messages.md, "Rings" (the wire name of push
+ * only a push token, which they send to that relay. See docs/protocol/messages.md, "Push notifications" (the wire name of push
  * notifications).
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'

@@ -1,4 +1,4 @@
-/** The HTTP API through which a nym-node describes itself. See docs/protocol/nym.md, "What nym-nodes tell". */
+/** The HTTP API through which a nym-node describes itself. See docs/protocol/nym.md, "HTTP API of a nym-node". */
 import { base58 } from '@scure/base'
 import type { Epoch } from '../../../proto/nym-api/epochs.js'
 import type { GuardLimits } from '../network/connection-guard.js'
