@@ -7,9 +7,9 @@ import { bytesToHex } from '../proto/basics/bytes.js'
 import { manifestOf } from '../proto/members/manifest.js'
 import type { Certificate } from '../proto/names/certificate.js'
 import type { EpochChange } from './epochs/epoch-change.js'
-import type { DriverParts, WrittenCertificate } from './ports.js'
+import type { DriverDeps, WrittenCertificate } from './ports.js'
 import { proposerOf } from './rules/proposer.js'
-import type { Decided, Slot } from './rules/slot.js'
+import type { SlotDecision, Slot } from './rules/slot.js'
 import type { OpenSlots } from './slots/open-slots.js'
 import type { SlotMessages } from './slots/slot-messages.js'
 import type { VoteRecipients } from './slots/vote-recipients.js'
@@ -19,8 +19,8 @@ import type { OwnMembership } from './state/own-membership.js'
 import type { Turn } from './state/turn.js'
 import type { Reconciler } from './sync/reconciler.js'
 
-export interface DecisionEffectsParts {
-  readonly driver: Pick<DriverParts, 'overlay' | 'onCertified'>
+export interface DecisionEffectsDeps {
+  readonly driver: Pick<DriverDeps, 'overlay' | 'onCertified'>
   readonly membership: OwnMembership
   readonly openSlots: OpenSlots
   readonly slotMessages: SlotMessages
@@ -31,14 +31,14 @@ export interface DecisionEffectsParts {
 }
 
 export class DecisionEffects {
-  readonly #parts: DecisionEffectsParts
+  readonly #deps: DecisionEffectsDeps
 
-  constructor(parts: DecisionEffectsParts) {
-    this.#parts = parts
+  constructor(deps: DecisionEffectsDeps) {
+    this.#deps = deps
   }
 
   /** Handles a decision that the consensus rules reached for one of this node's open slots. */
-  onDecided(slot: Slot, { claim, round, precommits }: Decided, turn: Turn): void {
+  onDecided(slot: Slot, { claim, round, precommits }: SlotDecision, turn: Turn): void {
     if (claim.kind === 'manifest') {
       const { manifest, approvals } = claim
       turn.manifest = { manifest, approvals, round, precommits }
@@ -47,7 +47,7 @@ export class DecisionEffects {
     const { registration } = claim
     const certificate: Certificate = { registration, epoch: slot.epoch, round, precommits }
     const stored = { certificate, storedAtMs: turn.nowMs }
-    const isUnannounced = this.#parts.voteRecipients.decided(slot.key)
+    const isUnannounced = this.#deps.voteRecipients.decided(slot.key)
     this.certify(stored, turn)
     this.#announce(slot, stored, isUnannounced, turn)
   }
@@ -59,7 +59,7 @@ export class DecisionEffects {
    * If the slot was never broadcast, its coordinator publishes the certificate and also sends it to each member.
    */
   #announce(slot: Slot, stored: WrittenCertificate, isUnannounced: boolean, turn: Turn): void {
-    const { membership, driver } = this.#parts
+    const { membership, driver } = this.#deps
     const { members } = manifestOf(membership.chain, slot.epoch)
     const announcer = proposerOf(slot.slot, stored.certificate.round, members.length)
     if (isUnannounced || membership.nodeOf(announcer, slot.epoch) === membership.nodeId) {
@@ -77,7 +77,7 @@ export class DecisionEffects {
    */
   certify(stored: WrittenCertificate, turn: Turn): void {
     const { openSlots, slotMessages, voteRecipients, waitingOwners, epochChange, reconciler } =
-      this.#parts
+      this.#deps
     const { certificate } = stored
     const { slot, id } = certificate.registration
     const key = bytesToHex(slot)
@@ -86,7 +86,7 @@ export class DecisionEffects {
     openSlots.remove(key)
     voteRecipients.decided(key)
     reconciler.onCertified(slot, turn)
-    const { onCertified } = this.#parts.driver
+    const { onCertified } = this.#deps.driver
     if (onCertified !== undefined) turn.afterDurable.push(() => onCertified(certificate))
     waitingOwners.answer(key, turn, (waiter) => ({
       outcome: waiter.value === value ? 'certified' : 'taken',

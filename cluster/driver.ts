@@ -4,70 +4,70 @@
  * See CONTRIBUTING.md, "One registration, from the command line to disk".
  */
 import { bytesToHex } from '../proto/basics/bytes.js'
-import { RefusedError, refusedBy } from '../proto/errors.js'
+import { RefusedError, catchRefusal } from '../proto/errors.js'
 import type { ManifestChain } from '../proto/members/manifest.js'
 import type { Voucher } from '../proto/members/voucher.js'
-import { type Input, InputQueue, type Once } from './input-queue.js'
+import { type DriverInput, InputQueue, type SingletonInput } from './input-queue.js'
 import { Member } from './member.js'
 import type { PeerMessage } from './messages.js'
 import type {
-  Answer,
+  ClaimOutcome,
   Driver,
-  DriverParts,
+  DriverDeps,
   DriverStatus,
   EpochWork,
-  Known,
+  NameLookupResult,
   NameContest,
   NodeId,
   VotingKeys,
   Writes,
 } from './ports.js'
-import type { Hex, Timer, ValidClaim } from './rules/slot.js'
-import { type CachedSignatures, cachedSignatures } from './signature-cache.js'
+import type { Hex, RoundTimer, ValidClaim } from './rules/slot.js'
+import { type CachedSignatures, withSignatureCache } from './signature-cache.js'
 import { Turn } from './state/turn.js'
 
 /**
  * The longest wait before an unanswered sync request is repeated. If the reconciliation interval is short, a fraction
  * of that interval is used instead.
  */
-const answerMsMax = 2_000
-const answersOfInterval = 4
+const syncRetryMsMax = 2_000
+const syncRetriesPerInterval = 4
 
 /** Creates a driver and starts it immediately. The store must contain at least the genesis manifest. */
-export function createDriver(parts: DriverParts): Driver {
-  return new Loop(parts)
+export function createDriver(deps: DriverDeps): Driver {
+  return new DriverLoop(deps)
 }
 
-class Loop implements Driver {
-  readonly #parts: DriverParts
+class DriverLoop implements Driver {
+  readonly #deps: DriverDeps
   readonly #member: Member
   readonly #queue: InputQueue
   /**
    * The callbacks of owners that still wait for an answer, whether their claim is in the queue, in a turn or in a slot.
    */
-  readonly #unanswered = new Set<(answer: Answer) => void>()
+  readonly #unanswered = new Set<(answer: ClaimOutcome) => void>()
   #scheduled = false
   #committing = false
   /** The slots whose certificates are being written and are not yet on disk. */
-  readonly #undurable = new Set<Hex>()
+  readonly #slotsBeingWritten = new Set<Hex>()
   #stopped: { readonly fault: unknown } | undefined
   #closing: (() => void) | undefined
   /** The kinds of singleton input that are scheduled on a timer or already queued. Each is pending at most once. */
-  readonly #expected = new Set<Once>()
+  readonly #pendingSingletons = new Set<SingletonInput>()
   readonly #timers = new Set<() => void>()
 
-  constructor(parts: DriverParts) {
-    const signatures = cachedSignatures(parts.signatures)
-    this.#parts = { ...parts, signatures, keys: remembered(parts.keys, signatures) }
-    this.#member = new Member(this.#parts, chainOf(parts))
+  constructor(deps: DriverDeps) {
+    const signatures = withSignatureCache(deps.signatures)
+    this.#deps = { ...deps, signatures, keys: withCachedSignatures(deps.keys, signatures) }
+    this.#member = new Member(this.#deps, loadChain(deps))
     const { membership } = this.#member
     this.#queue = new InputQueue({
-      queueMax: parts.settings.queueMax,
+      queueMax: deps.settings.queueMax,
       wasMemberLately: (node) => membership.wasMemberLately(node),
     })
     this.#enqueue({ kind: 'start' })
-    this.#every(parts.settings.resendMs, () => this.#enqueue({ kind: 'tick' }))
-    this.#every(parts.settings.reconcileMs, () => this.#enqueue({ kind: 'reconcile' }))
+    this.#every(deps.settings.resendMs, () => this.#enqueue({ kind: 'tick' }))
+    this.#every(deps.settings.reconcileMs, () => this.#enqueue({ kind: 'reconcile' }))
   }
 
   get chain(): ManifestChain {
@@ -94,7 +94,7 @@ class Loop implements Driver {
       get vouchers() {
         return member.vouchers
       },
-      ...this.#member.syncStatus(this.#parts.timers.now()),
+      ...this.#member.syncStatus(this.#deps.timers.now()),
     }
   }
 
@@ -102,22 +102,22 @@ class Loop implements Driver {
     return this.#member.openSlots.contests(countMax)
   }
 
-  look(name: string): Known {
+  look(name: string): NameLookupResult {
     const known = this.#member.look(name)
     if (known.kind !== 'certificate') return known
     const { slot, id } = known.certificate.registration
     // A certificate that is still being written is reported as pending, because our own vote in it is not yet on disk.
-    return this.#undurable.has(bytesToHex(slot))
+    return this.#slotsBeingWritten.has(bytesToHex(slot))
       ? { kind: 'pending', value: id, epoch: known.epoch }
       : known
   }
 
-  submit(claim: ValidClaim, answer: (answer: Answer) => void, voucher?: Voucher | undefined): void {
+  submit(claim: ValidClaim, answer: (answer: ClaimOutcome) => void, voucher?: Voucher | undefined): void {
     if (this.#stopped !== undefined) {
       answer({ outcome: 'faulted', fault: this.#stopped.fault })
     } else if (this.#closing !== undefined) {
-      answer({ outcome: 'refused', refusal: stopping() })
-    } else if (!this.#queue.takesClaims) {
+      answer({ outcome: 'refused', refusal: stoppingError() })
+    } else if (!this.#queue.hasSpaceForClaim) {
       const refusal = new RefusedError(
         'busy',
         'Too many registrations are waiting. Try again in a moment.',
@@ -125,7 +125,7 @@ class Loop implements Driver {
       )
       answer({ outcome: 'refused', refusal })
     } else {
-      const once = (given: Answer) => {
+      const once = (given: ClaimOutcome) => {
         if (this.#unanswered.delete(once)) answer(given)
       }
       this.#unanswered.add(once)
@@ -139,25 +139,25 @@ class Loop implements Driver {
    */
   receive(from: NodeId, message: PeerMessage): 'ignore' | undefined {
     if (this.#closing !== undefined || this.#stopped !== undefined) return 'ignore'
-    const isMany = message.kind === 'certificates'
-    if (isMany && !this.#member.expectsCertificates(from)) return 'ignore'
-    const sharers = this.#queue.reserve(from, message)
-    if (sharers === undefined) return 'ignore'
-    const { verification } = this.#parts
-    if (!isMany || verification === undefined) {
-      this.#enqueue({ kind: 'message', from, sharers, message })
+    const isCertificateList = message.kind === 'certificates'
+    if (isCertificateList && !this.#member.expectsCertificates(from)) return 'ignore'
+    const quotaKeys = this.#queue.reserve(from, message)
+    if (quotaKeys === undefined) return 'ignore'
+    const { verification } = this.#deps
+    if (!isCertificateList || verification === undefined) {
+      this.#enqueue({ kind: 'message', from, sharers: quotaKeys, message })
       return undefined
     }
-    verification.open(message.certificates, this.chain, (holds) => {
+    verification.open(message.certificates, this.chain, (verdicts) => {
       if (this.#closing !== undefined) return
-      this.#enqueue({ kind: 'message', from, sharers, message, holds })
+      this.#enqueue({ kind: 'message', from, sharers: quotaKeys, message, holds: verdicts })
     })
     return undefined
   }
 
   connected(peer: NodeId): void {
     if (this.#closing !== undefined) return
-    if (!this.#queue.awaits(peer)) this.#enqueue({ kind: 'connected', peer })
+    if (!this.#queue.hasConnectedInput(peer)) this.#enqueue({ kind: 'connected', peer })
   }
 
   askStoredTimes(slot: Uint8Array): void {
@@ -180,7 +180,7 @@ class Loop implements Driver {
       this.#closing = () => undefined
       this.#cancelTimers()
       // The refused claims stay on disk. Other members decide them, or this one does after its next start.
-      const refusal = stopping()
+      const refusal = stoppingError()
       for (const answer of [...this.#unanswered]) answer({ outcome: 'refused', refusal })
       idle()
     }
@@ -191,7 +191,7 @@ class Loop implements Driver {
 
   // ---------------------------------------------------------------- the loop
 
-  #enqueue(input: Input): void {
+  #enqueue(input: DriverInput): void {
     if (this.#stopped !== undefined) return
     this.#queue.add(input)
     this.#schedule()
@@ -200,51 +200,51 @@ class Loop implements Driver {
   #schedule(): void {
     if (this.#scheduled || this.#committing) return
     this.#scheduled = true
-    this.#parts.timers.defer(() => this.#run())
+    this.#deps.timers.defer(() => this.#run())
   }
 
   #run(): void {
     this.#scheduled = false
-    if (!this.#committing) this.#try(() => this.#turn())
+    if (!this.#committing) this.#runGuarded(() => this.#runTurn())
   }
 
-  #try(act: () => void): void {
+  #runGuarded(act: () => void): void {
     if (this.#stopped !== undefined) return
     try {
       act()
     } catch (fault) {
-      this.#fault(fault)
+      this.#reportFault(fault)
     }
   }
 
-  #turn(): void {
-    const turn = new Turn(this.#parts.timers.now())
+  #runTurn(): void {
+    const turn = new Turn(this.#deps.timers.now())
     this.#queue.takeTurn((input) => {
       // A refusal means that the input was invalid. It has changed no state, so the turn continues.
-      refusedBy(() => this.#dispatch(input, turn))
+      catchRefusal(() => this.#dispatch(input, turn))
       // A new manifest ends the turn, so that the remaining inputs are handled in the new epoch.
       return turn.manifest !== undefined
     })
     this.#member.finish(turn)
-    const early = this.#parts.planted === 'vote-before-durable'
+    const early = this.#deps.planted === 'vote-before-durable'
     if (early) this.#send(turn.sends.splice(0))
-    const writes = turn.writes(() => this.#member.numbers.takeRisen())
+    const writes = turn.writes(() => this.#member.numbers.takeUnsaved())
     if (writes === undefined) {
       this.#afterDurable(turn)
       return
     }
     this.#committing = true
     for (const { certificate } of writes.certificates) {
-      this.#undurable.add(bytesToHex(certificate.registration.slot))
+      this.#slotsBeingWritten.add(bytesToHex(certificate.registration.slot))
     }
     if (!this.#sendClaims(turn)) this.#commit(turn, writes)
-    else this.#parts.timers.defer(() => this.#try(() => this.#commit(turn, writes)))
+    else this.#deps.timers.defer(() => this.#runGuarded(() => this.#commit(turn, writes)))
   }
 
   #commit(turn: Turn, writes: Writes): void {
-    this.#parts.store.commit(writes, () => {
+    this.#deps.store.commit(writes, () => {
       this.#committing = false
-      this.#undurable.clear()
+      this.#slotsBeingWritten.clear()
       if (this.#stopped === undefined) this.#afterDurable(turn)
     })
   }
@@ -255,19 +255,19 @@ class Loop implements Driver {
    */
   #sendClaims(turn: Turn): boolean {
     const claims = turn.sends.filter(({ message }) => message.kind === 'claim')
-    if (claims.length === 0 || this.#parts.overlay.peers().length === 0) return false
+    if (claims.length === 0 || this.#deps.overlay.peers().length === 0) return false
     turn.sends = turn.sends.filter(({ message }) => message.kind !== 'claim')
     this.#send(claims)
     return true
   }
 
-  #dispatch(input: Input, turn: Turn): void {
+  #dispatch(input: DriverInput, turn: Turn): void {
     switch (input.kind) {
       case 'start':
         this.#member.start(turn)
         return
       case 'tick':
-        this.#member.sendAgain(turn)
+        this.#member.resend(turn)
         return
       case 'submit':
         this.#member.submit(input.claim, input.answer, input.voucher, turn)
@@ -285,19 +285,19 @@ class Loop implements Driver {
         this.#member.askStoredTimes(input.slot, turn)
         return
       case 'reconcile':
-        this.#member.reconcileAll(turn, this.#parts.overlay.peers())
+        this.#member.reconcileAll(turn, this.#deps.overlay.peers())
         return
       case 'interval':
-        this.#expected.delete('interval')
+        this.#pendingSingletons.delete('interval')
         this.#member.onInterval(turn)
         return
       case 'work':
-        this.#expected.delete('work')
-        this.#member.goOn(turn)
+        this.#pendingSingletons.delete('work')
+        this.#member.resumeWork(turn)
         return
       case 'recheck':
-        this.#expected.delete('recheck')
-        this.#member.recheck(turn, this.#answerMs)
+        this.#pendingSingletons.delete('recheck')
+        this.#member.recheck(turn, this.#syncRetryMs)
         return
     }
   }
@@ -309,17 +309,17 @@ class Loop implements Driver {
       const isUrgent = ({ message }: Turn['sends'][number]) => message.kind !== 'certificate'
       this.#send(turn.sends.filter(isUrgent))
       for (const { key, statement } of turn.timers) this.#startTimer(key, statement)
-      if (turn.hasAsked) this.#expect('recheck', this.#answerMs)
+      if (turn.needsRecheck) this.#scheduleOnce('recheck', this.#syncRetryMs)
       for (const run of turn.afterDurable) run()
       this.#send(turn.sends.filter((one) => !isUrgent(one)))
-      if (this.#member.countsIntervals) {
-        this.#expect('interval', this.#parts.settings.firstQuorumMs / 2)
+      if (this.#member.needsIntervalTimer) {
+        this.#scheduleOnce('interval', this.#deps.settings.firstQuorumMs / 2)
       }
     } catch (fault) {
-      this.#fault(fault)
+      this.#reportFault(fault)
       return
     }
-    this.#goOnWithWork()
+    this.#queuePendingWork()
     if (this.#queue.size > 0) this.#schedule()
     else this.#closing?.()
   }
@@ -328,9 +328,9 @@ class Loop implements Driver {
    * Queues the next slice of epoch-change work behind the inputs that already wait. A closing driver abandons the work,
    * which begins again after the next start.
    */
-  #goOnWithWork(): void {
-    if (!this.#member.hasWork || this.#expected.has('work') || this.#closing !== undefined) return
-    this.#expected.add('work')
+  #queuePendingWork(): void {
+    if (!this.#member.hasWork || this.#pendingSingletons.has('work') || this.#closing !== undefined) return
+    this.#pendingSingletons.add('work')
     this.#queue.add({ kind: 'work' })
   }
 
@@ -345,20 +345,20 @@ class Loop implements Driver {
   }
 
   #sendOne(to: NodeId | undefined, message: PeerMessage): void {
-    const { overlay } = this.#parts
+    const { overlay } = this.#deps
     if (to === undefined) overlay.broadcast(message)
     else overlay.send(to, message)
   }
 
   // ---------------------------------------------------------------- timers
 
-  #startTimer(key: Hex, timer: Timer): void {
-    if (this.#closing !== undefined || !this.#member.openSlots.awaits(key, timer)) return
+  #startTimer(key: Hex, timer: RoundTimer): void {
+    if (this.#closing !== undefined || !this.#member.openSlots.isTimerCurrent(key, timer)) return
     this.#after(timer.afterMs, () => this.#enqueue({ kind: 'timer', key, timer }))
   }
 
   #after(ms: number, run: () => void): void {
-    const cancel = this.#parts.timers.after(ms, () => {
+    const cancel = this.#deps.timers.after(ms, () => {
       this.#timers.delete(cancel)
       run()
     })
@@ -377,39 +377,39 @@ class Loop implements Driver {
     this.#timers.clear()
   }
 
-  #expect(kind: Once, ms: number): void {
-    if (this.#expected.has(kind) || this.#closing !== undefined) return
-    this.#expected.add(kind)
+  #scheduleOnce(kind: SingletonInput, ms: number): void {
+    if (this.#pendingSingletons.has(kind) || this.#closing !== undefined) return
+    this.#pendingSingletons.add(kind)
     this.#after(ms, () => this.#enqueue({ kind }))
   }
 
-  get #answerMs(): number {
-    return Math.min(answerMsMax, this.#parts.settings.reconcileMs / answersOfInterval)
+  get #syncRetryMs(): number {
+    return Math.min(syncRetryMsMax, this.#deps.settings.reconcileMs / syncRetriesPerInterval)
   }
 
-  #fault(fault: unknown): void {
+  #reportFault(fault: unknown): void {
     this.fail(fault)
-    this.#parts.onFault(fault)
+    this.#deps.onFault(fault)
   }
 }
 
-function stopping(): RefusedError {
+function stoppingError(): RefusedError {
   return new RefusedError('stopping-down', 'The node is stopping.', 5_000)
 }
 
 /** Wraps the voting keys so that the signatures they make are cached as valid and never verified by this node. */
-function remembered(keys: VotingKeys, signatures: CachedSignatures): VotingKeys {
+function withCachedSignatures(keys: VotingKeys, signatures: CachedSignatures): VotingKeys {
   return {
     signer(epoch) {
       const signer = keys.signer(epoch)
-      return signer && signatures.signing(signer)
+      return signer && signatures.wrapSigner(signer)
     },
     erase: (epoch) => keys.erase(epoch),
   }
 }
 
 /** Loads the manifest chain without verifying it, since it was verified before it was stored. */
-function chainOf({ store }: DriverParts): ManifestChain {
+function loadChain({ store }: DriverDeps): ManifestChain {
   const [genesis, ...later] = store.manifests()
   if (genesis === undefined) throw new RangeError('A driver starts from a store with a genesis')
   return [genesis, ...later]

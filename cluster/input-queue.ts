@@ -5,8 +5,8 @@
 import { wantedSlotsMax } from '../proto/limits.js'
 import type { Voucher } from '../proto/members/voucher.js'
 import type { PeerMessage } from './messages.js'
-import type { Answer, NodeId } from './ports.js'
-import type { Hex, Timer, ValidClaim } from './rules/slot.js'
+import type { ClaimOutcome, NodeId } from './ports.js'
+import type { Hex, RoundTimer, ValidClaim } from './rules/slot.js'
 
 /**
  * The inputs of which at most one each is pending at a time.
@@ -14,66 +14,66 @@ import type { Hex, Timer, ValidClaim } from './rules/slot.js'
  * - `interval`: broadcast the slots that their first quorum has not decided.
  * - `work`: resume a task that spans several turns.
  */
-export type Once = 'recheck' | 'interval' | 'work'
+export type SingletonInput = 'recheck' | 'interval' | 'work'
 
-export type Input =
-  | { readonly kind: 'start' | 'tick' | 'reconcile' | Once }
+export type DriverInput =
+  | { readonly kind: 'start' | 'tick' | 'reconcile' | SingletonInput }
   | {
       readonly kind: 'submit'
       readonly claim: ValidClaim
-      readonly answer: (answer: Answer) => void
+      readonly answer: (answer: ClaimOutcome) => void
       readonly voucher: Voucher | undefined
     }
   | {
       readonly kind: 'message'
       readonly from: NodeId
       /** The quotas that this message counts against. */
-      readonly sharers: readonly Sharer[]
+      readonly sharers: readonly QuotaKey[]
       readonly message: PeerMessage
       /** For a `certificates` message, which of the certificates were verified before it was queued. */
       readonly holds?: readonly boolean[] | undefined
     }
-  | { readonly kind: 'timer'; readonly key: Hex; readonly timer: Timer }
+  | { readonly kind: 'timer'; readonly key: Hex; readonly timer: RoundTimer }
   | { readonly kind: 'connected'; readonly peer: NodeId }
   | { readonly kind: 'ask-stored-times'; readonly slot: Uint8Array }
 
 /**
  * The quota key that all non-members share. Identities cost nothing, and members must always find space in the queue.
  */
-const others = 'others'
-export type Sharer = NodeId | typeof others
+const nonMembersKey = 'others'
+export type QuotaKey = NodeId | typeof nonMembersKey
 
 /** The maximum number of inputs in one turn. They share one transaction and the signatures over their votes. */
 const turnInputsMax = 256
 
 /** One member, or all non-members together, may queue `queueMax` divided by this number of messages. */
-const senderShare = 4
+const senderQuotaDivisor = 4
 /** A single non-member may use the shared quota of non-members divided by this number. */
-const otherShare = 4
+const nonMemberQuotaDivisor = 4
 /**
  * The maximum number of certificates awaiting verification or handling: twice as many as are requested at once, and at
  * most about 50 MB.
  */
 const certificatesWaitingMax = 4 * wantedSlotsMax
 
-export interface InputQueueParts {
+export interface InputQueueDeps {
   readonly queueMax: number
   readonly wasMemberLately: (node: NodeId) => boolean
 }
 
 export class InputQueue {
-  readonly #parts: InputQueueParts
-  #inputs: Input[] = []
+  readonly #deps: InputQueueDeps
+  #inputs: DriverInput[] = []
   /**
    * The counts of owners' claims, of messages per quota, and of the certificates in those messages. They include
    * messages that have reserved space but are not queued yet.
    */
   #claims = 0
-  readonly #messages = new Map<Sharer, number>()
+  readonly #messages = new Map<QuotaKey, number>()
   #certificates = 0
 
-  constructor(parts: InputQueueParts) {
-    this.#parts = parts
+  constructor(deps: InputQueueDeps) {
+    this.#deps = deps
   }
 
   get size(): number {
@@ -81,18 +81,18 @@ export class InputQueue {
   }
 
   /** Whether there is space for one more claim from an owner. */
-  get takesClaims(): boolean {
-    return this.#claims < this.#parts.queueMax
+  get hasSpaceForClaim(): boolean {
+    return this.#claims < this.#deps.queueMax
   }
 
   /** Queues an input. For a message, call `reserve` first. */
-  add(input: Input): void {
+  add(input: DriverInput): void {
     if (input.kind === 'submit') this.#claims += 1
     this.#inputs.push(input)
   }
 
   /** Whether a `connected` input for this peer is already queued. */
-  awaits(peer: NodeId): boolean {
+  hasConnectedInput(peer: NodeId): boolean {
     return this.#inputs.some((one) => one.kind === 'connected' && one.peer === peer)
   }
 
@@ -100,30 +100,30 @@ export class InputQueue {
    * Reserves space for a message.
    * @returns The quotas that it counts against, or undefined if there is no space.
    */
-  reserve(from: NodeId, message: PeerMessage): readonly Sharer[] | undefined {
-    const sharers = this.#sharersFor(from)
-    if (sharers === undefined) return undefined
+  reserve(from: NodeId, message: PeerMessage): readonly QuotaKey[] | undefined {
+    const quotaKeys = this.#quotaKeysFor(from)
+    if (quotaKeys === undefined) return undefined
     if (message.kind === 'certificates') {
       const count = this.#certificates + message.certificates.length
       if (count > certificatesWaitingMax) return undefined
       this.#certificates = count
     }
-    this.#count(sharers, 1)
-    return sharers
+    this.#adjustUsage(quotaKeys, 1)
+    return quotaKeys
   }
 
-  #sharersFor(from: NodeId): readonly Sharer[] | undefined {
-    const share = this.#parts.queueMax / senderShare
-    const isFree = (sharer: Sharer, most: number) => (this.#messages.get(sharer) ?? 0) < most
-    if (this.#parts.wasMemberLately(from)) return isFree(from, share) ? [from] : undefined
-    return isFree(from, share / otherShare) && isFree(others, share) ? [from, others] : undefined
+  #quotaKeysFor(from: NodeId): readonly QuotaKey[] | undefined {
+    const share = this.#deps.queueMax / senderQuotaDivisor
+    const isFree = (quotaKey: QuotaKey, most: number) => (this.#messages.get(quotaKey) ?? 0) < most
+    if (this.#deps.wasMemberLately(from)) return isFree(from, share) ? [from] : undefined
+    return isFree(from, share / nonMemberQuotaDivisor) && isFree(nonMembersKey, share) ? [from, nonMembersKey] : undefined
   }
 
-  #count(sharers: readonly Sharer[], change: number): void {
-    for (const sharer of sharers) {
-      const count = (this.#messages.get(sharer) ?? 0) + change
-      if (count <= 0) this.#messages.delete(sharer)
-      else this.#messages.set(sharer, count)
+  #adjustUsage(quotaKeys: readonly QuotaKey[], change: number): void {
+    for (const quotaKey of quotaKeys) {
+      const count = (this.#messages.get(quotaKey) ?? 0) + change
+      if (count <= 0) this.#messages.delete(quotaKey)
+      else this.#messages.set(quotaKey, count)
     }
   }
 
@@ -131,23 +131,23 @@ export class InputQueue {
    * Dequeues the inputs of one turn and passes them to `handle` in order.
    * @param handle Returns true to end the turn after this input.
    */
-  takeTurn(take: (input: Input) => boolean): void {
+  takeTurn(handle: (input: DriverInput) => boolean): void {
     const inputs = this.#inputs.splice(0, turnInputsMax)
     let taken = 0
     let weight = 0
     for (const input of inputs) {
       taken += 1
       weight += weightOf(input)
-      this.#leave(input)
-      if (take(input) || weight >= turnInputsMax) break
+      this.#releaseQuota(input)
+      if (handle(input) || weight >= turnInputsMax) break
     }
     if (taken < inputs.length) this.#inputs.unshift(...inputs.slice(taken))
   }
 
-  #leave(input: Input): void {
+  #releaseQuota(input: DriverInput): void {
     if (input.kind === 'submit') this.#claims -= 1
     if (input.kind !== 'message') return
-    this.#count(input.sharers, -1)
+    this.#adjustUsage(input.sharers, -1)
     if (input.message.kind === 'certificates') {
       this.#certificates -= input.message.certificates.length
     }
@@ -159,7 +159,7 @@ export class InputQueue {
 }
 
 /** Returns how much of a turn an input uses up. A `certificates` message counts once per certificate. */
-function weightOf(input: Input): number {
-  const isMany = input.kind === 'message' && input.message.kind === 'certificates'
-  return isMany ? Math.max(1, input.message.certificates.length) : 1
+function weightOf(input: DriverInput): number {
+  const isCertificateList = input.kind === 'message' && input.message.kind === 'certificates'
+  return isCertificateList ? Math.max(1, input.message.certificates.length) : 1
 }

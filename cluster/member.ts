@@ -17,18 +17,18 @@ import { EpochChange } from './epochs/epoch-change.js'
 import { EpochMessages } from './epochs/epoch-messages.js'
 import type { PeerMessage } from './messages.js'
 import type {
-  Answer,
-  DriverParts,
+  ClaimOutcome,
+  DriverDeps,
   DriverStatus,
   EpochWork,
-  Known,
+  NameLookupResult,
   NodeId,
   VouchersOfMember,
 } from './ports.js'
-import type { Hex, Polka, Timer, ValidClaim } from './rules/slot.js'
+import type { Hex, Polka, RoundTimer, ValidClaim } from './rules/slot.js'
 import { ClaimTiming } from './slots/claim-timing.js'
 import { IncomingClaims } from './slots/incoming-claims.js'
-import { LastVotes } from './slots/last-votes.js'
+import { RestartCheck } from './slots/last-votes.js'
 import { OpenSlots } from './slots/open-slots.js'
 import { SlotMessages } from './slots/slot-messages.js'
 import { VoteRecipients } from './slots/vote-recipients.js'
@@ -39,12 +39,12 @@ import { EvidencePool } from './state/evidence-pool.js'
 import { OwnMembership } from './state/own-membership.js'
 import type { Turn } from './state/turn.js'
 import { Vouchers } from './state/vouchers.js'
-import { ComparisonAnswers } from './sync/comparison-answers.js'
+import { SyncResponder } from './sync/comparison-answers.js'
 import { IncomingCertificates } from './sync/incoming-certificates.js'
 import { Reconciler } from './sync/reconciler.js'
 
 export class Member {
-  readonly #parts: DriverParts
+  readonly #deps: DriverDeps
   readonly #waitingOwners = new WaitingOwners()
   // Shared state.
   readonly membership: OwnMembership
@@ -57,17 +57,17 @@ export class Member {
   readonly #voteRecipients: VoteRecipients
   readonly #slotMessages: SlotMessages
   readonly #incomingClaims: IncomingClaims
-  readonly #lastVotes: LastVotes
+  readonly #restartCheck: RestartCheck
   readonly #decisionEffects: DecisionEffects
   // Epochs.
   readonly #epochChange: EpochChange
   readonly #epochMessages: EpochMessages
   // Syncing certificates with peers.
   readonly #reconciler: Reconciler
-  readonly #comparisonAnswers: ComparisonAnswers
+  readonly #syncResponder: SyncResponder
   readonly #incomingCertificates: IncomingCertificates
 
-  constructor(driver: DriverParts, chain: ManifestChain) {
+  constructor(driver: DriverDeps, chain: ManifestChain) {
     const { store, signatures, settings, overlay, planted } = driver
     const membership = new OwnMembership(driver, chain)
     const certified = new CertifiedNames(store, membership)
@@ -94,7 +94,7 @@ export class Member {
       ...known,
       driver,
       openSlots,
-      onDropped: ({ key }, turn) => waitingOwners.refuse(key, namesOldEpoch(membership), turn),
+      onDropped: ({ key }, turn) => waitingOwners.refuse(key, oldEpochError(membership), turn),
     })
     const { reconcileMs } = settings
     const reconciler = new Reconciler({ store, certified, membership, reconcileMs })
@@ -107,7 +107,7 @@ export class Member {
       reconciler,
     })
 
-    this.#parts = driver
+    this.#deps = driver
     this.membership = membership
     this.numbers = numbers
     this.#certified = certified
@@ -117,7 +117,7 @@ export class Member {
     this.#voteRecipients = voteRecipients
     this.#slotMessages = slotMessages
     this.#incomingClaims = new IncomingClaims({ ...slots, membership, certified, vouchers })
-    this.#lastVotes = new LastVotes({
+    this.#restartCheck = new RestartCheck({
       membership,
       numbers,
       signatures,
@@ -131,7 +131,7 @@ export class Member {
     this.#epochMessages = new EpochMessages({ membership, epochChange, signatures })
     this.#reconciler = reconciler
     const isMember = (node: NodeId) => membership.isMember(node)
-    this.#comparisonAnswers = new ComparisonAnswers({ store, certified, isMember })
+    this.#syncResponder = new SyncResponder({ store, certified, isMember })
     this.#incomingCertificates = new IncomingCertificates({
       ...known,
       ...slots,
@@ -154,7 +154,7 @@ export class Member {
   }
 
   /** Looks up the newest certified or pending registration of a name. See docs/protocol/names.md, "Asking a quorum". */
-  look(name: string): Known {
+  look(name: string): NameLookupResult {
     const { knows, current } = this.membership
     const { epoch } = current
     const newest = this.#certified.newest(name)?.certificate
@@ -162,7 +162,7 @@ export class Member {
     if (locked !== undefined) return { kind: 'pending', value: hexToBytes(locked.value), epoch }
     if (newest !== undefined)
       return { kind: 'certificate', certificate: newest, settled: knows, epoch }
-    const mayAnswer = knows || this.#parts.planted === 'unsettled-absence'
+    const mayAnswer = knows || this.#deps.planted === 'unsettled-absence'
     return mayAnswer ? { kind: 'absent', epoch } : { kind: 'unsettled' }
   }
 
@@ -183,7 +183,7 @@ export class Member {
    */
   start(turn: Turn): void {
     this.#epochChange.start(turn)
-    this.#lastVotes.ask(turn)
+    this.#restartCheck.ask(turn)
     this.openSlots.wake(turn)
   }
 
@@ -197,13 +197,13 @@ export class Member {
   }
 
   /** Runs the next slice of the task that spans several turns. */
-  goOn(turn: Turn): void {
-    this.#epochChange.goOn(turn)
+  resumeWork(turn: Turn): void {
+    this.#epochChange.resumeWork(turn)
   }
 
   /** Ends a turn: signs the votes that it cast, and enters the next epoch if the turn has a new manifest. */
   finish(turn: Turn): void {
-    for (const key of this.#voteRecipients.takeContested()) this.openSlots.sendAgain(key, turn)
+    for (const key of this.#voteRecipients.takeContested()) this.openSlots.broadcastSlot(key, turn)
     this.openSlots.signAll(turn)
     while (turn.manifest !== undefined) {
       const next = turn.manifest
@@ -224,20 +224,20 @@ export class Member {
       manifest: next,
       won: value === bytesToHex(next.manifest.id),
     }))
-    this.#lastVotes.ask(turn)
+    this.#restartCheck.ask(turn)
   }
 
-  onTimer(key: Hex, timer: Timer, turn: Turn): void {
+  onTimer(key: Hex, timer: RoundTimer, turn: Turn): void {
     this.openSlots.feed(key, { kind: 'timeout', timer }, turn)
   }
 
   /** Resends messages that may have been lost: to all peers at the resend tick, or to one that has just connected. */
-  sendAgain(turn: Turn, to?: NodeId): void {
+  resend(turn: Turn, to?: NodeId): void {
     this.#epochMessages.forgetAnswered(to)
-    if (to === undefined) this.openSlots.sendSomeAgain(turn)
-    else this.openSlots.sendAllAgain(turn, to)
-    this.#epochChange.sendAgain(turn, to)
-    this.#lastVotes.ask(turn, to)
+    if (to === undefined) this.openSlots.resendOnTick(turn)
+    else this.openSlots.resendAllTo(turn, to)
+    this.#epochChange.resend(turn, to)
+    this.#restartCheck.ask(turn, to)
   }
 
   /**
@@ -250,7 +250,7 @@ export class Member {
   /** Sends a newly connected peer everything that it may have missed. */
   welcome(turn: Turn, peer: NodeId): void {
     this.reconcile(turn, peer)
-    this.sendAgain(turn, peer)
+    this.resend(turn, peer)
     this.#evidencePool.sendAll(turn, peer)
   }
 
@@ -265,18 +265,18 @@ export class Member {
   }
 
   /** Repeats sync requests that are still unanswered, since they may have been lost. */
-  recheck(turn: Turn, answerMs: number): void {
-    this.#reconciler.recheck(turn, answerMs)
+  recheck(turn: Turn, retryMs: number): void {
+    this.#reconciler.recheck(turn, retryMs)
   }
 
   askStoredTimes(slot: Uint8Array, turn: Turn): void {
-    const members = this.#parts.overlay.peers().filter((peer) => this.membership.isMember(peer))
+    const members = this.#deps.overlay.peers().filter((peer) => this.membership.isMember(peer))
     this.#incomingCertificates.askStoredTimes(slot, members, turn)
   }
 
   /** Whether this node has requested certificates from the peer that have not arrived yet. */
   expectsCertificates(from: NodeId): boolean {
-    return this.#reconciler.expects(from)
+    return this.#reconciler.awaitsCertificatesFrom(from)
   }
 
   syncStatus(nowMs: number): Pick<DriverStatus, 'synced' | 'divergingRange' | 'lag' | 'peers'> {
@@ -285,14 +285,14 @@ export class Member {
 
   /** Handles slots that their first quorum has not decided in time: broadcasts them, or asks more members for votes. */
   onInterval(turn: Turn): void {
-    for (const key of this.#voteRecipients.takeLate()) this.openSlots.sendAgain(key, turn)
-    for (const { key, members } of this.#voteRecipients.takeMoreMembers()) {
-      this.openSlots.askMore(key, members, turn)
+    for (const key of this.#voteRecipients.takeLate()) this.openSlots.broadcastSlot(key, turn)
+    for (const { key, members } of this.#voteRecipients.takeExtraVoters()) {
+      this.openSlots.requestMoreVotes(key, members, turn)
     }
   }
 
   /** Whether some slot was sent only to its first quorum, so that the interval timer must keep running. */
-  get countsIntervals(): boolean {
+  get needsIntervalTimer(): boolean {
     return this.#voteRecipients.size > 0
   }
 
@@ -301,7 +301,7 @@ export class Member {
   /** Handles a claim that an owner submitted directly to this node. */
   submit(
     claim: ValidClaim,
-    answer: (answer: Answer) => void,
+    answer: (answer: ClaimOutcome) => void,
     voucher: Voucher | undefined,
     turn: Turn,
   ): void {
@@ -317,7 +317,7 @@ export class Member {
           ? message.offer.claim
           : undefined
     if (claim?.kind !== 'registration' || this.#vouchers.isEmpty) return []
-    return this.#vouchers.aheadOf(bytesToHex(claim.registration.id))
+    return this.#vouchers.toSendAheadOf(bytesToHex(claim.registration.id))
   }
 
   get vouchers(): readonly VouchersOfMember[] {
@@ -333,7 +333,7 @@ export class Member {
     from: NodeId,
     message: PeerMessage,
     turn: Turn,
-    holds?: readonly boolean[] | undefined,
+    verdicts?: readonly boolean[] | undefined,
   ): void {
     switch (message.kind) {
       case 'claim':
@@ -346,9 +346,9 @@ export class Member {
         this.#slotMessages.onBatch(message, from, turn)
         return
       case 'votes':
-        this.#slotMessages.onVotesAgain(message.votes, from, turn)
+        this.#slotMessages.onResentVotes(message.votes, from, turn)
         for (const key of this.#voteRecipients.takeAnnounced(message.votes)) {
-          this.openSlots.sendAgain(key, turn)
+          this.openSlots.broadcastSlot(key, turn)
         }
         return
       case 'polka':
@@ -366,14 +366,14 @@ export class Member {
         this.#epochMessages.onManifest(message.manifest, from, turn)
         return
       case 'closing':
-        this.#epochMessages.onClosing(message, from, turn)
+        this.#epochMessages.onEpochClose(message, from, turn)
         return
       case 'evidence':
         this.#evidencePool.take(message.evidence, turn)
         return
       case 'standing':
-        this.#reconciler.onStanding(from, message)
-        this.#epochMessages.onStanding(message, from, turn)
+        this.#reconciler.onEpochStatus(from, message)
+        this.#epochMessages.onEpochStatus(message, from, turn)
         return
       case 'want-claim':
         this.#slotMessages.onWantClaim(message.slot, bytesToHex(message.value), from, turn)
@@ -382,31 +382,31 @@ export class Member {
         this.#slotMessages.sendDecision(message.slot, from, turn)
         return
       case 'want-cover':
-        this.#epochChange.onWantCover(message.epoch, message.member, from, turn)
+        this.#epochChange.onContentRequest(message.epoch, message.member, from, turn)
         return
       case 'want-batch-number':
-        this.#lastVotes.onQuestion(message, from, turn)
+        this.#restartCheck.onRequest(message, from, turn)
         return
       case 'batch-number':
-        this.#lastVotes.onAnswer(message, from, turn)
+        this.#restartCheck.onAnswer(message, from, turn)
         return
       case 'want-ranges':
-        this.#comparisonAnswers.onWantRanges(message.ranges, from, turn)
+        this.#syncResponder.onWantRanges(message.ranges, from, turn)
         return
       case 'ranges':
         this.#reconciler.onRanges(message.ranges, from, turn)
         return
       case 'want-certificates':
-        this.#comparisonAnswers.onWantCertificates(message.slots, from, turn)
+        this.#syncResponder.onWantCertificates(message.slots, from, turn)
         return
       case 'certificates':
-        this.#incomingCertificates.onMany(message, from, turn, holds)
+        this.#incomingCertificates.onRequestedCertificates(message, from, turn, verdicts)
         return
     }
   }
 }
 
-function namesOldEpoch({ current }: OwnMembership): RefusedError {
+function oldEpochError({ current }: OwnMembership): RefusedError {
   return new RefusedError(
     'old-epoch',
     `The registration is for an old epoch, but this is epoch ${current.epoch}.`,

@@ -4,7 +4,7 @@
  * docs/protocol/peer-wire.md, "Messages".
  */
 
-import type { Closing, Cover } from '../proto/decisions/closing.js'
+import type { EpochClose, CloseContent } from '../proto/decisions/closing.js'
 import type { Evidence } from '../proto/decisions/evidence.js'
 import type { ProposalOffer } from '../proto/decisions/proposal.js'
 import type { RoundId } from '../proto/decisions/rounds.js'
@@ -41,7 +41,7 @@ export interface EncodedCertificate {
 /**
  * A node's epoch status, from which peers learn which manifests and epoch closes it lacks. `standing` is its wire name.
  */
-export interface Standing {
+export interface EpochStatusMessage {
   readonly kind: 'standing'
   /** The epoch of the newest manifest that the node knows. */
   readonly epoch: number
@@ -70,7 +70,7 @@ export type PeerMessage =
    * An epoch close (`closing` on the wire). It is announced without its content (`cover`), which may be large. Members
    * that need the content request it.
    */
-  | { readonly kind: 'closing'; readonly closing: Closing; readonly cover?: Cover }
+  | { readonly kind: 'closing'; readonly closing: EpochClose; readonly cover?: CloseContent }
   | { readonly kind: 'evidence'; readonly evidence: Evidence }
   /** A voucher, used if names are by invitation. It is sent to every recipient of its claim, ahead of the claim. */
   | { readonly kind: 'voucher'; readonly voucher: Voucher }
@@ -80,7 +80,7 @@ export type PeerMessage =
   | { readonly kind: 'quality'; readonly report: QualityReport }
   /** The Nym nodes that a member lists for the federation's own mixnet. The node handles them, not the driver. */
   | { readonly kind: 'nym-nodes'; readonly list: NymNodeList }
-  | Standing
+  | EpochStatusMessage
   /** Requests a claim by slot and id. The answer is the claim, or the slot's certificate. */
   | { readonly kind: 'want-claim'; readonly slot: Uint8Array; readonly value: Uint8Array }
   /** Requests the certificate of a slot. */

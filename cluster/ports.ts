@@ -3,7 +3,7 @@
  * CONTRIBUTING.md, "One registration, from the command line to disk".
  */
 
-import type { CertifiedList, CertifiedSlot, Closing, Cover } from '../proto/decisions/closing.js'
+import type { CertifiedList, CertifiedSlot, EpochClose, CloseContent } from '../proto/decisions/closing.js'
 import type { Evidence } from '../proto/decisions/evidence.js'
 import type { ProvenVote } from '../proto/decisions/votes.js'
 import type { RefusedError } from '../proto/errors.js'
@@ -14,7 +14,7 @@ import type { Signatures, Signer, Verified } from '../proto/signatures/signature
 import type { EncodedCertificate, PeerMessage } from './messages.js'
 import type { PlantedFault } from './rules/planted-faults.js'
 import type { RangeSet } from './rules/range-set.js'
-import type { Timeouts } from './rules/round-timeouts.js'
+import type { RoundTimeouts } from './rules/round-timeouts.js'
 import type { Hex, Slot, ValidClaim } from './rules/slot.js'
 
 /** A certificate with the time at which this member first stored it, by its own clock. */
@@ -29,13 +29,13 @@ export interface WrittenCertificate extends StoredCertificate {
 }
 
 /** A verified epoch close (`closing`) with its verified content (`cover`). */
-export interface CoveredClosing {
-  readonly closing: Verified<Closing>
-  readonly cover: Verified<Cover>
+export interface CloseWithContent {
+  readonly closing: Verified<EpochClose>
+  readonly cover: Verified<CloseContent>
 }
 
 /** One page of the certified slots in the content of an epoch close. */
-export interface CoverPage {
+export interface CloseContentPage {
   readonly epoch: number
   readonly member: number
   /**
@@ -73,8 +73,8 @@ export interface Writes {
    * The pages of a large epoch close, which are written in the turns before the close itself. Its content is then the
    * list that `MemberStore.coverPages` returns.
    */
-  readonly coverPages?: readonly CoverPage[] | undefined
-  readonly closings: readonly CoveredClosing[]
+  readonly coverPages?: readonly CloseContentPage[] | undefined
+  readonly closings: readonly CloseWithContent[]
   /** The newest epoch in which this member has settled. */
   readonly settled?: number | undefined
   readonly evidence: readonly Evidence[]
@@ -113,7 +113,7 @@ export interface MemberStore {
   /** Returns all undecided slots as last written. They contain only our own votes and proposals, and no timers. */
   slots(): readonly Slot[]
   /** Returns the stored closes of an epoch. Their lists of certified slots are read lazily. */
-  closings(epoch: number): readonly CoveredClosing[]
+  closings(epoch: number): readonly CloseWithContent[]
   /** Returns the pages written for an epoch close as one list of `length` certified slots. */
   coverPages(epoch: number, member: number, length: number): CertifiedList
   /** Returns the newest epoch in which this member has settled, or 0 in a new store. */
@@ -164,7 +164,7 @@ export interface VotingKeys {
 }
 
 /** Verifies certificates before the driver handles them, on another thread when that is worthwhile. */
-export interface Verification {
+export interface CertificateVerifier {
   /**
    * Decodes and verifies each certificate (proto/names/certificate.ts) against the given chain.
    * @param done Called exactly once, never synchronously, with whether each certificate is valid, or with undefined if
@@ -173,12 +173,12 @@ export interface Verification {
   open(
     certificates: readonly EncodedCertificate[],
     chain: ManifestChain,
-    done: (holds: readonly boolean[] | undefined) => void,
+    done: (verdicts: readonly boolean[] | undefined) => void,
   ): void
 }
 
 export interface DriverSettings {
-  readonly timeouts: Timeouts
+  readonly timeouts: RoundTimeouts
   /** The interval of the resend tick, at which undecided slots are sent again. */
   readonly resendMs: number
   /** The interval between two reconciliations with a peer. */
@@ -201,7 +201,7 @@ export interface DriverSettings {
   readonly namesOfPage?: number | undefined
 }
 
-export interface DriverParts {
+export interface DriverDeps {
   readonly store: MemberStore
   readonly overlay: Overlay
   readonly timers: Timers
@@ -211,7 +211,7 @@ export interface DriverParts {
   readonly nodeKey: Uint8Array
   readonly settings: DriverSettings
   /** The verifier for fetched certificates. Without one, the driver verifies everything within its turns. */
-  readonly verification?: Verification | undefined
+  readonly verification?: CertificateVerifier | undefined
   /**
    * Called for every certificate, decided here or fetched, once it is durable and before any owner is answered. Neither
    * these callbacks nor an owner's answer callback may throw, since that would stop the driver.
@@ -235,14 +235,14 @@ export interface DriverParts {
 }
 
 /** The outcome of a submitted claim. */
-export type Answer =
+export type ClaimOutcome =
   | { readonly outcome: 'certified' | 'taken'; readonly certificate: Certificate }
   | { readonly outcome: 'decided'; readonly manifest: CertifiedManifest; readonly won: boolean }
   | { readonly outcome: 'refused'; readonly refusal: RefusedError }
   | { readonly outcome: 'faulted'; readonly fault: unknown }
 
 /** The result of a name lookup, with the epoch in which it holds. See docs/protocol/names.md, "Asking a quorum". */
-export type Known =
+export type NameLookupResult =
   /**
    * The newest known certificate. Only a settled member can be sure that no newer one was certified in an earlier
    * epoch.
@@ -372,7 +372,7 @@ export interface Driver {
    * called exactly once.
    * @param voucher The voucher for a first claim, if names are by invitation.
    */
-  submit(claim: ValidClaim, answer: (answer: Answer) => void, voucher?: Voucher | undefined): void
+  submit(claim: ValidClaim, answer: (answer: ClaimOutcome) => void, voucher?: Voucher | undefined): void
   /**
    * Queues a message from a peer.
    * @returns `ignore` if it does not fit the queue, so that gossip does not forward it.
@@ -381,7 +381,7 @@ export interface Driver {
   receive(from: NodeId, message: PeerMessage): void | 'ignore'
   /** Notifies the driver that a peer has become reachable. */
   connected(peer: NodeId): void
-  look(name: string): Known
+  look(name: string): NameLookupResult
   askStoredTimes(slot: Uint8Array): void
   /** Stops the driver because the store failed elsewhere. Waiting owners are answered with that fault. */
   fail(fault: unknown): void

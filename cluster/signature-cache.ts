@@ -6,13 +6,13 @@
 import { equalBytes } from '../proto/basics/bytes.js'
 import type { Signatures, Signer } from '../proto/signatures/signatures.js'
 
-interface Good {
+interface CacheEntry {
   readonly publicKey: Uint8Array
   readonly message: Uint8Array
   readonly signature: Uint8Array
 }
 
-const rememberedMax = 16_384
+const cacheEntriesMax = 16_384
 /**
  * The largest signed message that is cached. Votes, proposals and epoch closes fit, and larger messages are rare. This
  * limits the cache to about 15 MB.
@@ -21,22 +21,22 @@ const messageBytesMax = 512
 
 export interface CachedSignatures extends Signatures {
   /** Wraps an Ed25519 signer so that its signatures are cached as valid. */
-  signing(signer: Signer): Signer
+  wrapSigner(signer: Signer): Signer
 }
 
 /**
  * Adds a cache to Ed25519 verification. P-256 needs none: an owner's signature is verified once, before its claim is
  * stored.
  */
-export function cachedSignatures(signatures: Signatures): CachedSignatures {
-  const good = new Map<number, Good>()
+export function withSignatureCache(signatures: Signatures): CachedSignatures {
+  const cache = new Map<number, CacheEntry>()
 
   function verifyEd25519(
     publicKey: Uint8Array,
     message: Uint8Array,
     signature: Uint8Array,
   ): boolean {
-    const known = good.get(placeOf(signature))
+    const known = cache.get(cacheKeyOf(signature))
     if (
       known !== undefined &&
       equalBytes(known.signature, signature) &&
@@ -52,24 +52,24 @@ export function cachedSignatures(signatures: Signatures): CachedSignatures {
 
   function remember(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): void {
     if (message.length > messageBytesMax) return
-    const key = placeOf(signature)
-    good.delete(key)
+    const key = cacheKeyOf(signature)
+    cache.delete(key)
     // Store copies, because received bytes are views that would keep a whole frame in memory.
-    good.set(key, {
+    cache.set(key, {
       publicKey: publicKey.slice(),
       message: message.slice(),
       signature: signature.slice(),
     })
-    if (good.size > rememberedMax) {
-      const [oldest] = good.keys()
-      if (oldest !== undefined) good.delete(oldest)
+    if (cache.size > cacheEntriesMax) {
+      const [oldest] = cache.keys()
+      if (oldest !== undefined) cache.delete(oldest)
     }
   }
 
   return {
     verifyEd25519,
     verifyP256: (...checked) => signatures.verifyP256(...checked),
-    signing: (signer) => ({
+    wrapSigner: (signer) => ({
       publicKey: signer.publicKey,
       sign(message) {
         const signature = signer.sign(message)
@@ -84,8 +84,8 @@ export function cachedSignatures(signatures: Signatures): CachedSignatures {
  * Returns 48 bits of the signature's R, which differ between honest signatures. Colliding signatures only evict each
  * other.
  */
-function placeOf(signature: Uint8Array): number {
-  let place = 0
-  for (let i = 0; i < 6; i++) place = place * 256 + (signature[i] ?? 0)
-  return place
+function cacheKeyOf(signature: Uint8Array): number {
+  let key = 0
+  for (let i = 0; i < 6; i++) key = key * 256 + (signature[i] ?? 0)
+  return key
 }

@@ -1,48 +1,48 @@
 /** Starts a node by building its services in order, and stops it by closing them in reverse. */
 
 import type { SenderTag } from '../client/mixnet/carrier.js'
-import type { ServedPlace } from '../client/platform/files/ports.js'
+import type { ListenAddress } from '../client/platform/files/ports.js'
 import { bytesToHex } from '../proto/basics/bytes.js'
 import { formatInvite } from '../proto/invites/invite.js'
 import type { MixnetAddresses } from './addresses/mixnet-addresses.js'
-import { faultSignal } from './fault-signal.js'
+import { createFaultSignal } from './fault-signal.js'
 import { createSteppedClock, type SteppedClock } from './faults/stepped-clock.js'
-import type { HttpChoice } from './http/choice.js'
+import type { HttpConfig } from './http/choice.js'
 import { openHttp } from './http/open-http.js'
 import { type DataPaths, dataPaths, lastMixnetAddress } from './keys/data-directory.js'
-import { isPlain } from './keys/key-file.js'
+import { isKeyFileUnencrypted } from './keys/key-file.js'
 import { nodeSignatures } from './keys/signatures.js'
 import { votingKeyFault } from './membership/federation.js'
 import { Membership } from './membership/membership.js'
 import { sweepSessions } from './mixnet/session-ends.js'
 import { writeSnapshot } from './names/snapshot.js'
 import { openNymApi } from './nym-api/open-nym-api.js'
-import { type Data, openData } from './open-stores.js'
+import { type NodeStores, openStores } from './open-stores.js'
 import { serveOperator } from './operator/server.js'
-import { buildParts, faulting, type NodeParts, type PartsOptions } from './parts.js'
+import { buildServices, runReportingFault, type NodeDeps, type ServiceOptions } from './parts.js'
 import { type Heartbeat, startHeartbeat } from './peers/heartbeat.js'
-import { isAmongOthers, type OverlayChoice, openPeering } from './peers/peering.js'
+import { needsOverlay, type OverlayConfig, openPeering } from './peers/peering.js'
 import { createRateLimitReport } from './requests/rate-limit-report.js'
-import { Shutdown, within } from './shutdown.js'
-import { operatorAnswers } from './status/operator-queries.js'
+import { Shutdown, settlesWithin } from './shutdown.js'
+import { createOperatorHandlers } from './status/operator-queries.js'
 import {
-  type Life,
+  type NodeLifecycle,
   type NodeStatus,
-  nodeHealth,
-  type StatusParts,
-  statusOf,
+  checkNodeHealth,
+  type StatusDeps,
+  collectNodeStatus,
 } from './status/status.js'
 import { startNamesRootUpdates } from './store/names-root-updates.js'
 import { openStore } from './store/store.js'
 
-export interface NodeOptions extends PartsOptions {
+export interface NodeOptions extends ServiceOptions {
   readonly passphrase?: Uint8Array | undefined
   /** The configuration of the libp2p overlay. If undefined, the node connects to no other node. */
-  readonly overlay?: OverlayChoice | undefined
+  readonly overlay?: OverlayConfig | undefined
   /** The configuration of the HTTP server. If undefined, there is no HTTP server. */
-  readonly http?: HttpChoice | undefined
+  readonly http?: HttpConfig | undefined
   /** The address at which the node serves nym-api for the federation's own mixnet, if it does. */
-  readonly nymApi?: ServedPlace | undefined
+  readonly nymApi?: ListenAddress | undefined
 }
 
 export interface RunningNode {
@@ -71,37 +71,37 @@ export interface RunningNode {
 }
 
 /** How long a stopping node waits for its last replies to reach the transport. */
-const lastAnswersMs = 500
+const finalRepliesTimeoutMs = 500
 
 /**
  * Starts a node. If that fails, everything built so far is closed again.
  * @throws LockedError, StoreFault, KeyFileError, FederationError, RefusedError (a broken manifest chain), CarrierError
  */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
-  const closing = new Shutdown()
+  const shutdown = new Shutdown()
   try {
-    return await build(options, closing)
+    return await build(options, shutdown)
   } catch (error) {
-    await closing.run().catch(() => undefined)
+    await shutdown.run().catch(() => undefined)
     throw error
   }
 }
 
-async function build(given: NodeOptions, closing: Shutdown): Promise<RunningNode> {
-  const steppedClock = isInjured(given) ? createSteppedClock(given.clock) : undefined
+async function build(given: NodeOptions, shutdown: Shutdown): Promise<RunningNode> {
+  const steppedClock = allowsFaultInjection(given) ? createSteppedClock(given.clock) : undefined
   const options = { ...given, clock: steppedClock?.now ?? given.clock }
   const { settings, loggers, clock } = options
-  const life: Life = { state: 'starting', mixnetAddress: '', startedAtMs: clock() }
-  const fault = faultSignal()
+  const lifecycle: NodeLifecycle = { state: 'starting', mixnetAddress: '', startedAtMs: clock() }
+  const fault = createFaultSignal()
   const paths = dataPaths(options.dataDirectory)
-  const data = openDataDirectory(options, paths, closing)
-  const parts = buildParts(options, data, life, onFault)
-  closeInReverse(parts, closing)
-  closing.add(startNamesRootUpdates({ store: data.store, everyMs: settings.namesRootMs, onFault }))
+  const data = openDataDirectory(options, paths, shutdown)
+  const parts = buildServices(options, data, lifecycle, onFault)
+  registerShutdownSteps(parts, shutdown)
+  shutdown.add(startNamesRootUpdates({ store: data.store, everyMs: settings.namesRootMs, onFault }))
 
-  const looked = { ...data, ...parts, life, clock, faultInjection: steppedClock !== undefined }
-  const status = () => statusOf(looked)
-  const answers = operatorAnswersOf(parts, paths, data, {
+  const looked = { ...data, ...parts, life: lifecycle, clock, faultInjection: steppedClock !== undefined }
+  const status = () => collectNodeStatus(looked)
+  const answers = buildOperatorHandlers(parts, paths, data, {
     looked,
     steppedClock,
     status: () => orFault(status),
@@ -109,35 +109,35 @@ async function build(given: NodeOptions, closing: Shutdown): Promise<RunningNode
   const operator = { path: paths.operatorSocket, answers, log: loggers.operator }
   // Open the operator socket before the transport, which may take minutes to connect, so that a starting node can be
   // inspected.
-  closing.add(await serveOperator(operator))
+  shutdown.add(await serveOperator(operator))
   const http = await openHttp(options, parts, { looked, status: () => orFault(status) })
-  if (http !== undefined) closing.add(http.close)
+  if (http !== undefined) shutdown.add(http.close)
   const nymApi = await openNymApi(options.nymApi, parts.ownMixnet)
-  if (nymApi !== undefined) closing.add(nymApi.close)
+  if (nymApi !== undefined) shutdown.add(nymApi.close)
   const keyFault = votingKeyFault(data.federation, data.votingKeys)
   if (keyFault !== undefined) loggers.node.error({ reason: keyFault }, 'this member does not vote')
   if (steppedClock) loggers.node.warn('fault injection is on, for tests only')
   const { presenceToNodes: presence, late: overlay, addresses } = parts
   const heartbeat = startHeartbeat({ presence, overlay, onFault })
-  closing.add(heartbeat.stop)
-  await joinOthers(options, data, parts, heartbeat)
+  shutdown.add(heartbeat.stop)
+  await connectToPeers(options, data, parts, heartbeat)
 
-  closing.add(() => addresses.close())
-  closing.add(startUpkeep(options, data, parts, onFault))
-  closing.add(async () => {
-    life.state = 'stopping'
+  shutdown.add(() => addresses.close())
+  shutdown.add(startMaintenance(options, data, parts, onFault))
+  shutdown.add(async () => {
+    lifecycle.state = 'stopping'
     heartbeat.publish()
-    if (await answerTheRest(parts, settings.stopMs)) return
+    if (await drainRequests(parts, settings.stopMs)) return
     loggers.node.warn({ waitedMs: settings.stopMs }, 'stopped with unanswered requests')
   })
   await addresses.open()
-  await untilReached(addresses, settings.loopProbePatienceMs, fault.raised)
-  life.state = 'serving'
+  await waitUntilReachable(addresses, settings.loopProbePatienceMs, fault.raised)
+  lifecycle.state = 'serving'
   loggers.node.info({ federation: bytesToHex(data.federation.id) }, 'serving')
-  const close = () => closing.run().then(() => loggers.node.info('stopped'))
+  const close = () => shutdown.run().then(() => loggers.node.info('stopped'))
   const faulted = fault.raised
   const served = { http: http?.url, nymApi: nymApi?.url }
-  return runningNode(parts, { life, paths, status, close, faulted, ...served })
+  return createRunningNode(parts, { life: lifecycle, paths, status, close, faulted, ...served })
 
   /** Stops the whole node on a fault in any service: no service may rely on data that another could not read. */
   function onFault(reason: unknown): void {
@@ -159,53 +159,53 @@ async function build(given: NodeOptions, closing: Shutdown): Promise<RunningNode
 function openDataDirectory(
   { passphrase, settings, loggers, push }: NodeOptions,
   paths: DataPaths,
-  closing: Shutdown,
-): Data {
+  shutdown: Shutdown,
+): NodeStores {
   const { cachedNamesMax } = settings
   const onTakeover = (messages: number) =>
     loggers.node.info(
       { messages },
       'converting messages of an older version; this takes about 20 s for a million',
     )
-  const isRinging = push !== undefined
-  const data = openData(paths, { passphrase, cachedNamesMax, onTakeover, isRinging }, closing)
-  if (passphrase !== undefined && isPlain(paths.nodeKey, 'node key')) {
+  const sendsPush = push !== undefined
+  const data = openStores(paths, { passphrase, cachedNamesMax, onTakeover, sendsPush }, shutdown)
+  if (passphrase !== undefined && isKeyFileUnencrypted(paths.nodeKey, 'node key')) {
     loggers.node.warn('node.key is not encrypted: the passphrase only protects new keys')
   }
   return data
 }
 
-function closeInReverse(parts: NodeParts, closing: Shutdown): void {
-  const { driver, late, verification, nymchat, messages, shelf, rings, epochReport } = parts
-  const { quality, ownMixnet } = parts
-  closing.add(() => ownMixnet.stop())
-  closing.add(() => quality.stop())
-  closing.add(() => epochReport.stop())
-  closing.add(() => messages.close())
-  closing.add(() => shelf.close())
-  closing.add(() => rings.close())
-  closing.add(() => parts.invitations.close())
-  closing.add(() => parts.polls.close())
-  closing.add(() => nymchat.close())
+function registerShutdownSteps(deps: NodeDeps, shutdown: Shutdown): void {
+  const { driver, late, verification, nymchat, messages, shelf, rings, epochReport } = deps
+  const { quality, ownMixnet } = deps
+  shutdown.add(() => ownMixnet.stop())
+  shutdown.add(() => quality.stop())
+  shutdown.add(() => epochReport.stop())
+  shutdown.add(() => messages.close())
+  shutdown.add(() => shelf.close())
+  shutdown.add(() => rings.close())
+  shutdown.add(() => deps.invitations.close())
+  shutdown.add(() => deps.polls.close())
+  shutdown.add(() => nymchat.close())
   // The overlay and the verification close after the driver, which may still send messages or wait for a verification.
-  closing.add(() => late.close())
-  closing.add(() => verification.close())
-  closing.add(() => new Promise((idle) => driver.close(() => idle())))
+  shutdown.add(() => late.close())
+  shutdown.add(() => verification.close())
+  shutdown.add(() => new Promise((idle) => driver.close(() => idle())))
 }
 
 /** Starts the node's periodic maintenance, and returns a function that stops it. */
-function startUpkeep(
+function startMaintenance(
   { settings, loggers, clock }: NodeOptions,
-  { store }: Data,
-  { frameHandler, routes, push, addresses }: NodeParts,
+  { store }: NodeStores,
+  { frameHandler, routes, push, addresses }: NodeDeps,
   onFault: (fault: unknown) => void,
 ): () => void {
   const floods = createRateLimitReport(frameHandler.counts, loggers.door)
   const sweeper = setInterval(() => {
     sweepSessions(routes, push, clock())
     floods.tell()
-    for (const { side } of addresses.all) side.dayTraffic()
-    faulting(() => {
+    for (const { requestLoop } of addresses.all) requestLoop.dayTraffic()
+    runReportingFault(() => {
       addresses.look()
       store.shrinkLog()
     }, onFault)
@@ -214,13 +214,13 @@ function startUpkeep(
   return () => clearInterval(sweeper)
 }
 
-function runningNode(
-  { federation, late, frameHandler }: NodeParts,
+function createRunningNode(
+  { federation, late, frameHandler }: NodeDeps,
   node: Pick<RunningNode, 'paths' | 'status' | 'close' | 'faulted' | 'http' | 'nymApi'> & {
-    readonly life: Life
+    readonly life: NodeLifecycle
   },
 ): RunningNode {
-  const { life, paths, status, faulted, http, nymApi } = node
+  const { life: lifecycle, paths, status, faulted, http, nymApi } = node
   let closed: Promise<void> | undefined
   return {
     paths,
@@ -232,10 +232,10 @@ function runningNode(
     nodeKey: federation.nodeKey.publicKey,
     multiaddrs: late.opened?.multiaddrs ?? [],
     get address() {
-      return life.mixnetAddress
+      return lifecycle.mixnetAddress
     },
     get invite() {
-      return formatInvite({ federationId: federation.id, addresses: [life.mixnetAddress] })
+      return formatInvite({ federationId: federation.id, addresses: [lifecycle.mixnetAddress] })
     },
     handle: (bytes, senderTag) => frameHandler.handle(bytes, senderTag),
     close() {
@@ -250,54 +250,54 @@ function runningNode(
  * anyway: it may become reachable later, and meanwhile does the work that needs no mixnet.
  * @throws The first fault raised while waiting
  */
-async function untilReached(
+async function waitUntilReachable(
   { current }: MixnetAddresses,
-  patienceMs: number,
+  timeoutMs: number,
   raised: Promise<unknown>,
 ): Promise<void> {
   let fault: { readonly reason: unknown } | undefined
   const faulted = raised.then((reason) => {
     fault = { reason }
   })
-  await within(patienceMs, Promise.race([current.side.reachability.reached, faulted]))
+  await settlesWithin(timeoutMs, Promise.race([current.requestLoop.reachability.reached, faulted]))
   if (fault !== undefined) throw fault.reason
 }
 
 /** Whether the operator may inject faults (`--fault-injection`). */
-function isInjured({ overlay }: NodeOptions): boolean {
+function allowsFaultInjection({ overlay }: NodeOptions): boolean {
   return overlay?.faultInjection ?? false
 }
 
-interface Looking {
-  readonly looked: StatusParts
+interface InspectionContext {
+  readonly looked: StatusDeps
   readonly status: () => NodeStatus
   readonly steppedClock: SteppedClock | undefined
 }
 
-function operatorAnswersOf(
-  parts: NodeParts,
+function buildOperatorHandlers(
+  deps: NodeDeps,
   paths: DataPaths,
-  { nodeSeed, store: names }: Data,
-  { looked, status, steppedClock }: Looking,
+  { nodeSeed, store: names }: NodeStores,
+  { looked, status, steppedClock }: InspectionContext,
 ) {
-  const { federation, late } = parts
-  const { life, clock } = looked
-  return operatorAnswers({
+  const { federation, late } = deps
+  const { life: lifecycle, clock } = looked
+  return createOperatorHandlers({
     federation,
     status,
-    health: () => nodeHealth(looked),
-    addresses: parts.addresses,
-    ownMixnet: parts.ownMixnet,
-    invitations: { ...parts, nodeSeed, names, clock },
-    invite: () => inviteOf(federation.id, life.mixnetAddress || lastMixnetAddress(paths)),
-    snapshot: () => snapshotOf(paths),
-    membership: membershipOf(parts),
-    faults: steppedClock && { ...parts, clock, overlay: late, steppedClock },
+    health: () => checkNodeHealth(looked),
+    addresses: deps.addresses,
+    ownMixnet: deps.ownMixnet,
+    invitations: { ...deps, nodeSeed, names, clock },
+    invite: () => inviteOf(federation.id, lifecycle.mixnetAddress || lastMixnetAddress(paths)),
+    snapshot: () => streamSnapshot(paths),
+    membership: createMembership(deps),
+    faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
   })
 }
 
-function membershipOf(parts: NodeParts): Membership {
-  const { federation, driver, timers, presence, presences, late } = parts
+function createMembership(deps: NodeDeps): Membership {
+  const { federation, driver, timers, presence, presences, late } = deps
   return new Membership({
     federation,
     driver,
@@ -311,9 +311,9 @@ function membershipOf(parts: NodeParts): Membership {
 }
 
 /** Opens the libp2p overlay to the other nodes, if this node needs one. */
-async function joinOthers(
+async function connectToPeers(
   { overlay: choice, loggers }: NodeOptions,
-  { federation, nodeSeed }: Data,
+  { federation, nodeSeed }: NodeStores,
   {
     driver,
     presences,
@@ -323,13 +323,13 @@ async function joinOthers(
     quality,
     ownMixnet,
   }: Pick<
-    NodeParts,
+    NodeDeps,
     'driver' | 'presences' | 'late' | 'messages' | 'rings' | 'quality' | 'ownMixnet'
   >,
   heartbeat: Heartbeat,
 ): Promise<void> {
   const { publicKey: nodeKey } = federation.nodeKey
-  if (choice === undefined || !isAmongOthers(choice, federation.current, nodeKey)) return
+  if (choice === undefined || !needsOverlay(choice, federation.current, nodeKey)) return
   await openPeering({
     choice,
     late,
@@ -348,16 +348,16 @@ async function joinOthers(
 }
 
 /** Stops accepting requests, and returns whether all accepted ones were answered in time. */
-async function answerTheRest(
-  { frameHandler, undecided, wayBack }: Pick<NodeParts, 'frameHandler' | 'undecided' | 'wayBack'>,
+async function drainRequests(
+  { frameHandler, undecided, wayBack }: Pick<NodeDeps, 'frameHandler' | 'undecided' | 'wayBack'>,
   stopMs: number,
 ): Promise<boolean> {
   frameHandler.stopTaking()
   const answered = frameHandler.settled().then(() => wayBack.settled())
-  if (await within(stopMs, answered)) return true
+  if (await settlesWithin(stopMs, answered)) return true
   // Stop waiting for claims that the other members have yet to decide. Their owners can ask any node for the outcome.
   undecided.stopWaiting()
-  return within(lastAnswersMs, answered)
+  return settlesWithin(finalRepliesTimeoutMs, answered)
 }
 
 function inviteOf(federationId: Uint8Array, address: string | undefined): string | undefined {
@@ -367,7 +367,7 @@ function inviteOf(federationId: Uint8Array, address: string | undefined): string
 /**
  * Yields a snapshot of all names. It uses a separate database connection, so a slow receiver does not block the node.
  */
-function* snapshotOf(paths: DataPaths): Generator<Uint8Array> {
+function* streamSnapshot(paths: DataPaths): Generator<Uint8Array> {
   const store = openStore(paths.store, { readonly: true })
   try {
     yield* writeSnapshot(store)

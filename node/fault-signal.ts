@@ -1,5 +1,5 @@
 /** Creates a promise, `raised`, that resolves with the first fault passed to `raise`. */
-export function faultSignal() {
+export function createFaultSignal() {
   let raise: (fault: unknown) => void = () => undefined
   const raised = new Promise<unknown>((resolve) => {
     raise = resolve

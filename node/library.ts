@@ -18,7 +18,7 @@ import {
   options as optionsOf,
   text,
 } from '../proto/basics/input-kinds.js'
-import { mixnetOf } from './cli/mixnet.js'
+import { createMixnetAccess } from './cli/mixnet.js'
 import { type RunningNode, startNode } from './compose.js'
 import { dataPaths } from './keys/data-directory.js'
 import { type LogLevel, logLevels } from './log-levels.js'
@@ -135,7 +135,7 @@ export async function openNode(given: DiscoveryNodeOptions): Promise<DiscoveryNo
     overlay,
     clock: Date.now,
     // As in the command, cover traffic is off by default: a node's address is public, so it would hide nothing.
-    ...mixnetOf(mixnet.kind === 'nym-client' ? mixnet : { coverTraffic: false, ...mixnet }),
+    ...createMixnetAccess(mixnet.kind === 'nym-client' ? mixnet : { coverTraffic: false, ...mixnet }),
     settings: { ...defaultSettings, ...settings },
     loggers: createLoggers(onLog ? logLevel : 'silent', {
       write: (line) => onLog?.(line.trimEnd()),

@@ -6,17 +6,17 @@ import { pino } from 'pino'
 import type { LogLevel } from './log-levels.js'
 
 /** Writes one log line, with an optional context object and a message. */
-interface Say {
+interface LogMethod {
   (context: object, text: string): void
   (text: string): void
 }
 
 /** A logger. The interface is declared here so that programs that embed a node do not need pino's types. */
 export interface Logger {
-  readonly error: Say
-  readonly warn: Say
-  readonly info: Say
-  readonly debug: Say
+  readonly error: LogMethod
+  readonly warn: LogMethod
+  readonly info: LogMethod
+  readonly debug: LogMethod
 }
 
 export interface Loggers {

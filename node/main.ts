@@ -2,7 +2,7 @@
 /** The executable rookery-node, which runs cli/program.ts. */
 import { processTerminal } from './cli/process-terminal.js'
 import { run } from './cli/program.js'
-import { heedReaders } from './cli/readers.js'
+import { exitOnOutputError } from './cli/readers.js'
 
-heedReaders('rookery-node')
+exitOnOutputError('rookery-node')
 process.exitCode = await run(process.argv.slice(2), processTerminal)

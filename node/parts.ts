@@ -14,48 +14,48 @@ import type { ChooseGateway } from './addresses/another-gateway.js'
 import {
   createAddresses,
   type PresenceContent,
-  presenceToNodes,
+  createPeerPresence,
 } from './addresses/create-addresses.js'
 import type { OpenCarrier } from './addresses/mixnet-address.js'
 import type { MixnetAddresses } from './addresses/mixnet-addresses.js'
-import { createWayBack, type WayBack } from './addresses/reply-address.js'
-import { createShelfService } from './blobs/shelf-service.js'
+import { createReplySender, type ReplySender } from './addresses/reply-address.js'
+import { createBlobService } from './blobs/shelf-service.js'
 import { Invitations } from './invitations/invitations.js'
 import { dataPaths } from './keys/data-directory.js'
 import { createNextVotingKey } from './keys/next-voting-key.js'
 import { nodeSignatures } from './keys/signatures.js'
 import type { Loggers } from './loggers.js'
-import { livingFederation, selfIn } from './membership/federation.js'
+import { createLiveFederation, ownMemberEntry } from './membership/federation.js'
 import { createMessageService } from './messages/message-service.js'
 import { ReplyRoutes } from './mixnet/reply-routes.js'
 import { endUnlistedSessions } from './mixnet/session-ends.js'
 import { NameAges } from './names/name-ages.js'
 import { writeNymNodeLists } from './nym-api/kept-lists.js'
-import { MixnetService, type MixnetServiceParts } from './nym-api/mixnet-service.js'
+import { MixnetService, type MixnetServiceDeps } from './nym-api/mixnet-service.js'
 import { createNymchatService } from './nymchat/nymchat-service.js'
-import type { Data } from './open-stores.js'
-import { LateOverlay } from './peers/peering.js'
+import type { NodeStores } from './open-stores.js'
+import { DeferredOverlay } from './peers/peering.js'
 import { Presences } from './peers/presences.js'
 import { Polls } from './polls/polls.js'
-import type { PushChoice } from './push/push-request.js'
-import { createRingService } from './push/ring-service.js'
+import type { PushConfig } from './push/push-request.js'
+import { createPushNotificationService } from './push/ring-service.js'
 import type { ProbedMember } from './quality/mixnet-probes.js'
 import { createQualityService } from './quality/quality-service.js'
 import { createChallenges } from './requests/challenge.js'
-import type { Entrance, HandlerParts } from './requests/context.js'
+import type { MixnetEndpoint, HandlerDeps } from './requests/context.js'
 import { FrameHandler } from './requests/handle-frame.js'
 import { createPendingRegistrations } from './requests/pending-registrations.js'
-import { createTakenChallenges } from './requests/taken-challenges.js'
+import { createUsedChallenges } from './requests/taken-challenges.js'
 import type { NodeSettings } from './settings.js'
 import { createEpochReport } from './status/epoch-report.js'
-import { type Life, stateOf } from './status/status.js'
+import { type NodeLifecycle, reportedNodeState } from './status/status.js'
 import { realTimers } from './timers.js'
 import { createVerification } from './verification/verification.js'
 
 /** How long before a session expires its client is notified. */
 const noticeSeconds = 600
 
-export interface PartsOptions {
+export interface ServiceOptions {
   /** The data directory, as created by `initialise`. */
   readonly dataDirectory: string
   readonly settings: NodeSettings
@@ -70,57 +70,57 @@ export interface PartsOptions {
    */
   readonly chooseGateway?: ChooseGateway | undefined
   /** The Web Push configuration. If undefined, this node sends no push notifications. */
-  readonly push?: PushChoice | undefined
+  readonly push?: PushConfig | undefined
 }
 
-export type NodeParts = ReturnType<typeof buildParts>
+export type NodeDeps = ReturnType<typeof buildServices>
 
 type OnFault = (fault: unknown) => void
 
 /** The dependencies that all services share. */
-interface Ground {
-  readonly options: PartsOptions
-  readonly data: Data
-  readonly life: Life
+interface SharedContext {
+  readonly options: ServiceOptions
+  readonly data: NodeStores
+  readonly life: NodeLifecycle
   readonly timers: Timers
   readonly elapsedMs: () => number
-  readonly wayBack: WayBack
+  readonly wayBack: ReplySender
   readonly onFault: OnFault
 }
 
-export function buildParts(options: PartsOptions, data: Data, life: Life, onFault: OnFault) {
+export function buildServices(options: ServiceOptions, data: NodeStores, lifecycle: NodeLifecycle, onFault: OnFault) {
   const { clock, elapsedMs = () => performance.now() } = options
   const timers = realTimers(clock)
-  const wayBack = createWayBack(() => requests.addresses)
-  const ground: Ground = { options, data, life, timers, elapsedMs, wayBack, onFault }
-  const names = buildNames(ground, (certificate) => {
+  const wayBack = createReplySender(() => requests.addresses)
+  const shared: SharedContext = { options, data, life: lifecycle, timers, elapsedMs, wayBack, onFault }
+  const names = buildConsensus(shared, (certificate) => {
     endUnlistedSessions(certificate, data.store, messaging.routes)
     messaging.messages.onCertified(certificate)
     messaging.rings.onCertified(certificate)
-    faulting(() => invitations.onCertified(certificate), onFault)
+    runReportingFault(() => invitations.onCertified(certificate), onFault)
   })
-  const invitations = buildInvitations(ground, names)
-  const messaging = buildMessaging(ground, names)
-  const polls = buildPolls(ground, names, messaging)
-  const requests = buildRequests(
-    ground,
+  const invitations = buildInvitations(shared, names)
+  const messaging = buildMessaging(shared, names)
+  const polls = buildPolls(shared, names, messaging)
+  const requests = buildRequestHandling(
+    shared,
     { ...names, invitations, polls },
     messaging,
     () => ownMixnet.measured,
   )
-  const ownMixnet = buildOwnMixnet(ground, names, messaging, () => requests.quality)
+  const ownMixnet = buildOwnMixnet(shared, names, messaging, () => requests.quality)
   return { ...names, ...messaging, ...requests, invitations, polls, ownMixnet, timers, wayBack }
 }
 
 /** Builds the consensus driver that decides names, and the services that track the other nodes. */
-function buildNames(
-  { options, data, timers, onFault }: Ground,
+function buildConsensus(
+  { options, data, timers, onFault }: SharedContext,
   onCertified: (certificate: Certificate) => void,
 ) {
   const { settings, loggers, clock } = options
   const { store, federation: opened, votingKeys, isMirror } = data
   const { publicKey: nodeKey } = opened.nodeKey
-  const late = new LateOverlay()
+  const late = new DeferredOverlay()
   const nextVotingKey = createNextVotingKey({ keys: votingKeys, nodeKey, isMirror })
   nextVotingKey.enter(opened.chain)
   const verification = createVerification({ log: loggers.peers })
@@ -137,13 +137,13 @@ function buildNames(
     verification,
     onManifest(chain) {
       epochReport.begin()
-      faulting(() => nextVotingKey.enter(chain), onFault)
+      runReportingFault(() => nextVotingKey.enter(chain), onFault)
       late.opened?.knownChanged()
     },
   })
   const epochReport = createEpochReport(() => driver, loggers.node)
   if (!driver.status.settled) epochReport.begin()
-  const federation = livingFederation(opened, driver)
+  const federation = createLiveFederation(opened, driver)
   const presences = new Presences({
     federationId: federation.id,
     nodeKey,
@@ -159,12 +159,12 @@ function buildNames(
   return { federation, driver, late, nextVotingKey, verification, epochReport, presences, ages }
 }
 
-type Names = ReturnType<typeof buildNames>
+type ConsensusServices = ReturnType<typeof buildConsensus>
 
 /**
  * Builds the store of invitation codes that are valid at this member, for federations whose names are by invitation.
  */
-function buildInvitations({ options, data }: Ground, { federation, driver }: Names): Invitations {
+function buildInvitations({ options, data }: SharedContext, { federation, driver }: ConsensusServices): Invitations {
   return new Invitations({
     path: dataPaths(options.dataDirectory).invitations,
     federationId: federation.id,
@@ -177,13 +177,13 @@ function buildInvitations({ options, data }: Ground, { federation, driver }: Nam
 
 /** Builds the services for device sessions, messages, files, push notifications and nymCHAT clients. */
 function buildMessaging(
-  { options, data, life, timers, elapsedMs, wayBack, onFault }: Ground,
-  { federation, driver, late, presences }: Names,
+  { options, data, life: lifecycle, timers, elapsedMs, wayBack, onFault }: SharedContext,
+  { federation, driver, late, presences }: ConsensusServices,
 ) {
   const { settings, loggers } = options
   const { store: names, mailboxDatabase: database, nymchatKey: replyKey } = data
   const { replyBlocksEndMs } = wayBack
-  const routes = new ReplyRoutes({ ...settings, noticeSeconds, replyBlocksEndMs }, life.startedAtMs)
+  const routes = new ReplyRoutes({ ...settings, noticeSeconds, replyBlocksEndMs }, lifecycle.startedAtMs)
   const push = (senderTag: SenderTag, body: ResponseBody) =>
     wayBack.push(senderTag, encodeResponse({ requestId: undefined, body }))
   const messages = createMessageService({
@@ -201,8 +201,8 @@ function buildMessaging(
     look: (name) => driver.look(name),
     overlay: late,
   })
-  const shelf = createShelfService({
-    database: data.shelfDatabase,
+  const shelf = createBlobService({
+    database: data.blobDatabase,
     settings: settings.shelf,
     nodeSeed: data.nodeSeed,
     clock: messages,
@@ -210,8 +210,8 @@ function buildMessaging(
     timers,
     onFault,
   })
-  const rings = createRingService({
-    database: data.ringDatabase,
+  const rings = createPushNotificationService({
+    database: data.pushDatabase,
     settings: settings.rings,
     push: data.pushKey && options.push && { key: data.pushKey, choice: options.push },
     messages,
@@ -236,13 +236,13 @@ function buildMessaging(
   return { routes, push, messages, shelf, rings, nymchat }
 }
 
-type Messaging = ReturnType<typeof buildMessaging>
+type MessagingServices = ReturnType<typeof buildMessaging>
 
 /** Builds the service for polls, whose ballots cannot be linked to names. */
 function buildPolls(
-  { options, data, timers, onFault }: Ground,
-  { federation, ages }: Names,
-  { messages }: Messaging,
+  { options, data, timers, onFault }: SharedContext,
+  { federation, ages }: ConsensusServices,
+  { messages }: MessagingServices,
 ): Polls {
   const { settings, loggers, dataDirectory } = options
   return new Polls({
@@ -262,10 +262,10 @@ function buildPolls(
 
 /** Builds the service for the federation's own mixnet, whose nodes the members list. */
 function buildOwnMixnet(
-  { options, data, timers, elapsedMs, onFault }: Ground,
-  { federation, late: overlay }: Names,
-  { messages }: Messaging,
-  quality: MixnetServiceParts['quality'],
+  { options, data, timers, elapsedMs, onFault }: SharedContext,
+  { federation, late: overlay }: ConsensusServices,
+  { messages }: MessagingServices,
+  quality: MixnetServiceDeps['quality'],
 ): MixnetService {
   const { epochMs, rotationEpochs } = options.settings
   const { nymNodes: path } = dataPaths(options.dataDirectory)
@@ -282,33 +282,33 @@ function buildOwnMixnet(
     // has.
     clock: messages.date,
     kept: data.nymNodeLists,
-    keep: (lists) => faulting(() => writeNymNodeLists(path, lists), onFault),
+    keep: (lists) => runReportingFault(() => writeNymNodeLists(path, lists), onFault),
   })
 }
 
 /** Builds the request handlers, and the mixnet addresses at which requests arrive. */
-function buildRequests(
-  ground: Ground,
-  names: Names & Pick<HandlerParts, 'invitations' | 'polls'>,
-  messaging: Messaging,
+function buildRequestHandling(
+  shared: SharedContext,
+  names: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls'>,
+  messaging: MessagingServices,
   nymNodes: () => readonly MeasuredNode[],
 ) {
-  const { options, data, life, timers, elapsedMs, onFault } = ground
+  const { options, data, life: lifecycle, timers, elapsedMs, onFault } = shared
   const { settings, loggers } = options
   const { push, routes, messages } = messaging
   const undecided = createPendingRegistrations({
     timers,
     push,
     driver: names.driver,
-    replyBlocksEndMs: ground.wayBack.replyBlocksEndMs,
+    replyBlocksEndMs: shared.wayBack.replyBlocksEndMs,
     pendingMs: settings.pendingMs,
     undecidedMax: settings.deciding.slotsMax,
   })
-  const frameHandler = createFrameHandler(ground, names, messaging, {
+  const frameHandler = createFrameHandler(shared, names, messaging, {
     undecided,
-    entrance: () => addresses.announced.side.entrance,
+    entrance: () => addresses.announced.requestLoop.entrance,
   })
-  const presenceContent = presenceContentOf(ground, names)
+  const presenceContent = presenceContentOf(shared, names)
   const addresses: MixnetAddresses = createAddresses({
     frameHandler,
     routes,
@@ -325,7 +325,7 @@ function buildRequests(
     log: loggers.mixnet,
     takeAnswer: (response) => quality.takeAnswer(response),
     onCurrent(address) {
-      life.mixnetAddress = address
+      lifecycle.mixnetAddress = address
     },
   })
   const quality = createQualityService({
@@ -335,16 +335,16 @@ function buildRequests(
     federation: names.federation,
     overlay: names.late,
     nymNodes,
-    members: () => probedMembers(names, life),
-    carrier: () => addresses.current.side.asker,
+    members: () => probedMembers(names, lifecycle),
+    carrier: () => addresses.current.requestLoop.asker,
   })
   return {
     undecided,
     frameHandler,
     addresses,
     quality,
-    presence: () => addresses.announced.side.entrance.presence(),
-    presenceToNodes: presenceToNodes(() => addresses, presenceContent),
+    presence: () => addresses.announced.requestLoop.entrance.presence(),
+    presenceToNodes: createPeerPresence(() => addresses, presenceContent),
   }
 }
 
@@ -352,18 +352,18 @@ function buildRequests(
  * Returns the members to probe through the mixnet. There are none for a sole member, which has its loop probes, or for
  * a mirror, which does not take part.
  */
-function probedMembers({ federation, presences }: Names, life: Life): readonly ProbedMember[] {
+function probedMembers({ federation, presences }: ConsensusServices, lifecycle: NodeLifecycle): readonly ProbedMember[] {
   const { members } = federation.current
-  if (members.length === 1 || selfIn(federation) === undefined) return []
+  if (members.length === 1 || ownMemberEntry(federation) === undefined) return []
   return members.flatMap(({ nodeKey }) => {
     const isSelf = equalBytes(nodeKey, federation.nodeKey.publicKey)
-    const known = isSelf ? life : presences.of(nodeKey)?.presence
+    const known = isSelf ? lifecycle : presences.of(nodeKey)?.presence
     return known?.mixnetAddress ? [{ nodeKey, mixnetAddress: known.mixnetAddress }] : []
   })
 }
 
 function createFrameHandler(
-  { options, data, onFault }: Ground,
+  { options, data, onFault }: SharedContext,
   {
     federation,
     driver,
@@ -371,12 +371,12 @@ function createFrameHandler(
     invitations,
     polls,
     ages,
-  }: Names & Pick<HandlerParts, 'invitations' | 'polls'>,
-  { routes, messages, shelf, rings, nymchat }: Messaging,
-  { undecided, entrance }: Pick<HandlerParts, 'undecided'> & { entrance: () => Entrance },
+  }: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls'>,
+  { routes, messages, shelf, rings, nymchat }: MessagingServices,
+  { undecided, entrance }: Pick<HandlerDeps, 'undecided'> & { entrance: () => MixnetEndpoint },
 ): FrameHandler {
   const { settings, clock } = options
-  const parts: HandlerParts = {
+  const deps: HandlerDeps = {
     federation,
     settings,
     routes,
@@ -398,26 +398,26 @@ function createFrameHandler(
       presences
         .all()
         .map(({ presence }) => presence)
-        .filter((presence) => isOfUse(presence, driver.chain)),
+        .filter((presence) => isUsefulToClients(presence, driver.chain)),
     challenges: createChallenges(settings.challengeMs),
-    takenChallenges: createTakenChallenges(settings.challengeMs),
+    takenChallenges: createUsedChallenges(settings.challengeMs),
     foreign: (frame, senderTag) => nymchat.handle(frame, senderTag),
   }
-  return new FrameHandler(parts, clock)
+  return new FrameHandler(deps, clock)
 }
 
 /** Returns the sources of the content of this node's presence. */
 function presenceContentOf(
-  { options, data, life, wayBack }: Ground,
-  names: Names,
+  { options, data, life: lifecycle, wayBack }: SharedContext,
+  names: ConsensusServices,
 ): PresenceContent {
   const { federation, driver, late, nextVotingKey } = names
   return {
     federation,
     clock: options.clock,
     names: data.store,
-    role: () => (selfIn(federation) === undefined ? 'mirror' : 'member'),
-    state: () => stateOf(life, driver),
+    role: () => (ownMemberEntry(federation) === undefined ? 'mirror' : 'member'),
+    state: () => reportedNodeState(lifecycle, driver),
     multiaddrs: () => late.opened?.multiaddrs ?? [],
     nextVotingKey: () => nextVotingKey.publicKeyFor(driver.chain.length),
     packets: (nowMs) => wayBack.packets(nowMs),
@@ -428,12 +428,12 @@ function presenceContentOf(
  * Whether a presence is of use to clients. They cannot contact a node without a mixnet address, and this node could not
  * give them the manifests for an epoch later than its own.
  */
-function isOfUse({ mixnetAddress, epoch }: Presence, chain: ManifestChain): boolean {
+function isUsefulToClients({ mixnetAddress, epoch }: Presence, chain: ManifestChain): boolean {
   return mixnetAddress !== '' && epoch < chain.length
 }
 
 /** Runs a function, and passes anything that it throws to `onFault`. */
-export function faulting(run: () => void, onFault: OnFault): void {
+export function runReportingFault(run: () => void, onFault: OnFault): void {
   try {
     run()
   } catch (fault) {

@@ -2,9 +2,9 @@
 
 import type { DriverSettings } from '../cluster/ports.js'
 import { defaultTimeouts } from '../cluster/rules/round-timeouts.js'
-import { defaultShelfSettings, type ShelfSettings } from './blobs/settings.js'
+import { defaultBlobStoreSettings, type BlobStoreSettings } from './blobs/settings.js'
 import { defaultMailboxSettings, type MailboxSettings } from './mailboxes/settings.js'
-import { defaultRingSettings, type RingSettings } from './push/settings.js'
+import { defaultPushSettings, type PushSettings } from './push/settings.js'
 
 /** The default multiaddr on which a node listens in a federation of several members. */
 export const defaultListen = '/ip4/0.0.0.0/tcp/7470'
@@ -65,8 +65,8 @@ export interface NodeSettings extends ReachabilitySettings, AddressSettings, Epo
   readonly deciding: DriverSettings
   readonly cachedNamesMax: number
   readonly mailboxes: MailboxSettings
-  readonly shelf: ShelfSettings
-  readonly rings: RingSettings
+  readonly shelf: BlobStoreSettings
+  readonly rings: PushSettings
   /** How long a stopping node waits to finish the requests that it has accepted. */
   readonly stopMs: number
 }
@@ -101,8 +101,8 @@ export const defaultSettings: NodeSettings = {
   },
   cachedNamesMax: 10_000,
   mailboxes: defaultMailboxSettings,
-  shelf: defaultShelfSettings,
-  rings: defaultRingSettings,
+  shelf: defaultBlobStoreSettings,
+  rings: defaultPushSettings,
   loopProbeMs: 180_000,
   loopProbePatienceMs: 30_000,
   // A gateway that nym-api could not reach once is missing from its list for up to 75 minutes.

@@ -25,16 +25,16 @@ export class Shutdown {
 }
 
 /** Waits for a promise for at most `ms`, and returns whether it settled in time. */
-export async function within(ms: number, promise: Promise<unknown>): Promise<boolean> {
+export async function settlesWithin(ms: number, promise: Promise<unknown>): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined
-  const bound = new Promise<boolean>((resolve) => {
+  const timeout = new Promise<boolean>((resolve) => {
     timer = setTimeout(resolve, ms, false)
   })
   const settled = promise.then(
     () => true,
     () => true,
   )
-  const inTime = await Promise.race([settled, bound])
+  const inTime = await Promise.race([settled, timeout])
   clearTimeout(timer)
   return inTime
 }

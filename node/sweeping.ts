@@ -4,7 +4,7 @@ import type { Timers } from '../cluster/ports.js'
 /** The pause between two steps, which lets the node answer requests meanwhile. */
 const betweenStepsMs = 5
 
-export interface Sweeping {
+export interface SweepOptions {
   readonly timers: Pick<Timers, 'after'>
   /** The interval between sweeps. */
   readonly sweepMs: number
@@ -14,7 +14,7 @@ export interface Sweeping {
 }
 
 /** Starts the periodic sweeps. Returns a function that stops them, and resolves when the current step has finished. */
-export function startSweeping({ timers, sweepMs, sweep, onFault }: Sweeping): () => Promise<void> {
+export function startSweeping({ timers, sweepMs, sweep, onFault }: SweepOptions): () => Promise<void> {
   let isStopped = false
   let step = Promise.resolve()
   let cancel = timers.after(sweepMs, run)

@@ -20,24 +20,24 @@ export interface MessageType<Message> {
 }
 
 /** A reusable writer, because creating one costs as much as encoding a message. Undefined while it is in use. */
-let spare: protobuf.Writer | undefined
+let idleWriter: protobuf.Writer | undefined
 
 /** A writer that has grown beyond this size is not reused. */
-const keptBytesMax = 65_536
+const reusedWriterBytesMax = 65_536
 
 /** Encodes a message into a writer. The caller returns the writer with `releaseWriter` once it has used the bytes. */
 function write<Properties>(
   type: Encodable<Properties>,
   message: NoInfer<Properties>,
 ): protobuf.Writer {
-  const writer = spare
+  const writer = idleWriter
   // If encoding throws, the partly filled writer is discarded.
-  spare = undefined
+  idleWriter = undefined
   return type.encode(message, writer)
 }
 
-function keep(writer: protobuf.Writer, written: Uint8Array): void {
-  if (written.length <= keptBytesMax) spare = writer.reset()
+function releaseWriter(writer: protobuf.Writer, written: Uint8Array): void {
+  if (written.length <= reusedWriterBytesMax) idleWriter = writer.reset()
 }
 
 /**
@@ -60,9 +60,9 @@ export function decodeExact<Message>(
   try {
     message = type.decode(read)
     const writer = write(type, message)
-    const again = writer.finish(true)
-    isExact = equalBytes(again, read)
-    keep(writer, again)
+    const reencoded = writer.finish(true)
+    isExact = equalBytes(reencoded, read)
+    releaseWriter(writer, reencoded)
   } catch {
     throw new RefusedError('malformed', `${what}: not a protobuf message of its kind.`)
   }
@@ -76,7 +76,7 @@ export function encode<Properties>(
 ): Uint8Array {
   const writer = write(type, message)
   const bytes = writer.finish()
-  keep(writer, bytes)
+  releaseWriter(writer, bytes)
   return bytes
 }
 
@@ -167,16 +167,16 @@ export function expectPath(
  * Checks that the keys of a list are strictly ascending, which also rules out duplicates.
  * @throws RefusedError `malformed` if they are not, or if there are more than `countMax` items.
  */
-export function expectRising<Item>(
+export function expectAscending<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => Uint8Array,
   countMax: number,
   what: string,
 ): readonly Item[] {
-  const isRising = items.every((item, i) => {
+  const isAscending = items.every((item, i) => {
     const before = items[i - 1]
     return before === undefined || compareBytes(keyOf(before), keyOf(item)) < 0
   })
-  if (isRising && items.length <= countMax) return items
+  if (isAscending && items.length <= countMax) return items
   throw new RefusedError('malformed', `${what}: not up to ${countMax} by rising key.`)
 }

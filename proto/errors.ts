@@ -2,7 +2,7 @@
  * The protocol's single error type, for input or requests that are refused. Codes are stable, but error messages may
  * change.
  */
-import { briefSentence } from './basics/brief.js'
+import { truncateErrorMessage } from './basics/brief.js'
 
 /**
  * How gossip treats a refused message. Both verdicts drop it, and `reject` also penalises the sending peer
@@ -10,7 +10,7 @@ import { briefSentence } from './basics/brief.js'
  */
 export type GossipVerdict = 'ignore' | 'reject'
 
-interface Kind {
+interface RefusalKind {
   readonly wire: number
   /** Whether sending the same bytes again later may succeed. */
   readonly retry: boolean
@@ -54,7 +54,7 @@ export const refusalKinds = {
   'has-ballot': { wire: 30, retry: false, gossip: 'ignore' },
   'other-device': { wire: 31, retry: false, gossip: 'ignore' },
   'too-many-polls': { wire: 32, retry: false, gossip: 'ignore' },
-} as const satisfies Record<string, Kind>
+} as const satisfies Record<string, RefusalKind>
 
 export type RefusalCode = keyof typeof refusalKinds
 
@@ -66,11 +66,11 @@ export class RefusedError extends Error {
   override readonly name = 'RefusedError'
   constructor(
     readonly code: RefusalCode,
-    sentence: string,
+    message: string,
     /** How long to wait before retrying, if a retry may succeed. */
     readonly retryAfterMs: number = 0,
   ) {
-    super(briefSentence(sentence))
+    super(truncateErrorMessage(message))
   }
   get retry(): boolean {
     return refusalKinds[this.code].retry
@@ -81,7 +81,7 @@ export class RefusedError extends Error {
 }
 
 /** Runs a function and returns the RefusedError that it throws, if any. Other errors propagate. */
-export function refusedBy(run: () => void): RefusedError | undefined {
+export function catchRefusal(run: () => void): RefusedError | undefined {
   try {
     run()
     return undefined

@@ -70,7 +70,7 @@ export const nymNodeListBytesMax = 20_480
 export const signedNymNodeListBytesMax = 20_600
 export const absenceBytesMax = 256
 /** The maximum number of vouchers that one member issues per day. Every other member stores a week's worth of them. */
-export const vouchersOfDayMax = 200
+export const vouchersPerDayMax = 200
 export const voucherBytesMax = 128
 export const signedVoucherBytesMax = 200
 /**
@@ -80,16 +80,16 @@ export const signedVoucherBytesMax = 200
 export const invitationSecretBytes = 16
 export const invitationNodeBytes = 6
 /** The maximum number of invitation codes that a name may deposit at its home node per month. */
-export const invitationsOfMonthMax = 3
+export const invitationsPerMonthMax = 3
 /** Fits the larger kind of claim: a manifest with the approvals of 64 members. */
 export const claimBytesMax = 73_728
 /** Fits a proposal with its claim and the prevotes of its valid round. */
 export const proposalBytesMax = 98_304
-export const closingBytesMax = 256
+export const epochCloseBytesMax = 256
 /**
  * The maximum size of one part of an epoch close's content: about 70 of the largest locks, or 15,000 certified slots.
  */
-export const closingPartBytesMax = 1_048_576
+export const closeContentPartBytesMax = 1_048_576
 /** Fits two signed statements, or an epoch close with four Merkle paths of up to 53 hashes. */
 export const evidenceBytesMax = 12_288
 /** The length of a Merkle path in a tree of 2^53 leaves, the most that a JavaScript number can count. */
@@ -109,12 +109,12 @@ export const receiptKeyBytes = 32
  * The size of a contact token. A name gives it to its contacts, so that its home nodes reserve mailbox space for their
  * envelopes.
  */
-export const contactWordBytes = 16
+export const contactTokenBytes = 16
 /**
  * The number of contact tokens that are valid at once: the current one, and the previous one, which some contacts still
  * use.
  */
-export const contactWordsMax = 2
+export const contactTokensMax = 2
 /**
  * The maximum size of an envelope in a mailbox: about ten pages of text, or the Welcome to a group of about 150
  * devices.
@@ -133,18 +133,18 @@ export const keyPackageLifetimeSecondsMax = 7_776_000
 /** The size of the random id of a file in a node's blob store. Any client that knows the id can download the file. */
 export const fileIdBytes = 32
 /** The maximum size of a file chunk. With the name and file id it fits into one request, and into 41 reply packets. */
-export const pieceBytesMax = 65_000
+export const fileChunkBytesMax = 65_000
 /**
  * The maximum number of chunks of a file. It allows 12 MiB in chunks of 12 KiB, the size that works best on lossy
  * links.
  */
-export const filePiecesMax = 1_024
+export const fileChunksMax = 1_024
 /** The maximum size of a file. Uploading or downloading it through the public mixnet takes about three minutes. */
 export const fileBytesMax = 12 * 1_024 * 1_024
 /** The size of a push token, the unguessable value under which a push relay stores a browser's push address. */
-export const ringNumberBytes = 32
+export const pushTokenBytes = 32
 /** The size of a push frame between nodes: a push token with its protobuf tag and length. */
-export const ringFrameBytes = 34
+export const pushFrameBytes = 34
 /**
  * The maximum length of a push address, the URL at a browser's push service. Those of Windows have about 500
  * characters, and all others fewer.
@@ -154,7 +154,7 @@ export const pushAddressLengthMax = 2_000
  * The size of the VAPID key by which a push service knows the push relay: P-256, SEC1 uncompressed, as browsers expect
  * it.
  */
-export const ringKeyBytes = 65
+export const vapidKeyBytes = 65
 /**
  * The maximum number of names in one Lookup. In a small federation, about this many certificates fit into one reply
  * packet.
@@ -170,7 +170,7 @@ export const replyPacketBytes = 1_604
  */
 export const replyBlocksKept = 10
 /** The maximum length of the error message in a refusal. */
-export const sentenceLengthMax = 500
+export const refusalMessageLengthMax = 500
 export const versionLengthMax = 64
 /** A Nym address has three base58 keys (44 + 1 + 44 + 1 + 44 characters). The rest allows for other transports. */
 export const mixnetAddressLengthMax = 256
@@ -240,7 +240,7 @@ export const partLocksMax = 40
  * The maximum number of parts of an epoch close's content, enough for two million names. The receiver buffers them
  * until all have arrived.
  */
-export const coverPartsMax = 256
+export const closeContentPartsMax = 256
 
 // ---- envelopes
 /**
@@ -261,20 +261,20 @@ export const groupTitleLengthMax = 64
 /**
  * The maximum size of a group's metadata (`GroupFacts`): the longest title in UTF-8, the longest name and a node key.
  */
-export const groupFactsBytesMax = 320
+export const groupMetadataBytesMax = 320
 /** The maximum length of a message's text in UTF-16 units. It fits into an envelope even at three bytes per unit. */
 export const textLengthMax = 16_000
 /** The maximum size of an encoded `Content`. It fits the longest text at three bytes of UTF-8 per UTF-16 unit. */
 export const contentBytesMax = 49_152
 export const receiptIdsMax = 64
 /** The maximum length of a system message, which describes an event in a group on one line. */
-export const noteLengthMax = 200
+export const systemMessageLengthMax = 200
 export const fileKeyBytes = 32
 export const filePreviewBytesMax = 2_048
 export const fileNameLengthMax = 200
 export const fileTypeLengthMax = 100
 /** The maximum length of a file's caption. With the file's preview and name it still fits into `contentBytesMax`. */
-export const fileWordsLengthMax = 15_000
+export const captionLengthMax = 15_000
 /** The maximum length of a user's display name in UTF-16 units. It is shown on one line. */
 export const displayNameLengthMax = 40
 /**
@@ -295,9 +295,9 @@ export const rejoinRequestBytesMax = 320
 /** The size of the secret in a group's join link. Any user who knows it can request to join. */
 export const linkSecretBytes = 16
 /** Fits the signed part of a join request (`KnockClaim` on the wire) with the longest name. */
-export const knockClaimBytesMax = 160
+export const joinRequestClaimBytesMax = 160
 /** Fits a join request (`Knock` on the wire): the signed part and its signature. */
-export const knockBytesMax = 240
+export const joinRequestBytesMax = 240
 
 // ---- polls
 export const questionLengthMax = 300

@@ -67,7 +67,7 @@ const [varint, eightBytes, delimited, fourBytes] = [0, 1, 2, 5]
 const isNumber = (type: Type) => type === 'uint32' || type === 'uint64' || type === 'bool'
 
 /** Returns the default value of a field that is not set. */
-function emptyOf({ type, isRepeated, choice }: Field): unknown {
+function defaultValueOf({ type, isRepeated, choice }: Field): unknown {
   if (isRepeated) return []
   if (choice !== undefined || typeof type === 'object') return null
   if (type === 'bytes') return new Uint8Array()
@@ -112,7 +112,7 @@ class ShortWriter {
     const values = value as readonly unknown[]
     if (isNumber(type) && values.length > 0) {
       this.#number(tag)
-      this.#measured(() => {
+      this.#withLengthPrefix(() => {
         for (const one of values) this.#value(type, one)
       })
     } else {
@@ -124,7 +124,7 @@ class ShortWriter {
   }
 
   #value(type: Type, value: unknown): void {
-    if (typeof type === 'object') this.#measured(() => type.encode(value as Content, this))
+    if (typeof type === 'object') this.#withLengthPrefix(() => type.encode(value as Content, this))
     else if (type === 'bytes') this.#prefixed(value as Uint8Array)
     else if (type === 'string') this.#prefixed(encodeText(value as string))
     else this.#number(Number(value))
@@ -138,7 +138,7 @@ class ShortWriter {
   }
 
   /** Calls `write`, then inserts the length of its output before that output. */
-  #measured(write: () => void): void {
+  #withLengthPrefix(write: () => void): void {
     const start = this.#length
     write()
     const end = this.#length
@@ -166,7 +166,7 @@ class ShortWriter {
   }
 }
 
-const early = () => new RangeError('A message that ends too early')
+const truncatedError = () => new RangeError('A message that ends too early')
 
 class ShortReader {
   readonly #bytes: Uint8Array
@@ -182,7 +182,7 @@ class ShortReader {
    */
   message(fields: readonly Field[]): Content {
     const content: Content = {}
-    for (const field of fields) content[field.name] = emptyOf(field)
+    for (const field of fields) content[field.name] = defaultValueOf(field)
     while (this.#at < this.#bytes.length) {
       const tag = this.#number()
       const field = fields.find((one) => one.number === Math.floor(tag / 8))
@@ -205,7 +205,7 @@ class ShortReader {
     if (isRepeated) {
       const values = content[name] as unknown[]
       if (!isNumber(type)) return void values.push(this.#value(type))
-      const packed = new ShortReader(this.#taken(this.#number()))
+      const packed = new ShortReader(this.#readBytes(this.#number()))
       while (packed.#at < packed.#bytes.length) values.push(packed.#value(type))
       return
     }
@@ -218,7 +218,7 @@ class ShortReader {
     if (type === 'uint64') return this.#number()
     if (type === 'uint32') return this.#number() >>> 0
     if (type === 'bool') return this.#number() !== 0
-    const bytes = this.#taken(this.#number())
+    const bytes = this.#readBytes(this.#number())
     if (type === 'bytes') return bytes
     return type === 'string' ? decodeText(bytes) : type.decode(bytes)
   }
@@ -227,16 +227,16 @@ class ShortReader {
     let value = 0
     for (let scale = 1; scale < 2 ** 70; scale *= 128) {
       const byte = this.#bytes[this.#at++]
-      if (byte === undefined) throw early()
+      if (byte === undefined) throw truncatedError()
       value += (byte % 128) * scale
       if (byte < 128) return value
     }
     throw new RangeError('A number of more than ten bytes')
   }
 
-  #taken(length: number): Uint8Array {
+  #readBytes(length: number): Uint8Array {
     const end = this.#at + length
-    if (end > this.#bytes.length) throw early()
+    if (end > this.#bytes.length) throw truncatedError()
     const taken = this.#bytes.subarray(this.#at, end)
     this.#at = end
     return taken
@@ -244,9 +244,9 @@ class ShortReader {
 
   #skip(kind: number): void {
     if (kind === varint) this.#number()
-    else if (kind === eightBytes) this.#taken(8)
-    else if (kind === delimited) this.#taken(this.#number())
-    else if (kind === fourBytes) this.#taken(4)
+    else if (kind === eightBytes) this.#readBytes(8)
+    else if (kind === delimited) this.#readBytes(this.#number())
+    else if (kind === fourBytes) this.#readBytes(4)
     else throw new RangeError('A group, or no kind of field')
   }
 }

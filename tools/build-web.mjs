@@ -56,10 +56,10 @@ export async function buildWeb(root) {
   }
   const main = compiled('web/page/main.js')
   // Code that few users need, such as the QR code reader, is split off and loaded on demand.
-  const inParts = { ...common, entryPoints: { app: main }, format: 'esm', splitting: true }
-  const plugins = [...common.plugins, await oneFirstLoad(main, inParts)]
+  const splitOptions = { ...common, entryPoints: { app: main }, format: 'esm', splitting: true }
+  const plugins = [...common.plugins, await oneFirstLoad(main, splitOptions)]
   const built = await Promise.all([
-    build({ ...inParts, plugins }),
+    build({ ...splitOptions, plugins }),
     bundle({ worker: compiled('mixnet/browser-worker.js') }, 'iife'),
   ])
   const files = readdirSync(site).sort()

@@ -17,20 +17,20 @@ export async function oneFirstLoad(main, options) {
   const { metafile } = await build({ ...options, write: false, metafile: true })
   const parts = Object.values(metafile.outputs).flatMap(({ entryPoint }) => entryPoint ?? [])
   const isModule = (file) => metafile.inputs[file]?.format === 'esm'
-  const later = new Set(parts.filter(isModule).map((file) => resolve(file)))
+  const lazyChunks = new Set(parts.filter(isModule).map((file) => resolve(file)))
   // The entry file may itself await a lazy chunk, such as a translation. So chunks import only the entry's static
   // imports, and not the entry itself.
-  later.delete(main)
+  lazyChunks.delete(main)
   const [, { imports }] = Object.entries(metafile.inputs).find(([file]) => resolve(file) === main)
-  const atOnce = imports.filter(({ kind, external }) => kind === 'import-statement' && !external)
-  const contents = atOnce.map(({ path }) => `import ${JSON.stringify(resolve(path))}`).join('\n')
+  const staticImports = imports.filter(({ kind, external }) => kind === 'import-statement' && !external)
+  const contents = staticImports.map(({ path }) => `import ${JSON.stringify(resolve(path))}`).join('\n')
   return {
     name: firstLoad,
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /^first load$/ }, () => ({ path: main, namespace: firstLoad }))
       onLoad({ filter: /./, namespace: firstLoad }, () => ({ contents, resolveDir: dirname(main) }))
       onLoad({ filter: /\.m?js$/, namespace: 'file' }, ({ path }) => {
-        if (!later.has(path)) return undefined
+        if (!lazyChunks.has(path)) return undefined
         return { contents: `${readFileSync(path, 'utf8')}\nimport '${firstLoad}'` }
       })
     },

@@ -28,18 +28,18 @@ const programs = new Map([
   ['packages', undefined],
 ])
 
-const isLeft = watchNpm()
+const isParentGone = watchNpm()
 const [command = '', ...args] = process.argv.slice(2)
 if (!programs.has(command)) {
   process.stderr.write(`Unknown command '${command}': one of ${[...programs.keys()].join(', ')}.\n`)
   process.exit(2)
 }
 if (isCurrent) run(programs.get(command))
-else runOnCurrentNode(isLeft)
+else runOnCurrentNode(isParentGone)
 
 function run(program) {
   ensureInstalled()
   // `npm start` is a newcomer's first command, and needs neither the tests nor a type check.
   if (command !== 'packages') ensureBuilt(command === 'start' ? 'programs' : 'whole')
-  if (program !== undefined) become(process.execPath, [...program, ...args], { cwd: root }, isLeft)
+  if (program !== undefined) become(process.execPath, [...program, ...args], { cwd: root }, isParentGone)
 }

@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { fail, runNpm, say } from './current-node.mjs'
+import { fail, runNpm, printNotice } from './current-node.mjs'
 
 export const root = fileURLToPath(new URL('..', import.meta.url))
 
@@ -15,7 +15,7 @@ export const root = fileURLToPath(new URL('..', import.meta.url))
  */
 export function ensureInstalled(options = []) {
   if (isInstalled()) return
-  say('Installing packages (about a minute the first time) …')
+  printNotice('Installing packages (about a minute the first time) …')
   // After `npm ci`, npm runs `prepare`. This variable keeps that from starting a build that the caller may not want.
   process.env.ROOKERY_SETUP = 'running'
   const { status } = runNpm(['ci', '--no-fund', '--no-audit', ...options], { cwd: root })
@@ -60,7 +60,7 @@ export function ensureBuilt(what = 'whole') {
   const stamp = join(root, isWhole ? wholeStamp : packageStamp)
   const builtMs = existsSync(stamp) ? statSync(stamp).mtimeMs : 0
   if (newestSourceMs() < builtMs) return
-  say('Building …')
+  printNotice('Building …')
   const options = isWhole ? [] : ['--package']
   const { status } = spawnSync(process.execPath, [join(root, 'tools/build.mjs'), ...options], {
     cwd: root,

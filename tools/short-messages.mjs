@@ -33,8 +33,8 @@ function tablesOf(schema) {
     const fields = [...one.fieldsArray].sort((a, b) => a.id - b.id).map(fieldOf)
     return `export const ${one.name} = /* @__PURE__ */ message(() => [${fields.join(', ')}])`
   })
-  const words = 'field, message, oneOf, repeated'
-  return [`import { ${words} } from './short-wire.js'`, ...parts].join('\n')
+  const importedNames = 'field, message, oneOf, repeated'
+  return [`import { ${importedNames} } from './short-wire.js'`, ...parts].join('\n')
 }
 
 function fieldOf({ id, name, type, resolvedType, repeated, map, partOf }) {

@@ -1,10 +1,10 @@
 /** The yargs setup that `rookery` and `rookery --nymchat` share. */
 
 import type { Argv } from 'yargs'
-import { explained } from '../platform/command-line/suggestions.js'
-import { withoutUnusedHelp } from '../platform/command-line/yargs.js'
+import { explainUsageError } from '../platform/command-line/suggestions.js'
+import { disableHelpCache } from '../platform/command-line/yargs.js'
 import { UsageError } from '../rpc/failures.js'
-import { type Environment, everywhere } from './global-options.js'
+import { type Environment, globalOptionsHeading } from './global-options.js'
 import { ownNameOption } from './send-options.js'
 
 export interface CommandLine {
@@ -18,7 +18,7 @@ export interface CommandLine {
   readonly noCommand: string
   readonly version: string
   /** Rewrites a usage error of yargs to make it easier to understand. */
-  readonly plainer?: (message: string) => string
+  readonly rewordError?: (message: string) => string
 }
 
 /**
@@ -33,10 +33,10 @@ export async function runCommandLine<Options>(
     helpCommand,
     noCommand,
     version,
-    plainer = (message) => message,
+    rewordError: plainer = (message) => message,
   }: CommandLine,
 ): Promise<void> {
-  await withoutUnusedHelp(y)
+  await disableHelpCache(y)
     .scriptName(scriptName)
     .demandCommand(1, noCommand)
     .strict()
@@ -47,7 +47,7 @@ export async function runCommandLine<Options>(
     .alias('help', 'h')
     .version('version', 'show the version', version)
     .alias('version', 'v')
-    .group(['help', 'version'], everywhere)
+    .group(['help', 'version'], globalOptionsHeading)
     .usageConfiguration({ 'hide-types': true })
     .wrap(helpColumns())
     .exitProcess(false)
@@ -58,9 +58,9 @@ export async function runCommandLine<Options>(
       parser.showHelp((text) => {
         help = text
       })
-      const sentence = plainer(explained(error?.message ?? message, words, help))
-      const isAdvised = sentence.endsWith('--help')
-      throw new UsageError(isAdvised ? sentence : `${sentence} (see ${helpCommand})`)
+      const usageMessage = plainer(explainUsageError(error?.message ?? message, words, help))
+      const mentionsHelp = usageMessage.endsWith('--help')
+      throw new UsageError(mentionsHelp ? usageMessage : `${usageMessage} (see ${helpCommand})`)
     })
     .parseAsync()
 }
@@ -74,26 +74,26 @@ function helpColumns(): number {
 }
 
 /** Defines a required positional argument. */
-export function required(describe: string) {
+export function requiredPositional(describe: string) {
   return { type: 'string', demandOption: true, describe } as const
 }
 
-export function named<T>(y: Argv<T>, describe = 'the name') {
-  return y.positional('name', required(describe))
+export function withNameArgument<T>(y: Argv<T>, describe = 'the name') {
+  return y.positional('name', requiredPositional(describe))
 }
 
 /**
  * Adds the optional positional argument that selects one of the user's own names, as in `login NAME`. It acts like
  * `--as`.
  */
-export function ownNamed<T>(y: Argv<T>) {
+export function withOwnNameArgument<T>(y: Argv<T>) {
   return y.positional('name', {
     type: 'string',
     describe: 'your name to use (default: the only one)',
   })
 }
 
-export function ours<T>(y: Argv<T>, env: Environment) {
+export function withAsOption<T>(y: Argv<T>, env: Environment) {
   return y.option('as', ownNameOption(env))
 }
 
@@ -101,6 +101,6 @@ export function ours<T>(y: Argv<T>, env: Environment) {
  * Adds a positional argument for a file, or `-` for stdin or stdout. Without `requiresArg`, yargs would not accept `-`
  * as a value.
  */
-export function filed<T>(y: Argv<T>, describe: string) {
-  return y.positional('file', required(describe)).requiresArg('file')
+export function withFileArgument<T>(y: Argv<T>, describe: string) {
+  return y.positional('file', requiredPositional(describe)).requiresArg('file')
 }

@@ -1,11 +1,11 @@
 /** The helpers that every yargs command definition receives. */
 import type { ExitCode } from './exit-codes.js'
 import type { Environment, GlobalArguments } from './global-options.js'
-import type { Running } from './running.js'
+import type { CommandContext } from './running.js'
 
-export interface CommandsContext {
+export interface DefinitionContext {
   readonly env: Environment
-  readonly running: (options: GlobalArguments) => Running
+  readonly running: (options: GlobalArguments) => CommandContext
   /** Awaits a command and records its exit code. */
   readonly run: (work: Promise<ExitCode>) => Promise<void>
   /** The free text of the command, such as the message of `send`. It is split off before yargs parses the arguments. */

@@ -3,46 +3,46 @@
  * Each returns its exit code and throws on failure.
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { counted } from '../../proto/basics/count-with-noun.js'
-import { ClientError, formatInvite, newestOf, normalName } from '../library/helpers.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
+import { ClientError, formatInvite, newestManifestOf, normaliseName } from '../library/helpers.js'
 import { defaultHome } from '../library/home.js'
 import type { Assurance } from '../library/index.js'
 import { presenceData } from '../rpc/answers/node-data.js'
-import { hereOrThere, needsHomeAlone } from '../rpc/connection/home-elsewhere.js'
+import { runLocallyOrRemotely, exclusiveAccessError } from '../rpc/connection/home-elsewhere.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
-import type { AnswerOf } from '../rpc/server/methods.js'
+import type { ResultOf } from '../rpc/server/methods.js'
 import { table } from '../tui/text/table.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { withCalls } from './home-calls.js'
-import { fetchInvite, inviteAddress } from './invite-site.js'
-import { inviterIn, keepInviter, takeInviter } from './inviter.js'
-import { forHome } from './next-steps.js'
+import { withHomeCalls } from './home-calls.js'
+import { fetchInvite, parseInviteUrl } from './invite-site.js'
+import { parseInviter, saveInviter, consumeInviter } from './inviter.js'
+import { addHomeOption } from './next-steps.js'
 import { withClient } from './open-home.js'
-import { expectRetirementMeant } from './retire-name.js'
-import type { Running } from './running.js'
+import { confirmRetirement } from './retire-name.js'
+import type { CommandContext } from './running.js'
 import { certificateLines } from './show.js'
-import { missingLines, placeLines } from './show-nodes.js'
+import { missingMemberLines, nodeLines } from './show-nodes.js'
 import { quorumText } from './show-quorum.js'
 
-const rounded = (ms: number) => Math.round(ms * 10) / 10
+const roundToTenth = (ms: number) => Math.round(ms * 10) / 10
 
-export async function init(running: Running, said: string): Promise<ExitCode> {
-  const newInvite = (await inviteFromSite(running, said)) ?? said
-  return hereOrThere(
-    running,
-    () => join(running, newInvite),
+export async function init(context: CommandContext, input: string): Promise<ExitCode> {
+  const newInvite = (await fetchInviteFromSite(context, input)) ?? input
+  return runLocallyOrRemotely(
+    context,
+    () => joinFederation(context, newInvite),
     async (remote) => {
-      throw needsHomeAlone('rookery init', remote)
+      throw exclusiveAccessError('rookery init', remote)
     },
   )
 }
 
-function join(running: Running, newInvite: string): Promise<ExitCode> {
-  return withClient(running, { newInvite }, async ({ client, home, connectMs }) => {
-    running.feedback.doing('Looking for more nodes')
-    const { signal, options } = running
+function joinFederation(context: CommandContext, newInvite: string): Promise<ExitCode> {
+  return withClient(context, { newInvite }, async ({ client, home, connectMs }) => {
+    context.feedback.doing('Looking for more nodes')
+    const { signal, options } = context
     const nodes = await client.nodes({ timeoutMs: options.timeoutMs, signal })
-    const { manifest } = newestOf(client.manifests)
+    const { manifest } = newestManifestOf(client.manifests)
     const data = {
       ok: true,
       home: home.folder,
@@ -51,39 +51,39 @@ function join(running: Running, newInvite: string): Promise<ExitCode> {
       members: manifest.members.length,
       quorum: manifest.quorum,
       nodes: nodes.map(presenceData),
-      connectMs: rounded(connectMs),
+      connectMs: roundToTenth(connectMs),
     }
-    keepInviter(home.folder, newInvite)
-    running.feedback.done()
-    running.print(data, [
+    saveInviter(home.folder, newInvite)
+    context.feedback.done()
+    context.print(data, [
       ...table([
         ['federation', data.federationId],
-        ['epoch', `${data.epoch}, ${counted(data.members, 'member')}, quorum ${data.quorum}`],
+        ['epoch', `${data.epoch}, ${countWithNoun(data.members, 'member')}, quorum ${data.quorum}`],
         ['nodes', `${nodes.length} known`],
         ['home', data.home],
         ['verified', 'yes: the list of members matches the federation id of the invite'],
       ]),
-      forHome('Next: rookery register NAME', running.options.typedHome),
+      addHomeOption('Next: rookery register NAME', context.options.typedHome),
     ])
     return exitCodes.ok
   })
 }
 
-const siteMsMax = 20_000
+const siteTimeoutMsMax = 20_000
 
 /**
  * Downloads the invite if the input is the address of a web site. Returns undefined for any other input, which should
  * then be an invite itself.
  */
-async function inviteFromSite(running: Running, said: string): Promise<string | undefined> {
-  const address = inviteAddress(said)
+async function fetchInviteFromSite(context: CommandContext, input: string): Promise<string | undefined> {
+  const address = parseInviteUrl(input)
   if (address === undefined) return undefined
-  const { feedback, signal, options } = running
+  const { feedback, signal, options } = context
   feedback.doing(`Getting the invite from ${address.host}`)
-  const timeout = AbortSignal.timeout(Math.min(siteMsMax, options.timeoutMs))
+  const timeout = AbortSignal.timeout(Math.min(siteTimeoutMsMax, options.timeoutMs))
   try {
-    const asking = { fetch, signal: AbortSignal.any([signal, timeout]) }
-    const invite = await fetchInvite(address, asking)
+    const fetchOptions = { fetch, signal: AbortSignal.any([signal, timeout]) }
+    const invite = await fetchInvite(address, fetchOptions)
     feedback.show(
       `${address.host} has an invite for federation ${bytesToHex(invite.federationId)}.`,
     )
@@ -99,9 +99,9 @@ async function inviteFromSite(running: Running, said: string): Promise<string | 
   }
 }
 
-type OwnAction = 'register' | 'rotate' | 'retire'
+type NameAction = 'register' | 'rotate' | 'retire'
 
-const doneTexts: Readonly<Record<OwnAction, readonly [changed: string, unchanged: string]>> = {
+const doneTexts: Readonly<Record<NameAction, readonly [changed: string, unchanged: string]>> = {
   register: ['Registered.', 'You already have this name.'],
   rotate: ['The owner key was replaced.', 'Nothing to change.'],
   retire: ['The name is retired.', 'The name is already retired.'],
@@ -111,50 +111,50 @@ const doneTexts: Readonly<Record<OwnAction, readonly [changed: string, unchanged
  * Registers, rotates or retires a name, and prints the resulting certificate.
  * @param invitation The invitation code or link, for `register`.
  */
-export function own(
-  running: Running,
-  action: OwnAction,
-  asked: string,
+export function runNameAction(
+  context: CommandContext,
+  action: NameAction,
+  nameInput: string,
   invitation?: string,
 ): Promise<ExitCode> {
-  const name = normalName(asked)
-  return withCalls(running, { as: name, isNameless: true }, async (calls) => {
+  const name = normaliseName(nameInput)
+  return withHomeCalls(context, { as: name, isNameless: true }, async (calls) => {
     const startedMs = performance.now()
-    const done = await change(calls, action, name, invitation)
-    const ms = rounded(performance.now() - startedMs)
+    const done = await requestNameChange(calls, action, name, invitation)
+    const ms = roundToTenth(performance.now() - startedMs)
     const { changed, regained, ...shown } = done
-    const back = regained ? { regained } : {}
-    const connectMs = rounded(calls.connectMs)
-    running.print({ ok: true, ...shown, changed, ...back, ms, connectMs }, [
+    const regainedField = regained ? { regained } : {}
+    const connectMs = roundToTenth(calls.connectMs)
+    context.print({ ok: true, ...shown, changed, ...regainedField, ms, connectMs }, [
       ...certificateLines(done),
       regained ? 'You have the name again.' : doneTexts[action][changed ? 0 : 1],
     ])
     if (action === 'register') {
       // Imported lazily, like all messaging code, so that other commands start faster.
-      const { becomeReachable } = await import('./messaging/becoming-reachable.js')
-      await becomeReachable(running, calls, name)
-      suggestFirstChat(running, name, invitation)
+      const { loginAndReportReachability: becomeReachable } = await import('./messaging/becoming-reachable.js')
+      await becomeReachable(context, calls, name)
+      suggestFirstChat(context, name, invitation)
     }
     return exitCodes.ok
   })
 }
 
 /** Suggests a first message to the friend whose invitation link the new user joined with. */
-function suggestFirstChat({ options, feedback }: Running, own: string, link = ''): void {
-  const kept = takeInviter(options.home ?? defaultHome())
-  const inviter = inviterIn(link) ?? kept
+function suggestFirstChat({ options, feedback }: CommandContext, own: string, link = ''): void {
+  const savedInviter = consumeInviter(options.home ?? defaultHome())
+  const inviter = parseInviter(link) ?? savedInviter
   if (inviter === undefined || inviter === own) return
   feedback.show(`Your link is from '${inviter}'. Say hello: rookery send ${inviter} Hello`)
 }
 
-type Changed = AnswerOf<'rotate'>
+type NameChangeResult = ResultOf<'rotate'>
 
-async function change(
+async function requestNameChange(
   { ask }: HomeCalls,
-  action: OwnAction,
+  action: NameAction,
   name: string,
   invitation: string | undefined,
-): Promise<Changed> {
+): Promise<NameChangeResult> {
   if (action !== 'register') return ask(action, { name })
   // Skip the login, so that the result of the registration is printed before any home node is contacted.
   const { homes, ...registered } = await ask(action, {
@@ -169,56 +169,56 @@ async function change(
  * Retires a name.
  * @param isConfirmed Skips the confirmation prompt.
  */
-export async function retire(running: Running, asked: string, isMeant: boolean): Promise<ExitCode> {
-  const name = normalName(asked)
-  if (!isMeant) await expectRetirementMeant(running, name)
-  return own(running, 'retire', name)
+export async function retire(context: CommandContext, nameInput: string, isConfirmed: boolean): Promise<ExitCode> {
+  const name = normaliseName(nameInput)
+  if (!isConfirmed) await confirmRetirement(context, name)
+  return runNameAction(context, 'retire', name)
 }
 
-export function lookUp(running: Running, asked: string, assurance: Assurance): Promise<ExitCode> {
-  const name = normalName(asked)
-  return withCalls(running, { isNameless: true, uses: 'names' }, async (calls) => {
-    running.feedback.doing('Looking up the name')
+export function lookUp(context: CommandContext, nameInput: string, assurance: Assurance): Promise<ExitCode> {
+  const name = normaliseName(nameInput)
+  return withHomeCalls(context, { isNameless: true, uses: 'names' }, async (calls) => {
+    context.feedback.doing('Looking up the name')
     const startedMs = performance.now()
     const found = await calls.ask('lookup', { name, assurance })
-    const ms = rounded(performance.now() - startedMs)
-    running.feedback.done()
-    return showLookup(running, found, { ms, connectMs: rounded(calls.connectMs) })
+    const ms = roundToTenth(performance.now() - startedMs)
+    context.feedback.done()
+    return showLookup(context, found, { ms, connectMs: roundToTenth(calls.connectMs) })
   })
 }
 
 function showLookup(
-  running: Running,
-  { nameFault, ...found }: AnswerOf<'lookup'>,
+  context: CommandContext,
+  { nameFault, ...found }: ResultOf<'lookup'>,
   times: { readonly ms: number; readonly connectMs: number },
 ): ExitCode {
   const { status, name, quorum } = found
   const data = { ok: status === 'held', ...found, ...times }
   if (status === 'pending') {
-    const whoSays = quorum ? table([['members', quorumText(quorum)]]) : []
-    running.print(data, [
+    const quorumLines = quorum ? table([['members', quorumText(quorum)]]) : []
+    context.print(data, [
       `'${name}' is being registered right now. Try again in a moment.`,
-      ...whoSays,
+      ...quorumLines,
     ])
     return exitCodes.timeout
   }
   if (status === 'absent') {
-    running.print(data, absentLines(found))
+    context.print(data, absentLines(found))
     if (nameFault !== undefined) {
-      running.feedback.show(`Nobody can register this name in this federation: ${nameFault}`)
+      context.feedback.show(`Nobody can register this name in this federation: ${nameFault}`)
     }
     return exitCodes.notFound
   }
   const lines = certificateLines(found, quorum)
   if (!found.settled) {
-    running.feedback.show('Warning: no node is up to date. This registration may be outdated.')
+    context.feedback.show('Warning: no node is up to date. This registration may be outdated.')
   }
-  if (status === 'held') running.print(data, lines)
-  else running.print(data, [...lines, `'${name}' is retired. Nobody has it now.`])
+  if (status === 'held') context.print(data, lines)
+  else context.print(data, [...lines, `'${name}' is retired. Nobody has it now.`])
   return status === 'held' ? exitCodes.ok : exitCodes.notFound
 }
 
-type Absent = Extract<AnswerOf<'lookup'>, { readonly status: 'absent' }>
+type Absent = Extract<ResultOf<'lookup'>, { readonly status: 'absent' }>
 
 function absentLines({ name, epoch, quorum }: Omit<Absent, 'nameFault'>): string[] {
   if (quorum !== undefined) {
@@ -233,13 +233,13 @@ function absentLines({ name, epoch, quorum }: Omit<Absent, 'nameFault'>): string
 }
 
 /** Lists the nodes whose presence is known, and the members for which there is no presence. */
-export function nodes(running: Running, ask: boolean): Promise<ExitCode> {
-  return withCalls(running, { isNameless: true, uses: 'names' }, async (calls) => {
-    running.feedback.doing(ask ? 'Checking each node' : 'Getting the list of nodes')
+export function listNodes(context: CommandContext, ask: boolean): Promise<ExitCode> {
+  return withHomeCalls(context, { isNameless: true, uses: 'names' }, async (calls) => {
+    context.feedback.doing(ask ? 'Checking each node' : 'Getting the list of nodes')
     const { nodes, missing } = await calls.ask('nodes', { ask })
-    running.feedback.done()
-    const blocks = [...nodes.map(placeLines), ...missing.map(missingLines)]
-    running.print(
+    context.feedback.done()
+    const blocks = [...nodes.map(nodeLines), ...missing.map(missingMemberLines)]
+    context.print(
       { ok: true, nodes, missing },
       blocks.flatMap((lines, i) => (i === 0 ? lines : ['', ...lines])),
     )
@@ -251,10 +251,10 @@ export function nodes(running: Running, ask: boolean): Promise<ExitCode> {
  * Prints the names and keys of this home from certificates that were verified earlier. It needs no network and no
  * passphrase.
  */
-export function whoAmI(running: Running): Promise<ExitCode> {
-  return withCalls(running, { isNameless: true, uses: 'home' }, async ({ ask }) => {
+export function whoAmI(context: CommandContext): Promise<ExitCode> {
+  return withHomeCalls(context, { isNameless: true, uses: 'home' }, async ({ ask }) => {
     const { home, federationId, names } = await ask('whoami', {})
-    running.print({ ok: true, home, federationId, names }, [
+    context.print({ ok: true, home, federationId, names }, [
       ...table([
         ['home', home],
         ['federation', federationId],

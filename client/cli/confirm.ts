@@ -1,15 +1,15 @@
 /** Prompts the user at the terminal. */
 import { createInterface } from 'node:readline/promises'
 import { ClientError } from '../library/helpers.js'
-import { plainLine } from '../tui/text/plain-text.js'
-import type { Running } from './running.js'
+import { sanitiseLine } from '../tui/text/plain-text.js'
+import type { CommandContext } from './running.js'
 
-type Asking = Pick<Running, 'feedback' | 'signal'>
+type PromptContext = Pick<CommandContext, 'feedback' | 'signal'>
 
 /**
  * Whether the user can answer a prompt: stdin is a terminal, and the command does not run on behalf of another process.
  */
-export function canAsk({ terminal }: Pick<Running, 'terminal'>): boolean {
+export function canPrompt({ terminal }: Pick<CommandContext, 'terminal'>): boolean {
   return !terminal.isLent && process.stdin.isTTY
 }
 
@@ -18,18 +18,18 @@ export function canAsk({ terminal }: Pick<Running, 'terminal'>): boolean {
  * @param question The question, without its question mark.
  */
 export async function confirm(
-  asking: Asking & Pick<Running, 'terminal'>,
+  asking: PromptContext & Pick<CommandContext, 'terminal'>,
   question: string,
 ): Promise<boolean> {
-  if (!canAsk(asking)) return false
-  return /^y(es)?$/i.test(await ask(asking, `${plainLine(question)}? [y/N] `))
+  if (!canPrompt(asking)) return false
+  return /^y(es)?$/i.test(await promptLine(asking, `${sanitiseLine(question)}? [y/N] `))
 }
 
 /**
  * Prompts for one line of input.
  * @throws ClientError `aborted` on Ctrl-C, or if stdin ends without an answer
  */
-export async function ask({ feedback, signal }: Asking, question: string): Promise<string> {
+export async function promptLine({ feedback, signal }: PromptContext, question: string): Promise<string> {
   feedback.done()
   const asking = createInterface({ input: process.stdin, output: process.stderr })
   const ended = new AbortController()

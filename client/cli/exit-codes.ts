@@ -13,7 +13,7 @@ import {
 } from '../library/helpers.js'
 import type { ClientErrorCode } from '../library/index.js'
 import { FileError } from '../platform/files/errors.js'
-import { failureOf, ToldError, UsageError } from '../rpc/failures.js'
+import { failureOf, RemoteError, UsageError } from '../rpc/failures.js'
 
 export const exitCodes = {
   ok: 0,
@@ -37,7 +37,7 @@ export const exitCodes = {
 
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes]
 
-const byClientError: Readonly<Record<ClientErrorCode, ExitCode>> = {
+const exitCodeByClientError: Readonly<Record<ClientErrorCode, ExitCode>> = {
   timeout: exitCodes.timeout,
   unreachable: exitCodes.timeout,
   pending: exitCodes.timeout,
@@ -64,7 +64,7 @@ const byClientError: Readonly<Record<ClientErrorCode, ExitCode>> = {
   aborted: exitCodes.interrupted,
 }
 
-const byNymchatError: Readonly<Record<NymchatErrorCode, ExitCode>> = {
+const exitCodeByNymchatError: Readonly<Record<NymchatErrorCode, ExitCode>> = {
   timeout: exitCodes.timeout,
   refused: exitCodes.failed,
   'unknown-name': exitCodes.notFound,
@@ -76,7 +76,7 @@ const byNymchatError: Readonly<Record<NymchatErrorCode, ExitCode>> = {
 const usageCodes: readonly string[] = ['usage', 'missing', 'passphrase', 'exists']
 
 /** The errors whose code decides the exit code. The codes of other errors, such as those of the system, mean `failed`. */
-const codedErrors = [ToldError, UsageError, FileError, HomeError, ClientError, CarrierError]
+const codedErrors = [RemoteError, UsageError, FileError, HomeError, ClientError, CarrierError]
 
 /** The exit code of a command that ends with this error. */
 export function exitCodeOf(error: unknown): ExitCode {
@@ -84,12 +84,12 @@ export function exitCodeOf(error: unknown): ExitCode {
   if (code === undefined) return exitCodes.failed
   if (error instanceof RefusedError) return exitCodes.usage
   if (error instanceof NymchatError) {
-    return code === 'taken' ? exitCodes.taken : byNymchatError[error.code]
+    return code === 'taken' ? exitCodes.taken : exitCodeByNymchatError[error.code]
   }
   return codedErrors.some((kind) => error instanceof kind) ? exitCodeByName(code) : exitCodes.failed
 }
 
 function exitCodeByName(code: string): ExitCode {
-  if (Object.hasOwn(byClientError, code)) return byClientError[code as ClientErrorCode]
+  if (Object.hasOwn(exitCodeByClientError, code)) return exitCodeByClientError[code as ClientErrorCode]
   return usageCodes.includes(code) ? exitCodes.usage : exitCodes.failed
 }

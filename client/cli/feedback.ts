@@ -3,8 +3,8 @@
  */
 
 import type { RookeryEvent } from '../library/index.js'
-import { type Told, toldOf } from '../rpc/progress.js'
-import { plainLine } from '../tui/text/plain-text.js'
+import { type Told, progressUpdateOf } from '../rpc/progress.js'
+import { sanitiseLine } from '../tui/text/plain-text.js'
 
 export interface Feedback {
   /** Prints a permanent line. */
@@ -13,12 +13,12 @@ export interface Feedback {
   doing(text: string): void
   /** Sets the progress text of the current step. */
   progress(text: string): void
-  tell(told: Told): void
+  tell(update: Told): void
   onEvent(event: RookeryEvent): void
   /** Ends the current step and removes the spinner. */
   done(): void
   /** Redirects lines to a callback and suppresses the spinner, until the returned function is called. */
-  divert(take: (line: string) => void): () => void
+  redirect(onLine: (line: string) => void): () => void
 }
 
 export interface FeedbackOptions {
@@ -27,8 +27,8 @@ export interface FeedbackOptions {
 }
 
 const spinnerMs = 120
-const silentMs = 2_000
-const remindMs = 10_000
+const firstReminderMs = 2_000
+const reminderIntervalMs = 10_000
 const frames = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏']
 
 export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
@@ -49,23 +49,23 @@ export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
       return
     }
     clear()
-    stream.write(`${plainLine(line)}\n`)
+    stream.write(`${sanitiseLine(line)}\n`)
   }
 
-  function textNow(): string {
+  function currentText(): string {
     return current === undefined ? '' : `${current.text}${detail === '' ? '' : ` (${detail})`}`
   }
 
   function draw(): void {
     frame = (frame + 1) % frames.length
-    stream.write(`\r\u001b[2K${frames[frame]} ${textNow()}`)
+    stream.write(`\r\u001b[2K${frames[frame]} ${currentText()}`)
   }
 
   function remind(): void {
     if (current === undefined) return
     const seconds = Math.round((performance.now() - current.sinceMs) / 1_000)
-    stream.write(`${textNow()} … ${seconds} s\n`)
-    timer = setTimeout(remind, remindMs)
+    stream.write(`${currentText()} … ${seconds} s\n`)
+    timer = setTimeout(remind, reminderIntervalMs)
   }
 
   function done(): void {
@@ -81,26 +81,26 @@ export function createFeedback({ stream, verbose }: FeedbackOptions): Feedback {
     if (diverted !== undefined) return
     current = { text, sinceMs: performance.now() }
     if (verbose) show(text)
-    timer = isTerminal ? setInterval(draw, spinnerMs) : setTimeout(remind, silentMs)
+    timer = isTerminal ? setInterval(draw, spinnerMs) : setTimeout(remind, firstReminderMs)
   }
 
   function progress(text: string): void {
     detail = text
   }
 
-  function tell(told: Told): void {
-    if (told.doing !== undefined) doing(told.doing)
-    if (told.progress !== undefined) progress(told.progress)
-    if (told.line !== undefined && (verbose || !told.isMinor)) show(told.line)
+  function tell(update: Told): void {
+    if (update.doing !== undefined) doing(update.doing)
+    if (update.progress !== undefined) progress(update.progress)
+    if (update.line !== undefined && (verbose || !update.isMinor)) show(update.line)
   }
 
-  function divert(take: (line: string) => void): () => void {
+  function divert(onLine: (line: string) => void): () => void {
     done()
-    diverted = take
+    diverted = onLine
     return () => {
       diverted = undefined
     }
   }
 
-  return { show, doing, progress, tell, onEvent: (event) => tell(toldOf(event)), done, divert }
+  return { show, doing, progress, tell, onEvent: (event) => tell(progressUpdateOf(event)), done, redirect: divert }
 }

@@ -3,8 +3,8 @@
 import type { Argv } from 'yargs'
 import { isTrafficMode, trafficModes } from '../library/helpers.js'
 import type { TrafficMode } from '../library/index.js'
-import { last } from '../platform/command-line/repeated-option.js'
-import { expandedPath } from '../platform/files/folders.js'
+import { lastOptionValue } from '../platform/command-line/repeated-option.js'
+import { expandTilde } from '../platform/files/folders.js'
 import { UsageError } from '../rpc/failures.js'
 import { type MixnetKind, mixnetKinds } from './mixnet-options.js'
 
@@ -21,17 +21,17 @@ const receiptMinutesMax = 1_440
  * Returns the yargs `coerce` function for an option that is a file or folder. It refuses an empty path, which would
  * mean the current folder.
  */
-export function place(option: string) {
+export function coercePath(option: string) {
   return (value: string | readonly string[] | undefined): string | undefined => {
-    const path = last(value)
+    const path = lastOptionValue(value)
     if (path === '')
       throw new UsageError(`${option} is empty. Give a path, or leave the option out.`)
-    return path === undefined ? undefined : expandedPath(path)
+    return path === undefined ? undefined : expandTilde(path)
   }
 }
 
 export function flag(describe: string) {
-  return { type: 'boolean', default: false, describe, coerce: last<boolean> } as const
+  return { type: 'boolean', default: false, describe, coerce: lastOptionValue<boolean> } as const
 }
 
 export type Environment = Readonly<Record<string, string | undefined>>
@@ -54,25 +54,25 @@ export interface GlobalArguments {
 export type GlobalArgv = ReturnType<typeof globalOptions>
 
 /** The help heading of the global options. A command's own options are listed last, where they are easiest to see. */
-export const everywhere = 'Everywhere:'
+export const globalOptionsHeading = 'Everywhere:'
 
 export function globalOptions(y: Argv, env: Environment) {
-  const facts = globalOptionFacts(env)
-  return y.options(facts).group(Object.keys(facts), everywhere)
+  const definitions = globalOptionDefinitions(env)
+  return y.options(definitions).group(Object.keys(definitions), globalOptionsHeading)
 }
 
 /** Returns the yargs definitions of the global options, by option name. */
-export function globalOptionFacts(env: Environment) {
+export function globalOptionDefinitions(env: Environment) {
   const text = (variable: string, describe: string) =>
     ({
       ...({ type: 'string', requiresArg: true, global: true, describe } as const),
       default: env[variable],
-      coerce: last<string | undefined>,
+      coerce: lastOptionValue<string | undefined>,
     }) as const
   return {
     home: {
       ...text('ROOKERY_HOME', 'folder with your keys and messages (~/.rookery)'),
-      coerce: place('--home'),
+      coerce: coercePath('--home'),
     },
     mixnet: {
       ...text(
@@ -80,22 +80,22 @@ export function globalOptionFacts(env: Environment) {
         `${mixnetKinds.join(', ')} (default: as chosen at init, otherwise nym)`,
       ),
       choices: mixnetKinds,
-      coerce: (value: string | readonly string[] | undefined) => checkedKind(last(value)),
+      coerce: (value: string | readonly string[] | undefined) => parseMixnetKind(lastOptionValue(value)),
     },
     'mixnet-api': {
       ...text(
         'ROOKERY_MIXNET_API',
         'URL of the nym-api; with several, the next is tried when one fails',
       ),
-      coerce: separated,
+      coerce: parseList,
     },
     gateway: text('ROOKERY_GATEWAY', 'key of the gateway to use, or best to pick a reliable one'),
     tls: {
       type: 'boolean',
       global: true,
-      default: checkedFlag('ROOKERY_TLS', env.ROOKERY_TLS),
+      default: parseBooleanVariable('ROOKERY_TLS', env.ROOKERY_TLS),
       describe: 'connect to the gateway only over TLS (wss)',
-      coerce: last<boolean | undefined>,
+      coerce: lastOptionValue<boolean | undefined>,
     },
     traffic: {
       ...text(
@@ -103,16 +103,16 @@ export function globalOptionFacts(env: Environment) {
         'how much cover traffic to send (default: as chosen at init, otherwise balanced)',
       ),
       choices: trafficModes,
-      coerce: (value: string | readonly string[] | undefined) => checkedTrafficMode(last(value)),
+      coerce: (value: string | readonly string[] | undefined) => parseTrafficMode(lastOptionValue(value)),
     },
     'nym-client': text('ROOKERY_NYM_CLIENT', 'websocket URL of a running nym-client'),
     'passphrase-file': {
       ...text('ROOKERY_PASSPHRASE_FILE', 'file with the passphrase of your keys in its first line'),
-      coerce: place('--passphrase-file'),
+      coerce: coercePath('--passphrase-file'),
     },
     nymchat: {
       ...({ type: 'string', requiresArg: true, global: true } as const),
-      coerce: last<string | undefined>,
+      coerce: lastOptionValue<string | undefined>,
       describe: 'use the nymCHAT server at this mixnet address',
     },
     timeout: {
@@ -121,7 +121,7 @@ export function globalOptionFacts(env: Environment) {
       default:
         env.ROOKERY_TIMEOUT === undefined ? timeoutSecondsDefault : Number(env.ROOKERY_TIMEOUT),
       describe: `seconds to wait for an answer [default: ${timeoutSecondsDefault}]`,
-      coerce: last<number>,
+      coerce: lastOptionValue<number>,
     },
     'receipt-delay': {
       type: 'number',
@@ -131,7 +131,7 @@ export function globalOptionFacts(env: Environment) {
           ? receiptMinutesDefault
           : Number(env.ROOKERY_RECEIPT_DELAY),
       describe: `average delay of receipts in minutes; with 0, nodes can see who talks to whom [default: ${receiptMinutesDefault}]`,
-      coerce: last<number>,
+      coerce: lastOptionValue<number>,
     },
     json: flag('print JSON'),
     verbose: flag('print details on stderr'),
@@ -139,7 +139,7 @@ export function globalOptionFacts(env: Environment) {
 }
 
 /** Parses an option with several values, which may be repeated or separated by commas. */
-function separated(
+function parseList(
   value: string | readonly string[] | undefined,
 ): string | readonly string[] | undefined {
   if (value === undefined) return undefined
@@ -149,33 +149,33 @@ function separated(
   return several.length === 1 ? several[0] : several
 }
 
-function checkedFlag(variable: string, value: string | undefined): boolean | undefined {
+function parseBooleanVariable(variable: string, value: string | undefined): boolean | undefined {
   if (value === undefined) return undefined
   if (/^(true|yes|on|1)$/i.test(value)) return true
   if (/^(false|no|off|0)$/i.test(value)) return false
   throw new UsageError(`${variable} must be true or false, not ${value}.`)
 }
 
-function checkedKind(value: string | undefined): MixnetKind | undefined {
+function parseMixnetKind(value: string | undefined): MixnetKind | undefined {
   const kind = mixnetKinds.find((one) => one === value)
   if (kind !== undefined || value === undefined) return kind
   throw new UsageError(`--mixnet must be one of ${mixnetKinds.join(', ')}, not ${value}.`)
 }
 
-function checkedTrafficMode(value: string | undefined): TrafficMode | undefined {
+function parseTrafficMode(value: string | undefined): TrafficMode | undefined {
   if (value === undefined || isTrafficMode(value)) return value
   throw new UsageError(`--traffic must be one of ${trafficModes.join(', ')}, not ${value}.`)
 }
 
 /** Validates `--timeout` and converts it to whole milliseconds, as timers require. */
-export function checkedTimeoutMs(seconds: number): number {
+export function parseTimeoutMs(seconds: number): number {
   if (Number.isFinite(seconds) && seconds > 0 && seconds <= timeoutSecondsMax) {
     return Math.ceil(seconds * 1_000)
   }
   throw new UsageError(`--timeout must be a number of seconds, up to ${timeoutSecondsMax}.`)
 }
 
-export function checkedReceiptDelayMs(minutes: number): number {
+export function parseReceiptDelayMs(minutes: number): number {
   if (minutes >= 0 && minutes <= receiptMinutesMax) return Math.round(minutes * 60_000)
   throw new UsageError(`--receipt-delay must be a number of minutes, up to ${receiptMinutesMax}.`)
 }

@@ -2,31 +2,31 @@
  * Lets a command make requests to its home. They are the same requests that programs send to `rookery serve`. If
  * another process has the home open, that process answers them.
  */
-import { ClientError, enoughFor, normalName, unlessAborted } from '../library/helpers.js'
+import { ClientError, statesEndingWait, normaliseName, unlessAborted } from '../library/helpers.js'
 import {
   type Home,
-  type HomeOfActiveName,
+  type HomeWithRookery,
   type HomeUse,
-  inviteFor,
+  chooseInvite,
   mixnetFor,
   namesIn,
   openForCommand,
 } from '../library/home.js'
 import type { RookeryEvent } from '../library/index.js'
-import { hereOrThere, needsHomeAlone, untilFree } from '../rpc/connection/home-elsewhere.js'
+import { runLocallyOrRemotely, exclusiveAccessError, openWhenUnlocked } from '../rpc/connection/home-elsewhere.js'
 import type { RemoteCalls } from '../rpc/connection/remote-calls.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
-import { activeNamesOf } from '../rpc/server/answering.js'
-import { tellAsker } from '../rpc/server/asker.js'
-import { followHome, type HomeEvent } from '../rpc/server/home-events.js'
-import { type AnswerOf, type Method, requests } from '../rpc/server/methods.js'
-import { nameMeant, unlistedError } from '../rpc/server/own-names.js'
-import { changeWarning, warningOf } from '../tui/text/show-messages.js'
-import { mixnetOf } from './mixnet.js'
-import { inviteFaults, noteFailure } from './open-home.js'
-import type { Running } from './running.js'
+import { createContextOpener } from '../rpc/server/answering.js'
+import { reportProgressToCaller } from '../rpc/server/asker.js'
+import { subscribeToHome, type HomeEvent } from '../rpc/server/home-events.js'
+import { type ResultOf, type Method, requests } from '../rpc/server/methods.js'
+import { selectOwnName, deviceNotListedError } from '../rpc/server/own-names.js'
+import { keyChangeWarningOf, warningOf } from '../tui/text/show-messages.js'
+import { resolveMixnet } from './mixnet.js'
+import { inviteFaults, recordFailure } from './open-home.js'
+import type { CommandContext } from './running.js'
 
-export interface CallsWanted {
+export interface HomeCallsOptions {
   /** The user's name to act as. If undefined, the home must have exactly one name. */
   readonly as?: string | undefined
   /**
@@ -49,26 +49,26 @@ export interface CallsWanted {
   readonly onWarning?: (sentence: string) => void
 }
 
-export async function withCalls<T>(
-  running: Running,
-  wanted: CallsWanted,
+export async function withHomeCalls<T>(
+  context: CommandContext,
+  needs: HomeCallsOptions,
   work: (calls: HomeCalls) => Promise<T>,
 ): Promise<T> {
   // Refuse an invalid name before connecting.
-  const as = wanted.as === undefined ? undefined : normalName(wanted.as)
-  const asked = { ...wanted, as }
+  const as = needs.as === undefined ? undefined : normaliseName(needs.as)
+  const asked = { ...needs, as }
   try {
-    return await hereOrThere(
-      running,
-      () => withOwn(running, asked, work),
+    return await runLocallyOrRemotely(
+      context,
+      () => withLocalHome(context, asked, work),
       async (remote) => {
-        const calls = callsThere(running, remote, asked)
-        if (wanted.uses !== 'home') await warnOfOtherTrafficMode(running, remote, asked)
+        const calls = createRemoteCalls(context, remote, asked)
+        if (needs.uses !== 'home') await warnOfOtherTrafficMode(context, remote, asked)
         return work(calls)
       },
     )
   } finally {
-    running.feedback.done()
+    context.feedback.done()
   }
 }
 
@@ -77,46 +77,46 @@ export async function withCalls<T>(
  * @returns Undefined if the command runs without one.
  * @throws UsageError
  */
-function activeNameAmong(
+function selectActiveName(
   names: readonly string[],
-  { as, isNameless = false }: CallsWanted,
+  { as, isNameless = false }: HomeCallsOptions,
 ): string | undefined {
-  return isNameless ? names.find((name) => name === as) : nameMeant(names, as)
+  return isNameless ? names.find((name) => name === as) : selectOwnName(names, as)
 }
 
-async function withOwn<T>(
-  running: Running,
-  wanted: CallsWanted,
+async function withLocalHome<T>(
+  context: CommandContext,
+  needs: HomeCallsOptions,
   work: (calls: HomeCalls) => Promise<T>,
 ): Promise<T> {
-  const opened = await untilFree(running, () => openHere(running, wanted))
+  const opened = await openWhenUnlocked(context, () => openLocalHome(context, needs))
   try {
-    const calls = callsHere(running, opened)
-    if (wanted.staysAs === undefined) return await work({ ...calls, isClosedAfter: true })
-    return await sharing(running, wanted.staysAs, opened, () => work(calls))
+    const calls = createLocalCalls(context, opened)
+    if (needs.staysAs === undefined) return await work({ ...calls, isClosedAfter: true })
+    return await whileSharingHome(context, needs.staysAs, opened, () => work(calls))
   } catch (error) {
-    noteFailure(error)
+    recordFailure(error)
     throw error
   } finally {
-    running.feedback.done()
+    context.feedback.done()
     await opened.close()
   }
 }
 
 /** Runs `work` while other processes can use the open home and its connection through the home's socket. */
-async function sharing<T>(
-  running: Running,
+async function whileSharingHome<T>(
+  context: CommandContext,
   holder: string,
-  opened: HomeOfActiveName,
+  opened: HomeWithRookery,
   work: () => Promise<T>,
 ): Promise<T> {
-  const { feedback, signal } = running
+  const { feedback, signal } = context
   feedback.doing('Opening the mailbox')
   await unlessAborted(opened.rookery.messenger(), signal)
   feedback.done()
   // Imported lazily, because most commands do not share the home.
   const { shareHome } = await import('./share-home.js')
-  const shared = await shareHome(running, { holder, opened, activeName: opened.rookery.name })
+  const shared = await shareHome(context, { holder, opened, activeName: opened.rookery.name })
   try {
     return await work()
   } finally {
@@ -125,12 +125,12 @@ async function sharing<T>(
 }
 
 /** Creates the calls for a home that is open in this process. */
-export function callsHere(
-  { options, signal, feedback }: Pick<Running, 'options' | 'signal' | 'feedback'>,
-  opened: Omit<HomeOfActiveName, 'client' | 'close'>,
+export function createLocalCalls(
+  { options, signal, feedback }: Pick<CommandContext, 'options' | 'signal' | 'feedback'>,
+  opened: Omit<HomeWithRookery, 'client' | 'close'>,
 ): HomeCalls {
   const { rookery, connectMs } = opened
-  const open = activeNamesOf(opened, rookery.name)
+  const open = createContextOpener(opened, rookery.name)
   return {
     name: rookery.name ?? '',
     isOnline: rookery.client !== undefined,
@@ -139,36 +139,36 @@ export function callsHere(
     signal,
     async ask(method, { as, ...params }) {
       const { answer } = requests[method]
-      const timed = { ...timeOf(method, options.timeoutMs), ...params }
+      const timed = { ...timeoutParameterOf(method, options.timeoutMs), ...params }
       const call = { signal, tell: feedback.tell }
-      return (await answer(timed, await open(as), call)) as AnswerOf<typeof method>
+      return (await answer(timed, await open(as), call)) as ResultOf<typeof method>
     },
     async follow(listener) {
-      await followHome(rookery, listener)
+      await subscribeToHome(rookery, listener)
     },
   }
 }
 
-function timeOf(method: Method, timeoutMs: number) {
+function timeoutParameterOf(method: Method, timeoutMs: number) {
   return 'timeoutMs' in requests[method].kinds ? { timeoutMs } : {}
 }
 
-function callsThere(
-  { feedback, options: { timeoutMs } }: Running,
+function createRemoteCalls(
+  { feedback, options: { timeoutMs } }: CommandContext,
   remote: RemoteCalls,
-  wanted: CallsWanted,
+  needs: HomeCallsOptions,
 ): HomeCalls {
   const { isOnline, signal } = remote
-  if (remote.nymchat !== undefined && wanted.uses !== 'home') {
-    throw needsHomeAlone('This command', remote)
+  if (remote.nymchat !== undefined && needs.uses !== 'home') {
+    throw exclusiveAccessError('This command', remote)
   }
-  if (!isOnline && wanted.uses !== 'home') {
+  if (!isOnline && needs.uses !== 'home') {
     const sentence = `${remote.holder}, which uses this home, is offline.`
-    if (!wanted.isOfflineToo) throw new ClientError('unreachable', sentence)
-    feedback.show(offlineText(sentence, wanted))
+    if (!needs.isOfflineToo) throw new ClientError('unreachable', sentence)
+    feedback.show(offlineText(sentence, needs))
   }
-  const name = activeNameAmong(remote.names, wanted)
-  const warn = warningsOf(feedback, wanted)
+  const name = selectActiveName(remote.names, needs)
+  const warn = createWarn(feedback, needs)
   return {
     name: name ?? '',
     isOnline,
@@ -176,12 +176,12 @@ function callsThere(
     connectMs: 0,
     signal,
     async ask(method, params) {
-      const said = { ...timeOf(method, timeoutMs), as: name, ...params }
-      return (await remote.request(method, said)) as AnswerOf<typeof method>
+      const fullParams = { ...timeoutParameterOf(method, timeoutMs), as: name, ...params }
+      return (await remote.request(method, fullParams)) as ResultOf<typeof method>
     },
     follow: (listener) =>
       remote.follow(name, (event) => {
-        const warning = warningIn(event)
+        const warning = warningOfHomeEvent(event)
         if (warning !== undefined) warn(warning)
         listener(event)
       }),
@@ -193,23 +193,23 @@ function callsThere(
  * command. An older version does not report its mode.
  */
 async function warnOfOtherTrafficMode(
-  { options: { traffic }, feedback }: Running,
+  { options: { traffic }, feedback }: CommandContext,
   remote: RemoteCalls,
-  wanted: CallsWanted,
+  needs: HomeCallsOptions,
 ): Promise<void> {
   if (traffic === undefined || !remote.isOnline) return
   const answer = await remote.request('traffic.show', {}).catch(() => ({}))
-  const { mode = 'its own traffic mode' } = answer as AnswerOf<'traffic.show'>
+  const { mode = 'its own traffic mode' } = answer as ResultOf<'traffic.show'>
   if (mode === traffic) return
-  const warn = warningsOf(feedback, wanted)
+  const warn = createWarn(feedback, needs)
   warn(`--traffic ${traffic} has no effect: ${remote.holder} has this home open, and uses ${mode}.`)
 }
 
-function openHere(running: Running, wanted: CallsWanted): Promise<HomeOfActiveName> {
-  const { options, feedback, signal, passphrase, ways } = running
-  const { isOfflineToo, isWriting = false, uses = 'messages', staysAs } = wanted
-  const count = messagesCounted(running)
-  const warn = warningsOf(feedback, wanted)
+function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promise<HomeWithRookery> {
+  const { options, feedback, signal, passphrase, ways } = context
+  const { isOfflineToo, isWriting = false, uses = 'messages', staysAs } = needs
+  const count = createMessageCounter(context)
+  const warn = createWarn(feedback, needs)
   return openForCommand({
     folder: options.home,
     passphrase,
@@ -218,10 +218,10 @@ function openHere(running: Running, wanted: CallsWanted): Promise<HomeOfActiveNa
     timeoutMs: options.timeoutMs,
     ...(options.receiptDelayMs !== undefined && { receiptDelayMs: options.receiptDelayMs }),
     async choose(home: Home) {
-      const invite = inviteFor(home.setting('invite'), undefined, inviteFaults(home))
+      const invite = chooseInvite(home.setting('invite'), undefined, inviteFaults(home))
       // A command that stays offline needs no mixnet, so its mixnet options are ignored.
-      const mixnet = mixnetOf(uses === 'home' ? {} : options, mixnetFor(home))
-      const name = activeNameAmong(await namesIn(home), wanted)
+      const mixnet = resolveMixnet(uses === 'home' ? {} : options, mixnetFor(home))
+      const name = selectActiveName(await namesIn(home), needs)
       return { invite, mixnet, name }
     },
     uses,
@@ -231,25 +231,25 @@ function openHere(running: Running, wanted: CallsWanted): Promise<HomeOfActiveNa
     },
     isWriting,
     isStaying: staysAs !== undefined,
-    unlisted: unlistedError,
+    unlisted: deviceNotListedError,
     ...(isOfflineToo && {
-      onOffline: (reason: ClientError) => feedback.show(offlineText(reason.message, wanted)),
+      onOffline: (reason: ClientError) => feedback.show(offlineText(reason.message, needs)),
     }),
     onEvent(event) {
       count(event)
-      tell(running, warn, event)
+      reportEvent(context, warn, event)
     },
   })
 }
 
-function offlineText(sentence: string, { uses = 'messages' }: CallsWanted): string {
+function offlineText(sentence: string, { uses = 'messages' }: HomeCallsOptions): string {
   return uses === 'messages'
     ? `${sentence} Your messages are saved and will be sent later.`
     : sentence
 }
 
 /** Returns an event listener that shows the number of messages fetched so far. */
-function messagesCounted({ feedback }: Running): (event: RookeryEvent) => void {
+function createMessageCounter({ feedback }: CommandContext): (event: RookeryEvent) => void {
   let messages = 0
   return ({ kind }) => {
     if (kind !== 'message') return
@@ -260,15 +260,15 @@ function messagesCounted({ feedback }: Running): (event: RookeryEvent) => void {
 
 type Warn = (sentence: string) => void
 
-function warningsOf({ show }: Running['feedback'], { onWarning }: CallsWanted): Warn {
+function createWarn({ show }: CommandContext['feedback'], { onWarning }: HomeCallsOptions): Warn {
   return onWarning ?? ((sentence) => show(`Warning: ${sentence}`))
 }
 
-function tell({ feedback }: Running, warn: Warn, event: RookeryEvent): void {
+function reportEvent({ feedback }: CommandContext, warn: Warn, event: RookeryEvent): void {
   if (event.kind === 'state-change') {
     // The envelopes of a group message are sent one by one, which takes a few seconds.
     const states = Object.values(event.message.deliveries ?? {})
-    const left = states.filter(({ state }) => enoughFor.stored.some((one) => one === state))
+    const left = states.filter(({ state }) => statesEndingWait.stored.some((one) => one === state))
     if (states.length > 1) feedback.progress(`${left.length} of ${states.length}`)
   }
   if (event.kind === 'warning' && event.code === 'not-listed') {
@@ -277,12 +277,12 @@ function tell({ feedback }: Running, warn: Warn, event: RookeryEvent): void {
     return
   }
   const warning = warningOf(event)
-  if (warning === undefined) tellAsker(feedback, event)
+  if (warning === undefined) reportProgressToCaller(feedback, event)
   else warn(warning)
 }
 
 /** Returns the warning that the user must see at once for this event, if there is one. */
-function warningIn({ kind, data }: HomeEvent): string | undefined {
+function warningOfHomeEvent({ kind, data }: HomeEvent): string | undefined {
   if (kind === 'warning') return data.sentence
-  return kind === 'contact-changed' ? changeWarning(data) : undefined
+  return kind === 'contact-changed' ? keyChangeWarningOf(data) : undefined
 }

@@ -6,8 +6,8 @@
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { chunksOf } from '../../proto/basics/stream-chunks.js'
 import {
-  fetchReason,
-  givenInvite,
+  describeFetchError,
+  parseEnteredInvite,
   type Invite,
   inviteFilePath,
   RefusedError,
@@ -25,7 +25,7 @@ const redirectsMax = 5
  * @returns Undefined for any other input, such as an invite itself.
  * @throws UsageError for an insecure address, whose answer could be forged on the way
  */
-export function inviteAddress(text: string): URL | undefined {
+export function parseInviteUrl(text: string): URL | undefined {
   const plain = text.normalize('NFKC').replace(/^[\s"'`<‹«“„]+|[\s"'`>›»”“.,]+$/gu, '')
   if (/rookery:/i.test(plain) || /\s/.test(plain)) return undefined
   const hasScheme = /^https?:\/\//i.test(plain)
@@ -36,14 +36,14 @@ export function inviteAddress(text: string): URL | undefined {
   if (!URL.canParse(whole)) return undefined
   const url = new URL(whole)
   if (url.pathname === '/') url.pathname = inviteFilePath
-  return expectSafe(url)
+  return requireSecureUrl(url)
 }
 
 /**
  * Returns the URL if it uses https, or http on loopback.
  * @throws UsageError otherwise
  */
-function expectSafe(url: URL): URL {
+function requireSecureUrl(url: URL): URL {
   if (url.protocol === 'https:') return url
   if (url.protocol === 'http:' && isLoopback(url.hostname)) return url
   throw new UsageError(
@@ -51,7 +51,7 @@ function expectSafe(url: URL): URL {
   )
 }
 
-export interface Asking {
+export interface FetchOptions {
   readonly fetch: typeof globalThis.fetch
   readonly signal: AbortSignal
 }
@@ -60,16 +60,16 @@ export interface Asking {
  * Downloads an invite, following redirects.
  * @throws UsageError that names the address and the problem
  */
-export async function fetchInvite(address: URL, asking: Asking): Promise<Invite> {
+export async function fetchInvite(address: URL, options: FetchOptions): Promise<Invite> {
   let url = address
   for (let redirects = 0; redirects <= redirectsMax; redirects++) {
     try {
-      const answer = await askOnce(url, asking)
+      const answer = await fetchOnce(url, options)
       if ('invite' in answer) return answer.invite
-      url = nextAddress(answer.next, url)
+      url = resolveRedirect(answer.next, url)
     } catch (error) {
       if (error instanceof UsageError) throw error
-      const reason = error instanceof FileError ? error.message : `${fetchReason(error)}.`
+      const reason = error instanceof FileError ? error.message : `${describeFetchError(error)}.`
       throw new UsageError(`Could not get an invite from ${url.href}: ${reason}`)
     }
   }
@@ -78,11 +78,11 @@ export async function fetchInvite(address: URL, asking: Asking): Promise<Invite>
 
 type Answer = { readonly invite: Invite } | { readonly next: string }
 
-async function askOnce(url: URL, { fetch, signal }: Asking): Promise<Answer> {
+async function fetchOnce(url: URL, { fetch, signal }: FetchOptions): Promise<Answer> {
   const headers = { accept: 'text/plain, text/html;q=0.5' }
-  const { status, headers: said, body } = await fetch(url, { redirect: 'manual', signal, headers })
-  const next = said.get('location')
-  if (status === 200 && body !== null) return { invite: await inviteIn(body, url) }
+  const { status, headers: responseHeaders, body } = await fetch(url, { redirect: 'manual', signal, headers })
+  const next = responseHeaders.get('location')
+  if (status === 200 && body !== null) return { invite: await readInviteFromBody(body, url) }
   await body?.cancel()
   if (status >= 300 && status < 400 && next !== null) return { next }
   throw new UsageError(
@@ -94,18 +94,18 @@ async function askOnce(url: URL, { fetch, signal }: Asking): Promise<Answer> {
  * Resolves the target of a redirect. It must keep the protocol, so that https is never downgraded.
  * @throws UsageError
  */
-function nextAddress(next: string, from: URL): URL {
+function resolveRedirect(next: string, from: URL): URL {
   const url = URL.canParse(next, from) ? new URL(next, from) : undefined
-  if (url?.protocol === from.protocol) return expectSafe(url)
+  if (url?.protocol === from.protocol) return requireSecureUrl(url)
   throw new UsageError(`${from.href} redirects to ${next}, which is not allowed for invites.`)
 }
 
 /** Reads the invite from a response body, which is either a plain invite file or a page that contains an invite. */
-async function inviteIn(body: ReadableStream<Uint8Array>, { href }: URL): Promise<Invite> {
+async function readInviteFromBody(body: ReadableStream<Uint8Array>, { href }: URL): Promise<Invite> {
   const what = `The content of ${href}`
   const page = await readStream(chunksOf(body), { what, bytesMax: pageBytesMax })
   try {
-    return givenInvite(decodeText(page, what))
+    return parseEnteredInvite(decodeText(page, what))
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error
     throw new UsageError(`${href} has no valid invite. ${error.message}`)

@@ -3,10 +3,10 @@ import { formatInvite, formatShortInvite, HomeError, parseInvite } from '../libr
 import { qrCodeLines, qrCodeWidth } from '../platform/files/qr-code.js'
 import { UsageError } from '../rpc/failures.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { withCalls } from './home-calls.js'
+import { withHomeCalls } from './home-calls.js'
 import { friendLink } from './inviter.js'
-import { settingsFor } from './open-home.js'
-import type { Running } from './running.js'
+import { readHomeSettings } from './open-home.js'
+import type { CommandContext } from './running.js'
 
 /**
  * The number of node addresses in a short invite. With one, that node might be down; with more than two, the QR code
@@ -14,8 +14,8 @@ import type { Running } from './running.js'
  */
 const shortAddressesMax = 2
 
-export async function invite(running: Running): Promise<ExitCode> {
-  const { invite: stored } = await settingsFor(running)
+export async function invite(context: CommandContext): Promise<ExitCode> {
+  const { invite: stored } = await readHomeSettings(context)
   if (stored === undefined) {
     throw new HomeError('missing', 'You have not joined a federation yet. Run: rookery init INVITE')
   }
@@ -23,8 +23,8 @@ export async function invite(running: Running): Promise<ExitCode> {
   const text = formatInvite({ federationId, addresses })
   const few = addresses.slice(0, shortAddressesMax)
   const short = formatShortInvite({ federationId, addresses: few })
-  running.print({ ok: true, invite: text, ...(short && { short }) }, [text])
-  if (short !== undefined && !running.options.json) showShort(running, short)
+  context.print({ ok: true, invite: text, ...(short && { short }) }, [text])
+  if (short !== undefined && !context.options.json) showShortInvite(context, short)
   return exitCodes.ok
 }
 
@@ -34,19 +34,19 @@ export async function invite(running: Running): Promise<ExitCode> {
  * @param page The address of a chat page. If given, the link opens a chat with the inviter there.
  */
 export async function inviteFriend(
-  running: Running,
-  asked: string | undefined,
+  context: CommandContext,
+  nameInput: string | undefined,
   page: string | undefined,
 ): Promise<ExitCode> {
   // Validate the address first, so that a typo does not use up one of the few invitations.
-  const address = page === undefined ? undefined : pageAddressOf(page)
-  return withCalls(running, { as: asked }, async ({ ask, name }) => {
+  const address = page === undefined ? undefined : parsePageAddress(page)
+  return withHomeCalls(context, { as: nameInput }, async ({ ask, name }) => {
     const { links, left } = await ask('inviteFriend', {})
     const [made = ''] = links
     const link = friendLink(name, made, address)
-    running.print({ ok: true, invite: link, ...(left !== undefined && { left }) }, [link])
+    context.print({ ok: true, invite: link, ...(left !== undefined && { left }) }, [link])
     if (left !== undefined) {
-      running.feedback.show(`It works for one person. You can invite ${left} more this month.`)
+      context.feedback.show(`It works for one person. You can invite ${left} more this month.`)
     }
     return exitCodes.ok
   })
@@ -56,14 +56,14 @@ export async function inviteFriend(
  * Parses `--page` and drops its query and fragment.
  * @throws UsageError
  */
-function pageAddressOf(typed: string): string {
+function parsePageAddress(typed: string): string {
   const url = URL.parse(typed)
   if (url?.protocol === 'https:' || url?.protocol === 'http:') return `${url.origin}${url.pathname}`
   throw new UsageError('--page must be the address of a chat page, such as https://chat.example/')
 }
 
 /** Shows the short invite and its QR code, but only in a terminal. Scripts read the full invite from stdout. */
-function showShort({ terminal: { screen, feedback } }: Running, short: string): void {
+function showShortInvite({ terminal: { screen, feedback } }: CommandContext, short: string): void {
   if (screen === undefined) return
   feedback.write(`Short version:\n${short}\n`)
   if (qrCodeWidth(short) <= screen.output.columns)

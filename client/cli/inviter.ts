@@ -5,7 +5,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-const fileIn = (folder: string) => join(folder, 'inviter')
+const inviterFileOf = (folder: string) => join(folder, 'inviter')
 
 /**
  * Builds an invitation link that names the inviter.
@@ -16,23 +16,23 @@ export function friendLink(name: string, invite: string, page: string | undefine
 }
 
 /** Returns the inviter's name from a link made by `friendLink`, or undefined for any other link. */
-export function inviterIn(link: string): string | undefined {
+export function parseInviter(link: string): string | undefined {
   return /(?:^|\s|#\/)([a-z0-9._-]{1,64})[@?]rookery:/.exec(link)?.[1]
 }
 
-export function keepInviter(folder: string, link: string): void {
-  const name = inviterIn(link)
-  if (name !== undefined) writeFileSync(fileIn(folder), `${name}\n`, { mode: 0o600 })
+export function saveInviter(folder: string, link: string): void {
+  const name = parseInviter(link)
+  if (name !== undefined) writeFileSync(inviterFileOf(folder), `${name}\n`, { mode: 0o600 })
 }
 
 /**
  * Returns the stored inviter and deletes the file, so that the name is used only once. Returns undefined if the home
  * was not created from a friend's link.
  */
-export function takeInviter(folder: string): string | undefined {
+export function consumeInviter(folder: string): string | undefined {
   try {
-    const name = /^[a-z0-9._-]+$/.exec(readFileSync(fileIn(folder), 'utf8').trim())?.[0]
-    rmSync(fileIn(folder))
+    const name = /^[a-z0-9._-]+$/.exec(readFileSync(inviterFileOf(folder), 'utf8').trim())?.[0]
+    rmSync(inviterFileOf(folder))
     return name
   } catch {
     return undefined

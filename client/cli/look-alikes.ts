@@ -3,21 +3,21 @@
  */
 import { ClientError } from '../library/helpers.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
-import { canAsk, confirm } from './confirm.js'
-import type { Running } from './running.js'
+import { canPrompt, confirm } from './confirm.js'
+import type { CommandContext } from './running.js'
 
 /**
  * Returns a warning if the peer of a direct conversation has a name that looks like a contact's, and otherwise
  * undefined.
  */
-export async function likenessIn(
+export async function findLookAlikeWarning(
   { ask }: Pick<HomeCalls, 'ask'>,
   conversation: string,
 ): Promise<string | undefined> {
   if (!conversation.startsWith('@')) return undefined
   const name = conversation.slice(1)
-  const [meant] = (await ask('contacts.lookAlikes', { name })).names
-  return meant && `'${name}' looks like your contact '${meant}', but is a different name.`
+  const [similarContact] = (await ask('contacts.lookAlikes', { name })).names
+  return similarContact && `'${name}' looks like your contact '${similarContact}', but is a different name.`
 }
 
 const actions = {
@@ -29,16 +29,16 @@ const actions = {
  * Asks for confirmation at a terminal if the name looks like a contact's. A script gets a warning and continues.
  * @throws ClientError `aborted` if the user declines
  */
-export async function heedLookAlikes(
-  running: Running,
+export async function warnAboutLookAlikes(
+  context: CommandContext,
   calls: HomeCalls,
   name: string,
   action: 'write' | 'invite' = 'write',
 ): Promise<void> {
-  const likeness = await likenessIn(calls, `@${name}`)
-  if (likeness === undefined) return
-  if (running.options.json || !canAsk(running)) return running.feedback.show(`Warning: ${likeness}`)
+  const warning = await findLookAlikeWarning(calls, `@${name}`)
+  if (warning === undefined) return
+  if (context.options.json || !canPrompt(context)) return context.feedback.show(`Warning: ${warning}`)
   const { question, refusal } = actions[action]
-  if (await confirm(running, `${likeness} ${question} '${name}'`)) return
+  if (await confirm(context, `${warning} ${question} '${name}'`)) return
   throw new ClientError('aborted', refusal)
 }

@@ -4,43 +4,43 @@
  */
 
 import type { Argv } from 'yargs'
-import { last } from '../platform/command-line/repeated-option.js'
+import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
 import { backupPassphraseOption } from './backup-options.js'
-import { filed, named, ours, ownNamed } from './command-line.js'
-import type { CommandsContext } from './commands-context.js'
-import { type Environment, flag, type GlobalArgv, place } from './global-options.js'
-import { conversationsCommand } from './messaging/conversations-program.js'
-import { devicesCommand } from './messaging/devices-program.js'
-import { groupCommand } from './messaging/groups-program.js'
-import { homeCommand } from './messaging/home-program.js'
-import { profileCommand } from './messaging/profile-program.js'
-import { pollCommands } from './polls/polls-program.js'
+import { withFileArgument, withNameArgument, withAsOption, withOwnNameArgument } from './command-line.js'
+import type { DefinitionContext } from './commands-context.js'
+import { type Environment, flag, type GlobalArgv, coercePath } from './global-options.js'
+import { defineConversationsCommand } from './messaging/conversations-program.js'
+import { defineDevicesCommand } from './messaging/devices-program.js'
+import { defineGroupCommand } from './messaging/groups-program.js'
+import { defineHomeNodesCommand } from './messaging/home-program.js'
+import { defineProfileCommand } from './messaging/profile-program.js'
+import { definePollAndPassCommands } from './polls/polls-program.js'
 import {
   fileOption,
   groupOption,
   keepDetailsOption,
   originalOption,
-  textRule,
+  freeTextHelp,
   waitOption,
 } from './send-options.js'
 
-export function messagingCommands(y: GlobalArgv, context: CommandsContext): GlobalArgv {
-  const withChats = serveCommand(conversationsCommand(talkCommands(y, context), context), context)
-  const withContacts = profileCommand(contactsCommand(withChats, context), context)
-  const withPeople = groupCommand(withContacts, context)
-  const withPolls = pollCommands(withPeople, context)
-  const withPlaces = homeCommand(devicesCommand(withPolls, context), context)
-  return backupCommands(paperCommands(withPlaces, context), context)
+export function defineMessagingCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
+  const withChats = defineServeCommand(defineConversationsCommand(defineMessageCommands(y, context), context), context)
+  const withContacts = defineProfileCommand(defineContactsCommand(withChats, context), context)
+  const withPeople = defineGroupCommand(withContacts, context)
+  const withPolls = definePollAndPassCommands(withPeople, context)
+  const withDevicesAndHomeNodes = defineHomeNodesCommand(defineDevicesCommand(withPolls, context), context)
+  return defineBackupCommands(defineRecoveryCommands(withDevicesAndHomeNodes, context), context)
 }
 
-function talkCommands(y: GlobalArgv, { env, running, run, text }: CommandsContext): GlobalArgv {
+function defineMessageCommands(y: GlobalArgv, { env, running, run, text }: DefinitionContext): GlobalArgv {
   return y
     .command(
       'login [name]',
       'get new messages and send unsent ones',
       (c) =>
-        ownNamed(c)
+        withOwnNameArgument(c)
           .option('stay', flag('stay online and print new messages as they arrive'))
           .example('$0 login --stay --json', 'one JSON object per message'),
       (o) => run(import('./messaging/login.js').then((m) => m.login(running(o), o))),
@@ -49,7 +49,7 @@ function talkCommands(y: GlobalArgv, { env, running, run, text }: CommandsContex
       'send [words..]',
       'send a message or files to a person or group',
       (c) =>
-        speaking(c, env)
+        withAsAndGroupOptions(c, env)
           .positional('words', {
             type: 'string',
             array: true,
@@ -65,7 +65,7 @@ function talkCommands(y: GlobalArgv, { env, running, run, text }: CommandsContex
           .example('$0 send bob hello --json', 'options can also go at the end')
           .example('$0 send bob -- use --json', 'send the text "use --json"')
           .example('$0 send --group Friends -', 'send text from stdin')
-          .epilogue(textRule),
+          .epilogue(freeTextHelp),
       (o) =>
         run(
           import('./messaging/send.js').then((m) =>
@@ -77,7 +77,7 @@ function talkCommands(y: GlobalArgv, { env, running, run, text }: CommandsContex
       'save [words..]',
       'save a file that you received',
       (c) =>
-        speaking(c, env)
+        withAsAndGroupOptions(c, env)
           .positional('words', {
             type: 'string',
             array: true,
@@ -88,7 +88,7 @@ function talkCommands(y: GlobalArgv, { env, running, run, text }: CommandsContex
           .option('to', {
             type: 'string',
             requiresArg: true,
-            coerce: place('--to'),
+            coerce: coercePath('--to'),
             describe: 'folder or file name to save to (default: the current folder)',
           })
           .option('force', flag('with --to: overwrite an existing file'))
@@ -100,14 +100,14 @@ function talkCommands(y: GlobalArgv, { env, running, run, text }: CommandsContex
       'inbox [name]',
       'show new messages',
       (c) =>
-        speaking(c, env)
+        withAsAndGroupOptions(c, env)
           .positional('name', { type: 'string', describe: 'only messages of this conversation' })
           .option('all', flag('include messages that were shown before and your own'))
           .option('limit', {
             type: 'number',
             requiresArg: true,
             ...(env.ROOKERY_LIMIT !== undefined && { default: Number(env.ROOKERY_LIMIT) }),
-            coerce: (value: number | readonly number[] | undefined) => checkedLimit(last(value)),
+            coerce: (value: number | readonly number[] | undefined) => parseLimit(lastOptionValue(value)),
             describe: 'show at most this many messages per conversation (with --all: 50)',
           })
           .option('watch', flag('keep running and print new messages, until Ctrl-C'))
@@ -121,7 +121,7 @@ function talkCommands(y: GlobalArgv, { env, running, run, text }: CommandsContex
       'chat [name]',
       'open a chat',
       (c) =>
-        speaking(c, env).positional('name', { type: 'string', describe: 'person to chat with' }),
+        withAsAndGroupOptions(c, env).positional('name', { type: 'string', describe: 'person to chat with' }),
       (o) => {
         if ((o.name === undefined) === (o.group === undefined)) {
           throw new UsageError(
@@ -133,16 +133,16 @@ function talkCommands(y: GlobalArgv, { env, running, run, text }: CommandsContex
     )
 }
 
-function serveCommand(y: GlobalArgv, { env, running, run }: CommandsContext): GlobalArgv {
+function defineServeCommand(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
   return y.command(
     'serve',
     'run a JSON-RPC server for other programs, until Ctrl-C',
     (c) =>
-      ours(c, env)
+      withAsOption(c, env)
         .option('socket', {
           type: 'string',
           requiresArg: true,
-          coerce: last<string | undefined>,
+          coerce: lastOptionValue<string | undefined>,
           describe: 'path of the Unix socket (default: in your home folder)',
         })
         .option('stdio', flag('use stdin and stdout instead of a socket'))
@@ -157,10 +157,10 @@ function serveCommand(y: GlobalArgv, { env, running, run }: CommandsContext): Gl
   )
 }
 
-function contactsCommand(y: GlobalArgv, { env, running, run }: CommandsContext): GlobalArgv {
+function defineContactsCommand(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
   const load = () => import('./messaging/contacts.js')
   return y.command('contacts', 'list contacts and their keys', (c) =>
-    ours(c, env)
+    withAsOption(c, env)
       .command(
         ['list', '$0'],
         'list contacts',
@@ -170,51 +170,51 @@ function contactsCommand(y: GlobalArgv, { env, running, run }: CommandsContext):
       .command(
         'show <name>',
         'show a contact and its safety number',
-        (d) => named(d),
+        (d) => withNameArgument(d),
         (o) => run(load().then((m) => m.showContact(running(o), o.as, o.name))),
       )
       .command(
         'accept <name>',
         'trust a changed key, or accept a message request',
-        (d) => named(d),
+        (d) => withNameArgument(d),
         (o) => run(load().then((m) => m.acceptContact(running(o), o.as, o.name))),
       )
       .command(
         'dismiss <name>',
         'delete a message request',
-        (d) => named(d),
+        (d) => withNameArgument(d),
         (o) => run(load().then((m) => m.dismissContact(running(o), o.as, o.name))),
       )
       .command(
         'block <name>',
         'block a person',
-        (d) => named(d),
+        (d) => withNameArgument(d),
         (o) =>
           run(load().then((m) => m.blockContact(running(o), o.as, o.name, { isBlocked: true }))),
       )
       .command(
         'unblock <name>',
         'unblock a person and show the messages they sent meanwhile',
-        (d) => named(d),
+        (d) => withNameArgument(d),
         (o) =>
           run(load().then((m) => m.blockContact(running(o), o.as, o.name, { isBlocked: false }))),
       ),
   )
 }
 
-function paperCommands(y: GlobalArgv, { running, run }: CommandsContext): GlobalArgv {
+function defineRecoveryCommands(y: GlobalArgv, { running, run }: DefinitionContext): GlobalArgv {
   const load = () => import('./messaging/owner-words.js')
   return y
     .command(
       'words [name]',
       'show the 24 recovery words of a name',
       (c) =>
-        ownNamed(c)
+        withOwnNameArgument(c)
           .option('print', flag('print them even if the output is not a terminal'))
           .epilogue(
             'Write them on paper and keep them safe: anybody who has them can take over the name.',
           ),
-      (o) => run(load().then((m) => m.showWords(running(o), { ...o, name: o.name }))),
+      (o) => run(load().then((m) => m.showRecoveryPhrase(running(o), { ...o, name: o.name }))),
     )
     .command(
       'recover [name]',
@@ -230,16 +230,16 @@ function paperCommands(y: GlobalArgv, { running, run }: CommandsContext): Global
     )
 }
 
-function backupCommands(
+function defineBackupCommands(
   y: GlobalArgv,
-  { env, running, run, exportToStdout }: CommandsContext,
+  { env, running, run, exportToStdout }: DefinitionContext,
 ): GlobalArgv {
   return y
     .command(
       'export <file>',
       'write an encrypted backup',
       (c) =>
-        filed(c, 'file to write; - for stdout')
+        withFileArgument(c, 'file to write; - for stdout')
           .option('force', flag('overwrite an existing file'))
           .option('backup-passphrase-file', backupPassphraseOption(env))
           .option('ask-passphrase', flag('ask for a separate passphrase for the backup')),
@@ -256,11 +256,11 @@ function backupCommands(
       'import <file>',
       'restore a backup as a new device',
       (c) =>
-        filed(c, 'backup file from rookery export; - for stdin')
+        withFileArgument(c, 'backup file from rookery export; - for stdin')
           .option('backup-passphrase-file', backupPassphraseOption(env))
           .option('replace-device', {
             type: 'boolean',
-            coerce: last<boolean | undefined>,
+            coerce: lastOptionValue<boolean | undefined>,
             describe: 'replace the lost device with this one without asking',
           }),
       (o) =>
@@ -276,11 +276,11 @@ function backupCommands(
     )
 }
 
-function speaking<T>(y: Argv<T>, env: Environment) {
-  return ours(y, env).option('group', groupOption)
+function withAsAndGroupOptions<T>(y: Argv<T>, env: Environment) {
+  return withAsOption(y, env).option('group', groupOption)
 }
 
-function checkedLimit(value: number | undefined): number | undefined {
+function parseLimit(value: number | undefined): number | undefined {
   if (value === undefined || (Number.isSafeInteger(value) && value > 0)) return value
   throw new UsageError('--limit must be a whole number, at least 1.')
 }

@@ -2,18 +2,18 @@
 
 import { assurances } from '../library/helpers.js'
 import type { Assurance } from '../library/index.js'
-import { last } from '../platform/command-line/repeated-option.js'
+import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
-import { named } from './command-line.js'
-import type { CommandsContext } from './commands-context.js'
+import { withNameArgument } from './command-line.js'
+import type { DefinitionContext } from './commands-context.js'
 import { flag, type GlobalArgv } from './global-options.js'
 import { ownNameOption } from './send-options.js'
 
-export function nameCommands(y: GlobalArgv, context: CommandsContext): GlobalArgv {
-  return federationCommands(ownershipCommands(joiningCommands(y, context), context), context)
+export function defineNameCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
+  return defineStatusCommands(defineOwnershipCommands(defineInviteCommands(y, context), context), context)
 }
 
-function joiningCommands(y: GlobalArgv, { env, running, run }: CommandsContext): GlobalArgv {
+function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
   return y
     .command(
       'init [from..]',
@@ -29,7 +29,7 @@ function joiningCommands(y: GlobalArgv, { env, running, run }: CommandsContext):
           .option('invite', {
             type: 'string',
             requiresArg: true,
-            coerce: last<string | undefined>,
+            coerce: lastOptionValue<string | undefined>,
             describe: 'the invite: rookery:<federation id>@<mixnet address>[,…]',
           })
           .example(
@@ -37,8 +37,8 @@ function joiningCommands(y: GlobalArgv, { env, running, run }: CommandsContext):
             'join a federation on a local network',
           ),
       (options) => {
-        const said = options.invite ?? options.from.join(' ')
-        if (said.trim() !== '') return run(load().then((m) => m.init(running(options), said)))
+        const input = options.invite ?? options.from.join(' ')
+        if (input.trim() !== '') return run(load().then((m) => m.init(running(options), input)))
         throw new UsageError(
           'Missing invite. Use: rookery init INVITE, or rookery init community.example',
         )
@@ -53,7 +53,7 @@ function joiningCommands(y: GlobalArgv, { env, running, run }: CommandsContext):
           .option('page', {
             type: 'string',
             requiresArg: true,
-            coerce: last<string | undefined>,
+            coerce: lastOptionValue<string | undefined>,
             describe:
               "with --friend: your community's chat page. The link opens a chat with you there",
           })
@@ -69,31 +69,31 @@ function joiningCommands(y: GlobalArgv, { env, running, run }: CommandsContext):
     )
 }
 
-function ownershipCommands(y: GlobalArgv, { env, running, run }: CommandsContext): GlobalArgv {
+function defineOwnershipCommands(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
   return y
     .command(
       'register <name>',
       'register a name',
       (y) =>
-        named(y).option('invitation', {
+        withNameArgument(y).option('invitation', {
           type: 'string',
           requiresArg: true,
-          coerce: last<string | undefined>,
+          coerce: lastOptionValue<string | undefined>,
           describe:
             'invitation code or link, if the federation needs one; not needed if you gave it to init',
         }),
       ({ name, invitation, ...options }) =>
-        run(load().then((m) => m.own(running(options), 'register', name, invitation))),
+        run(load().then((m) => m.runNameAction(running(options), 'register', name, invitation))),
     )
     .command(
       'lookup <name>',
       'look up a name and verify who has it',
       (y) =>
-        named(y).option('assurance', {
+        withNameArgument(y).option('assurance', {
           type: 'string',
           requiresArg: true,
           default: env.ROOKERY_ASSURANCE ?? 'one',
-          coerce: (value: string | readonly string[]) => checkedAssurance(last(value)),
+          coerce: (value: string | readonly string[]) => parseAssurance(lastOptionValue(value)),
           describe: 'one: ask one node [default]; quorum: ask a majority of the members',
         }),
       (options) =>
@@ -102,14 +102,14 @@ function ownershipCommands(y: GlobalArgv, { env, running, run }: CommandsContext
     .command(
       'rotate <name>',
       'replace the owner key of a name',
-      (y) => named(y),
-      (options) => run(load().then((m) => m.own(running(options), 'rotate', options.name))),
+      (y) => withNameArgument(y),
+      (options) => run(load().then((m) => m.runNameAction(running(options), 'rotate', options.name))),
     )
     .command(
       'retire <name>',
       'give up a name',
       (y) =>
-        named(y)
+        withNameArgument(y)
           .option('yes', flag('do not ask for confirmation'))
           .epilogue(
             'You will no longer receive messages for this name. You can register it again; others can after a waiting period, usually 30 days.',
@@ -118,7 +118,7 @@ function ownershipCommands(y: GlobalArgv, { env, running, run }: CommandsContext
     )
 }
 
-function federationCommands(y: GlobalArgv, { running, run }: CommandsContext): GlobalArgv {
+function defineStatusCommands(y: GlobalArgv, { running, run }: DefinitionContext): GlobalArgv {
   return y
     .command(
       'whoami',
@@ -130,7 +130,7 @@ function federationCommands(y: GlobalArgv, { running, run }: CommandsContext): G
       'nodes',
       'list the nodes of the federation',
       (y) => y.option('ask', flag('check whether each node answers')),
-      (options) => run(load().then((m) => m.nodes(running(options), options.ask))),
+      (options) => run(load().then((m) => m.listNodes(running(options), options.ask))),
     )
     .command(
       'report',
@@ -140,7 +140,7 @@ function federationCommands(y: GlobalArgv, { running, run }: CommandsContext): G
     )
 }
 
-function checkedAssurance(value: string): Assurance {
+function parseAssurance(value: string): Assurance {
   const assurance = assurances.find((one) => one === value)
   if (assurance !== undefined) return assurance
   throw new UsageError(`--assurance must be one of ${assurances.join(', ')}, not ${value}.`)

@@ -1,7 +1,7 @@
 /**
  * Adds `--home` to the commands that messages suggest, so that they work as printed for the home that the user gave.
  */
-import { proposing, shellWord } from '../platform/command-line/shell-words.js'
+import { addOptionToSuggestedCommands, quoteForShell } from '../platform/command-line/shell-words.js'
 
 /** The commands that messages suggest. One that has subcommands is always suggested with a subcommand. */
 const commands = [
@@ -28,17 +28,17 @@ const commands = [
  * Adds `--home` to every `rookery` command that a message suggests.
  * @param home The value as the user typed it. If undefined, the option was not given and the message is unchanged.
  */
-export function forHome(sentence: string, home: string | undefined): string {
-  if (home === undefined) return sentence
-  return proposing(sentence, { program: 'rookery', commands, option: `--home ${shellWord(home)}` })
+export function addHomeOption(message: string, home: string | undefined): string {
+  if (home === undefined) return message
+  return addOptionToSuggestedCommands(message, { program: 'rookery', commands, option: `--home ${quoteForShell(home)}` })
 }
 
 /**
  * Returns the value of the last `--home` option, if any.
  * @param argv The arguments, without the free text of the command.
  */
-export function homeTyped(words: readonly string[]): string | undefined {
-  const at = words.findLastIndex((word) => /^--home(=|$)/.test(word))
-  const word = words[at]
-  return word?.includes('=') ? word.slice('--home='.length) : word && words[at + 1]
+export function findHomeOption(argv: readonly string[]): string | undefined {
+  const at = argv.findLastIndex((word) => /^--home(=|$)/.test(word))
+  const word = argv[at]
+  return word?.includes('=') ? word.slice('--home='.length) : word && argv[at + 1]
 }

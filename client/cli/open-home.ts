@@ -1,34 +1,34 @@
 /** Opens the home for a command, with or without a connection, and closes it afterwards. */
-import { givenInvite, HomeError } from '../library/helpers.js'
+import { parseEnteredInvite, HomeError } from '../library/helpers.js'
 import {
-  type Connecting,
+  type HomeConnectOptions,
   defaultHome,
   type Home,
   hasHome,
-  type InviteFaults,
-  inviteFor,
+  type InviteErrors,
+  chooseInvite,
   mixnetFor,
-  noteProblem,
+  recordProblem,
   type OpenedHome,
   openHomeForCommand,
-  settingsOf,
+  homeSettingsOf,
 } from '../library/home.js'
 import type { Client } from '../library/index.js'
-import { writingTo } from '../platform/files/disk.js'
-import { hereOrThere, untilFree } from '../rpc/connection/home-elsewhere.js'
+import { withDiskErrors } from '../platform/files/disk.js'
+import { runLocallyOrRemotely, openWhenUnlocked } from '../rpc/connection/home-elsewhere.js'
 import { UsageError } from '../rpc/failures.js'
-import { tellAsker } from '../rpc/server/asker.js'
+import { reportProgressToCaller } from '../rpc/server/asker.js'
 import { warningOf } from '../tui/text/show-messages.js'
 import { exitCodeOf, exitCodes } from './exit-codes.js'
-import { mixnetOf } from './mixnet.js'
-import type { Running } from './running.js'
+import { resolveMixnet } from './mixnet.js'
+import type { CommandContext } from './running.js'
 
 /**
  * Opens the home without connecting, runs `work`, and closes the home.
  * @param opening With `create`, a missing home is created.
  */
 export function withHome<T>(
-  running: Running,
+  running: CommandContext,
   opening: Pick<Opening, 'create'>,
   work: (home: Home) => Promise<T>,
 ): Promise<T> {
@@ -38,13 +38,13 @@ export function withHome<T>(
 interface Opening {
   readonly create: boolean
   /** How to connect to the federation. If undefined, the home stays offline. */
-  readonly connecting?: Connecting
+  readonly connecting?: HomeConnectOptions
   /** Whether the command runs until it is stopped. */
   readonly isStaying?: boolean
 }
 
 function withOpenedHome<T>(
-  running: Running,
+  running: CommandContext,
   { create, connecting, isStaying = false }: Opening,
   work: (opened: OpenedHome) => Promise<T>,
 ): Promise<T> {
@@ -61,7 +61,7 @@ function withOpenedHome<T>(
         ...(receiptDelayMs !== undefined && { receiptDelayMs }),
         onEvent(event) {
           const warning = warningOf(event)
-          if (warning === undefined) tellAsker(feedback, event)
+          if (warning === undefined) reportProgressToCaller(feedback, event)
           else feedback.show(`Warning: ${warning}`)
         },
       },
@@ -70,19 +70,19 @@ function withOpenedHome<T>(
         isWriting: false,
         isStaying,
         async unlisted(home, name) {
-          const { unlistedError } = await import('../rpc/server/own-names.js')
+          const { deviceNotListedError: unlistedError } = await import('../rpc/server/own-names.js')
           return unlistedError(home, name)
         },
         onLeaving: () => feedback.doing('Sending receipts and unsent messages'),
       },
     })
-  return writingTo(options.home ?? defaultHome(), async () => {
+  return withDiskErrors(options.home ?? defaultHome(), async () => {
     try {
-      const opened = await untilFree(running, open)
+      const opened = await openWhenUnlocked(running, open)
       try {
         return await work(opened)
       } catch (error) {
-        noteFailure(error)
+        recordFailure(error)
         throw error
       } finally {
         feedback.done()
@@ -95,11 +95,11 @@ function withOpenedHome<T>(
 }
 
 /** Records an error for `rookery report`. Usage errors are not recorded. */
-export function noteFailure(error: unknown): void {
-  if (exitCodeOf(error) !== exitCodes.usage) noteProblem('command', error)
+export function recordFailure(error: unknown): void {
+  if (exitCodeOf(error) !== exitCodes.usage) recordProblem('command', error)
 }
 
-export interface Connected extends OpenedHome {
+export interface ConnectedHome extends OpenedHome {
   readonly client: Client
 }
 
@@ -117,18 +117,18 @@ export interface Wanted extends Pick<Opening, 'isStaying'> {
 
 /** Opens the home, connects to its federation, runs `work`, and closes both. */
 export async function withClient<T>(
-  running: Running,
+  running: CommandContext,
   { newInvite, keys = false, contacts = false, expect, ...opening }: Wanted,
-  work: (connected: Connected) => Promise<T>,
+  work: (connected: ConnectedHome) => Promise<T>,
 ): Promise<T> {
   const { options, feedback, ways } = running
   // Validate the mixnet options before a home is created.
-  if (!hasHome(options.home)) mixnetOf(options, undefined)
-  const given = newInvite === undefined ? undefined : givenInvite(newInvite)
+  if (!hasHome(options.home)) resolveMixnet(options, undefined)
+  const given = newInvite === undefined ? undefined : parseEnteredInvite(newInvite)
   const connecting = {
     async choose(home: Home) {
-      const invite = inviteFor(home.setting('invite'), given, inviteFaults(home))
-      const mixnet = mixnetOf(options, mixnetFor(home))
+      const invite = chooseInvite(home.setting('invite'), given, inviteFaults(home))
+      const mixnet = resolveMixnet(options, mixnetFor(home))
       await expect?.(home)
       return { invite, mixnet, invitation: given?.code }
     },
@@ -146,7 +146,7 @@ export async function withClient<T>(
   })
 }
 
-export function inviteFaults({ folder }: Home): InviteFaults {
+export function inviteFaults({ folder }: Home): InviteErrors {
   return {
     missing() {
       const sentence = `The home in ${folder} has not joined a federation yet. Run: rookery init INVITE`
@@ -162,10 +162,10 @@ export function inviteFaults({ folder }: Home): InviteFaults {
 /**
  * Reads the stored invite and mixnet configuration, even if another process has the home open. It needs no passphrase.
  */
-export function settingsFor(running: Running): Promise<ReturnType<typeof settingsOf>> {
-  return hereOrThere(
+export function readHomeSettings(running: CommandContext): Promise<ReturnType<typeof homeSettingsOf>> {
+  return runLocallyOrRemotely(
     running,
-    () => withHome(running, { create: false }, async (home) => settingsOf(home)),
+    () => withHome(running, { create: false }, async (home) => homeSettingsOf(home)),
     async (remote) => remote,
   )
 }

@@ -3,7 +3,7 @@
  */
 import { Socket } from 'node:net'
 import type { Writable } from 'node:stream'
-import { OutputError, writeWhole } from '../platform/files/stdout.js'
+import { OutputError, writeAllSync } from '../platform/files/stdout.js'
 
 export interface Output {
   /** Writes text. After a failure nothing more is written, because output with a gap could be mistaken for complete. */
@@ -20,25 +20,25 @@ export interface Output {
 /** @param stream The stdout of this process, which may be a file, a pipe or a terminal. */
 export function openOutput(stream: Writable & { readonly fd: number }): Output {
   const failing = new AbortController()
-  let last = Promise.resolve()
-  const ended = (error: unknown) => {
+  let lastWrite = Promise.resolve()
+  const recordFailure = (error: unknown) => {
     if (error && !failing.signal.aborted) failing.abort(new OutputError(error))
   }
-  stream.on('error', ended)
+  stream.on('error', recordFailure)
   return {
     failure: failing.signal,
     write(text) {
       if (failing.signal.aborted) return
-      if (!(stream instanceof Socket)) return ended(failureOfFile(stream.fd, text))
-      last = new Promise((resolve) => {
+      if (!(stream instanceof Socket)) return recordFailure(tryWriteSync(stream.fd, text))
+      lastWrite = new Promise((resolve) => {
         stream.write(text, (error) => {
-          ended(error)
+          recordFailure(error)
           resolve()
         })
       })
     },
     async written() {
-      await last
+      await lastWrite
       if (failing.signal.aborted) throw failing.signal.reason
     },
   }
@@ -48,9 +48,9 @@ export function openOutput(stream: Writable & { readonly fd: number }): Output {
  * Writes text to a file descriptor synchronously.
  * @returns The error if the write failed, otherwise undefined.
  */
-function failureOfFile(file: number, text: string): unknown {
+function tryWriteSync(file: number, text: string): unknown {
   try {
-    writeWhole(file, Buffer.from(text))
+    writeAllSync(file, Buffer.from(text))
     return undefined
   } catch (error) {
     return error

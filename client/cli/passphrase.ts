@@ -22,20 +22,20 @@ export interface PassphraseOptions {
  * Creates the passphrase source for these options. Only the first line of a file counts, so a trailing newline does no
  * harm.
  */
-export function passphraseSource(options: PassphraseOptions): PassphraseSource {
+export function createPassphraseSource(options: PassphraseOptions): PassphraseSource {
   const { file, feedback, input } = options
-  if (file !== undefined) return async (isNew) => passphraseIn(file, isNew, feedback)
+  if (file !== undefined) return async (isNew) => passphraseFromFile(file, isNew, feedback)
   return async (isNew) => {
     if (!input.isTTY) {
-      const sentence =
+      const errorMessage =
         'Missing passphrase for your private keys. Use --passphrase-file or ROOKERY_PASSPHRASE_FILE.'
-      throw new HomeError('passphrase', sentence)
+      throw new HomeError('passphrase', errorMessage)
     }
     feedback.done()
     const { question = 'Passphrase: ', newQuestion = 'New passphrase for your keys: ' } = options
-    const first = await ask(options, isNew ? newQuestion : question)
+    const first = await promptForPassphrase(options, isNew ? newQuestion : question)
     if (!isNew) return first
-    if (first === (await ask(options, 'Repeat the passphrase: '))) return first
+    if (first === (await promptForPassphrase(options, 'Repeat the passphrase: '))) return first
     throw new HomeError('passphrase', 'The passphrases do not match. Nothing was changed.')
   }
 }
@@ -44,21 +44,21 @@ export function passphraseSource(options: PassphraseOptions): PassphraseSource {
  * Reads the passphrase from a file, and warns if other users can read the file.
  * @throws HomeError `passphrase`
  */
-function passphraseIn(file: string, isNew: boolean, feedback: Feedback): Passphrase {
+function passphraseFromFile(file: string, isNew: boolean, feedback: Feedback): Passphrase {
   const { text, earlier, fault } = readFile(file)
-  const facts = statSync(file, { throwIfNoEntry: false })
-  if (facts?.isFile() && (facts.mode & 0o077) !== 0) {
+  const stats = statSync(file, { throwIfNoEntry: false })
+  if (stats?.isFile() && (stats.mode & 0o077) !== 0) {
     feedback.show(
       `Warning: other users can read the passphrase file ${file}. Run: chmod 600 ${file}`,
     )
   }
   if (text === '') throw new HomeError('passphrase', `The passphrase file ${file} is empty.`)
   if (text !== undefined) return { text, earlier }
-  const [before] = earlier
-  if (isNew || before === undefined) throw new HomeError('passphrase', fault ?? '')
+  const [legacyReading] = earlier
+  if (isNew || legacyReading === undefined) throw new HomeError('passphrase', fault ?? '')
   // Earlier versions accepted such a file, so existing keys may be encrypted with what they read from it.
   feedback.show(`Warning: ${fault}`)
-  return { text: before, earlier: [] }
+  return { text: legacyReading, earlier: [] }
 }
 
 function readFile(file: string): FilePassphrase {
@@ -71,7 +71,7 @@ function readFile(file: string): FilePassphrase {
 }
 
 /** Prompts for a passphrase. The prompt code is imported lazily, because most commands do not need it. */
-async function ask({ input, output }: PassphraseOptions, question: string): Promise<string> {
+async function promptForPassphrase({ input, output }: PassphraseOptions, question: string): Promise<string> {
   const { readSecret } = await import('./secret-line.js')
   return readSecret({ input, output, question })
 }

@@ -2,10 +2,10 @@
 
 import { serviceSchema } from '../rpc/server/schema.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import type { Running } from './running.js'
+import type { CommandContext } from './running.js'
 
 /** Prints the document. It does not open a home. */
-export async function printSchema({ print }: Pick<Running, 'print'>): Promise<ExitCode> {
+export async function printSchema({ print }: Pick<CommandContext, 'print'>): Promise<ExitCode> {
   const schema = serviceSchema()
   print(schema, JSON.stringify(schema, undefined, 2).split('\n'))
   return exitCodes.ok

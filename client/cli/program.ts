@@ -1,24 +1,24 @@
 /** Assembles the commands of `rookery`, and runs a command line. */
 import yargs from 'yargs'
-import { completionAdvice, completionCommand } from '../platform/command-line/completion.js'
-import { settingsIn } from '../platform/files/environment.js'
+import { completionHint, completionCommand } from '../platform/command-line/completion.js'
+import { readPrefixedVariables } from '../platform/files/environment.js'
 import { HomeElsewhere } from '../rpc/failures.js'
 import { runCommandLine } from './command-line.js'
-import type { CommandsContext } from './commands-context.js'
+import type { DefinitionContext } from './commands-context.js'
 import type { ExitCode } from './exit-codes.js'
 import {
-  checkedReceiptDelayMs,
-  checkedTimeoutMs,
+  parseReceiptDelayMs,
+  parseTimeoutMs,
   type GlobalArguments,
   globalOptions,
 } from './global-options.js'
-import { messagingCommands } from './messaging-program.js'
-import { nameCommands } from './names-program.js'
-import { homeTyped } from './next-steps.js'
-import { createRunning, type ProgramOptions, type Running, type Surroundings } from './running.js'
-import { spoken } from './send-options.js'
-import { optionsFirst, type TypedLine } from './typed-text.js'
-import { webCommand } from './web-program.js'
+import { defineMessagingCommands } from './messaging-program.js'
+import { defineNameCommands } from './names-program.js'
+import { findHomeOption } from './next-steps.js'
+import { createCommandContext, type ProgramOptions, type CommandContext, type CommandEnvironment } from './running.js'
+import { splitCommandLine } from './send-options.js'
+import { moveOptionsBeforeText, type SplitCommandLine } from './typed-text.js'
+import { defineWebCommand } from './web-program.js'
 
 const epilogue = `Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 name not found,
 4 name taken, 5 no answer in time, 6 verification failed, 7 saved and sent
@@ -30,7 +30,7 @@ ROOKERY_NYM_CLIENT, ROOKERY_PASSPHRASE_FILE, ROOKERY_TIMEOUT, ROOKERY_ASSURANCE,
 ROOKERY_AS, ROOKERY_WAIT, ROOKERY_LIMIT, ROOKERY_RECEIPT_DELAY,
 ROOKERY_BACKUP_PASSPHRASE_FILE.
 
-${completionAdvice('rookery')}`
+${completionHint('rookery')}`
 
 /**
  * Runs one command line.
@@ -38,54 +38,54 @@ ${completionAdvice('rookery')}`
  * @throws UsageError, or any error of the command
  */
 export async function runProgram(
-  words: readonly string[],
-  given: ProgramOptions & Surroundings,
+  argv: readonly string[],
+  given: ProgramOptions & CommandEnvironment,
 ): Promise<ExitCode> {
-  const options = { ...given, env: settingsIn(given.env, 'ROOKERY_') }
-  const line = spoken(words)
+  const options = { ...given, env: readPrefixedVariables(given.env, 'ROOKERY_') }
+  const line = splitCommandLine(argv)
   for (;;) {
     try {
-      if (!speaksNymchat(line.words)) return await runHere(line, options)
+      if (!hasNymchatOption(line.words)) return await runFederationProgram(line, options)
       const { runNymchatProgram } = await import('./nymchat/program.js')
       return await runNymchatProgram(line, options)
     } catch (error) {
       if (!(error instanceof HomeElsewhere)) throw error
-      const { runElsewhere } = await import('./whole-commands/run-there.js')
-      const exitCode = await runElsewhere(error.socket, optionsFirst(words, line), options)
+      const { runInLegacyProcess: runElsewhere } = await import('./whole-commands/run-there.js')
+      const exitCode = await runElsewhere(error.socket, moveOptionsBeforeText(argv, line), options)
       if (exitCode !== undefined) return exitCode
     }
   }
 }
 
-async function runHere(
-  { words, text }: TypedLine,
-  options: ProgramOptions & Surroundings,
+async function runFederationProgram(
+  { words: argv, text }: SplitCommandLine,
+  options: ProgramOptions & CommandEnvironment,
 ): Promise<ExitCode> {
   const { env, version, terminal } = options
   let exitCode: ExitCode = 0
   const run = async (work: Promise<ExitCode>) => {
     exitCode = await work
   }
-  const running = (said: GlobalArguments): Running =>
-    createRunning(
+  const running = (parsed: GlobalArguments): CommandContext =>
+    createCommandContext(
       {
-        ...said,
-        typedHome: homeTyped(words),
-        timeoutMs: checkedTimeoutMs(said.timeout),
-        receiptDelayMs: checkedReceiptDelayMs(said.receiptDelay),
+        ...parsed,
+        typedHome: findHomeOption(argv),
+        timeoutMs: parseTimeoutMs(parsed.timeout),
+        receiptDelayMs: parseReceiptDelayMs(parsed.receiptDelay),
       },
       options,
     )
   const exportToStdout = async () => {
     const { backupToStdout } = await import('./piped-backup.js')
     return backupToStdout(terminal, (file, piped) => {
-      const named = words.map((word) => (word === '-' ? file : word))
+      const named = argv.map((word) => (word === '-' ? file : word))
       return runProgram(named, { ...options, terminal: piped })
     })
   }
-  const context: CommandsContext = { env, running, run, text, exportToStdout }
-  const names = nameCommands(globalOptions(yargs([...words]), env), context)
-  const all = webCommand(messagingCommands(names, context), context)
+  const context: DefinitionContext = { env, running, run, text, exportToStdout }
+  const names = defineNameCommands(globalOptions(yargs([...argv]), env), context)
+  const all = defineWebCommand(defineMessagingCommands(names, context), context)
     .command(completionCommand('rookery', terminal.write))
     .example('$0 init rookery:…', 'join a federation on the public Nym network')
     .example('$0 register alice', 'register a name; asks for a passphrase')
@@ -94,34 +94,34 @@ async function runHere(
     .example('$0 web --open', 'chat in your browser')
     .epilogue(epilogue)
   await runCommandLine(all, {
-    words,
+    words: argv,
     scriptName: 'rookery',
     helpCommand: 'rookery --help',
     noCommand: 'Missing command. Try: rookery lookup alice',
     version,
-    plainer: (message) => plainer(message, words),
+    rewordError: (message) => rewordUsageError(message, argv),
   })
   return exitCode
 }
 
-const namedCommands: readonly string[] = ['register', 'lookup', 'rotate', 'retire']
+const commandsNeedingName: readonly string[] = ['register', 'lookup', 'rotate', 'retire']
 
 /**
  * Rewords two errors of yargs: its count of arguments where one is missing, and "Unknown argument" for an unknown
  * command.
  */
-function plainer(message: string, words: readonly string[]): string {
+function rewordUsageError(message: string, argv: readonly string[]): string {
   if (message.startsWith('Not enough non-option')) {
     // Look only at the arguments before the first option, because a later one may be an option's value.
-    const end = words.findIndex((word) => word.startsWith('-'))
-    const leading = end === -1 ? words : words.slice(0, end)
-    const isNamed = namedCommands.some((command) => words.includes(command))
+    const end = argv.findIndex((word) => word.startsWith('-'))
+    const leading = end === -1 ? argv : argv.slice(0, end)
+    const isNamed = commandsNeedingName.some((command) => argv.includes(command))
     if (leading.length <= 1 && isNamed) return 'This command needs a name.'
-    const asking = ['rookery', ...leading.slice(0, 2), '--help'].join(' ')
-    return `This command needs more arguments. See ${asking}`
+    const helpHint = ['rookery', ...leading.slice(0, 2), '--help'].join(' ')
+    return `This command needs more arguments. See ${helpHint}`
   }
   const [, unknown, advice = ''] = /^Unknown argument: (\S+?)(\. .*)?$/.exec(message) ?? []
-  const isCommand = unknown === words.find((word) => !word.startsWith('-'))
+  const isCommand = unknown === argv.find((word) => !word.startsWith('-'))
   return isCommand && unknown !== undefined ? `Unknown command: ${unknown}${advice}` : message
 }
 
@@ -129,8 +129,8 @@ function plainer(message: string, words: readonly string[]): string {
  * Whether `--nymchat` is given. It selects other commands with the same names. Arguments after `--` are text and do not
  * count.
  */
-function speaksNymchat(words: readonly string[]): boolean {
-  const end = words.indexOf('--')
-  const options = end === -1 ? words : words.slice(0, end)
+function hasNymchatOption(argv: readonly string[]): boolean {
+  const end = argv.indexOf('--')
+  const options = end === -1 ? argv : argv.slice(0, end)
   return options.some((word) => word === '--nymchat' || word.startsWith('--nymchat='))
 }

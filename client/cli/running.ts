@@ -1,16 +1,16 @@
 /** What every command has at hand. */
 
 import { HomeError } from '../library/helpers.js'
-import type { Ways } from '../library/home.js'
+import type { TransportFactories } from '../library/home.js'
 import type { PassphraseSource } from '../library/index.js'
 import { OutputError } from '../platform/files/stdout.js'
-import { plainJson } from '../rpc/connection/plain-json.js'
-import { plainLine } from '../tui/text/plain-text.js'
+import { toTerminalSafeJson } from '../rpc/connection/plain-json.js'
+import { sanitiseLine } from '../tui/text/plain-text.js'
 import type { ExitCode } from './exit-codes.js'
 import { createFeedback, type Feedback } from './feedback.js'
 import type { Environment } from './global-options.js'
 import type { MixnetOptions } from './mixnet-options.js'
-import { forHome } from './next-steps.js'
+import { addHomeOption } from './next-steps.js'
 import type { Terminal } from './terminal.js'
 
 export interface GlobalOptions extends MixnetOptions {
@@ -26,25 +26,25 @@ export interface GlobalOptions extends MixnetOptions {
 }
 
 /** The environment in which a command runs. */
-export interface Surroundings {
+export interface CommandEnvironment {
   readonly signal: AbortSignal
   readonly terminal: Terminal
   readonly version: string
   /** The folder of the home. It overrides `--home`. */
   readonly home?: string | undefined
   /** Transport factories for an in-process mixnet, which replace the mixnet that the home is configured for. */
-  readonly ways?: Ways | undefined
+  readonly ways?: TransportFactories | undefined
   /** Runs a command line that another process sends to this one. It is passed in because the runner imports every command. */
   readonly runCommand: CommandRunner
 }
 
-export interface ProgramOptions extends Omit<Surroundings, 'runCommand'> {
+export interface ProgramOptions extends Omit<CommandEnvironment, 'runCommand'> {
   readonly env: Environment
 }
 
 export type CommandRunner = (words: readonly string[], options: ProgramOptions) => Promise<ExitCode>
 
-export interface Running extends Surroundings {
+export interface CommandContext extends CommandEnvironment {
   readonly options: GlobalOptions
   readonly feedback: Feedback
   /** Provides the passphrase of the home's keys. */
@@ -53,17 +53,17 @@ export interface Running extends Surroundings {
   print(data: object, lines: readonly string[]): void
 }
 
-export function createRunning(said: GlobalOptions, surroundings: Surroundings): Running {
-  const { terminal, home = said.home } = surroundings
-  const options = { ...said, home }
+export function createCommandContext(parsedOptions: GlobalOptions, environment: CommandEnvironment): CommandContext {
+  const { terminal, home = parsedOptions.home } = environment
+  const options = { ...parsedOptions, home }
   const { verbose, json, passphraseFile: file } = options
   const plain = createFeedback({ stream: terminal.feedback, verbose })
   const feedback = {
     ...plain,
-    show: (line: string) => plain.show(forHome(line, options.typedHome)),
+    show: (line: string) => plain.show(addHomeOption(line, options.typedHome)),
   }
   return {
-    ...surroundings,
+    ...environment,
     options,
     feedback,
     passphrase(isNew) {
@@ -72,14 +72,14 @@ export function createRunning(said: GlobalOptions, surroundings: Surroundings): 
     },
     print(data, lines) {
       feedback.done()
-      const text = json ? plainJson(data) : lines.map(plainLine).join('\n')
+      const text = json ? toTerminalSafeJson(data) : lines.map(sanitiseLine).join('\n')
       terminal.write(`${text}\n`)
     },
   }
 }
 
 /** Reads or prompts for the home's existing passphrase. */
-export function knownPassphrase({ passphrase }: Running): ReturnType<PassphraseSource> {
+export function readHomePassphrase({ passphrase }: CommandContext): ReturnType<PassphraseSource> {
   const isNew = false
   return passphrase(isNew)
 }
@@ -89,13 +89,13 @@ export function knownPassphrase({ passphrase }: Running): ReturnType<PassphraseS
  * @throws HomeError `ended` if the process that has the home open exited instead; OutputError if stdout can no longer
  *   be written
  */
-export function expectStoppedByUser({ signal }: Pick<Running, 'signal'>): void {
-  if (isReasonToTell(signal.reason)) throw signal.reason
+export function assertStoppedByUser({ signal }: Pick<CommandContext, 'signal'>): void {
+  if (isExternalStopReason(signal.reason)) throw signal.reason
 }
 
 /**
  * Whether an abort reason means that something other than the user stopped the command, so that it must be reported.
  */
-export function isReasonToTell(reason: unknown): reason is HomeError | OutputError {
+export function isExternalStopReason(reason: unknown): reason is HomeError | OutputError {
   return reason instanceof HomeError || reason instanceof OutputError
 }

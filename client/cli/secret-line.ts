@@ -10,8 +10,8 @@ export interface SecretQuestion {
 }
 
 /** Enables bracketed paste, so that pasted text can be told from typed text up to its last line. */
-const beginPasting = '\u001b[?2004h'
-const endPasting = '\u001b[?2004l'
+const enableBracketedPaste = '\u001b[?2004h'
+const disableBracketedPaste = '\u001b[?2004l'
 
 /**
  * Prompts for a secret.
@@ -21,7 +21,7 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
   return new Promise((resolve, reject) => {
     let editor = emptyEditor
     let isOver = false
-    let isLonger = false
+    let hasExtraLines = false
     const finish = (end: () => void) => {
       isOver = true
       // Consume the input that arrived together with the last key, so that it does not answer the next prompt.
@@ -30,8 +30,8 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
         input.off('data', onData)
         input.setRawMode(false)
         input.pause()
-        output.write(`${output.isTTY ? endPasting : ''}\n`)
-        if (isLonger) output.write('Only the first pasted line is used.\n')
+        output.write(`${output.isTTY ? disableBracketedPaste : ''}\n`)
+        if (hasExtraLines) output.write('Only the first pasted line is used.\n')
         end()
       })
     }
@@ -39,11 +39,11 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
     const abort = () => finish(() => reject(new ClientError('aborted', 'Stopped.')))
     const onKey = (key: Key) => {
       if (isOver) {
-        isLonger ||= key.kind === 'text'
+        hasExtraLines ||= key.kind === 'text'
       } else if (key.kind === 'text') {
         const [line = '', ...others] = key.text.split(/\r\n?|\n/)
         editor = insert(editor, line)
-        isLonger = others.some((other) => other !== '')
+        hasExtraLines = others.some((other) => other !== '')
         if (others.length > 0) enter()
       } else if (key.name === 'send' || key.name === 'new-line') {
         enter()
@@ -61,7 +61,7 @@ export function readSecret({ input, output, question }: SecretQuestion): Promise
     input.on('data', onData)
     const stop = readKeyboard(input).onKey(onKey)
     input.resume()
-    output.write(`${output.isTTY ? beginPasting : ''}${question}`)
+    output.write(`${output.isTTY ? enableBracketedPaste : ''}${question}`)
   })
 }
 

@@ -3,16 +3,16 @@
  * global option is part of the text.
  */
 
-import { withQuestions } from '../platform/command-line/questions.js'
-import { last } from '../platform/command-line/repeated-option.js'
+import { rewriteHelpAndVersion } from '../platform/command-line/questions.js'
+import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
-import { type Environment, flag, globalOptionFacts } from './global-options.js'
-import { type TypedLine, typedLine } from './typed-text.js'
+import { type Environment, flag, globalOptionDefinitions } from './global-options.js'
+import { type SplitCommandLine, splitFreeText } from './typed-text.js'
 
 /** The same values as in `messaging/send.ts`, repeated here so that the messaging code need not be loaded. */
-const waitWords = ['stored', 'delivered'] as const
+const waitChoices = ['stored', 'delivered'] as const
 
-export const textRule =
+export const freeTextHelp =
   'Everything after the name is sent as typed. Put options before the text or at the end of the line. After --, everything is text.'
 
 /** Defines `--as`, which selects the active name. */
@@ -21,7 +21,7 @@ export function ownNameOption(env: Environment) {
     type: 'string',
     requiresArg: true,
     default: env.ROOKERY_AS,
-    coerce: last<string | undefined>,
+    coerce: lastOptionValue<string | undefined>,
     describe: 'your name to use (default: the only one)',
   } as const
 }
@@ -29,7 +29,7 @@ export function ownNameOption(env: Environment) {
 export const groupOption = {
   type: 'string',
   requiresArg: true,
-  coerce: last<string | undefined>,
+  coerce: lastOptionValue<string | undefined>,
   describe: 'a group instead of a person: its title or number',
 } as const
 
@@ -38,7 +38,7 @@ export function waitOption(env: Environment) {
     type: 'string',
     requiresArg: true,
     default: env.ROOKERY_WAIT ?? 'stored',
-    coerce: (value: string | readonly string[]) => checkedWait(last(value)),
+    coerce: (value: string | readonly string[]) => parseWait(lastOptionValue(value)),
     describe: 'stored: until a node has it [default]; delivered: until a device has it',
   } as const
 }
@@ -62,10 +62,10 @@ export const directOption = flag(
 )
 
 /** Separates the free text of a command from the arguments that yargs parses. */
-export function spoken(words: readonly string[]): TypedLine {
+export function splitCommandLine(argv: readonly string[]): SplitCommandLine {
   // Pass an empty environment: the set of options does not depend on it, and its values may be invalid.
-  return typedLine(withQuestions(words), {
-    ...globalOptionFacts({}),
+  return splitFreeText(rewriteHelpAndVersion(argv), {
+    ...globalOptionDefinitions({}),
     as: ownNameOption({}),
     group: groupOption,
     wait: waitOption({}),
@@ -78,8 +78,8 @@ export function spoken(words: readonly string[]): TypedLine {
   })
 }
 
-function checkedWait(value: string): (typeof waitWords)[number] {
-  const word = waitWords.find((one) => one === value)
+function parseWait(value: string): (typeof waitChoices)[number] {
+  const word = waitChoices.find((one) => one === value)
   if (word !== undefined) return word
-  throw new UsageError(`--wait must be one of ${waitWords.join(', ')}, not ${value}.`)
+  throw new UsageError(`--wait must be one of ${waitChoices.join(', ')}, not ${value}.`)
 }

@@ -5,23 +5,23 @@ import { resolve } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { HomeError, unlessAborted } from '../library/helpers.js'
 import { defaultHome, type Home } from '../library/home.js'
-import { expandedPath } from '../platform/files/folders.js'
-import { hereOrThere } from '../rpc/connection/home-elsewhere.js'
+import { expandTilde } from '../platform/files/folders.js'
+import { runLocallyOrRemotely } from '../rpc/connection/home-elsewhere.js'
 import {
   homeSocketPath,
   type OpenSocket,
   openSocket,
-  unreachableSocket,
+  describeSocketPathProblem,
 } from '../rpc/connection/home-socket.js'
 import { socketStreams } from '../rpc/connection/rpc-connection.js'
 import { HomeElsewhere, UsageError } from '../rpc/failures.js'
-import type { Sharing } from '../rpc/server/home-server.js'
-import { ownName } from '../rpc/server/own-names.js'
+import type { HomeServer } from '../rpc/server/home-server.js'
+import { resolveOwnName } from '../rpc/server/own-names.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { withClient } from './open-home.js'
-import type { Running } from './running.js'
+import type { CommandContext } from './running.js'
 import { shareHome } from './share-home.js'
-import { ownStreams } from './terminal.js'
+import { stdioStreams } from './terminal.js'
 import { untilAborted } from './waiting.js'
 
 export interface ServeOptions {
@@ -32,46 +32,46 @@ export interface ServeOptions {
   readonly stdio: boolean
 }
 
-export async function serve(running: Running, options: ServeOptions): Promise<ExitCode> {
+export async function serve(context: CommandContext, options: ServeOptions): Promise<ExitCode> {
   if (options.stdio && options.socket !== undefined) {
     throw new UsageError('Give --stdio or --socket, not both.')
   }
   if (options.stdio) {
-    return serveHome(running, options).catch((error: unknown) => {
+    return serveHome(context, options).catch((error: unknown) => {
       if (!(error instanceof HomeElsewhere)) throw error
       // The process that has the home open also serves JSON-RPC, so relay stdin and stdout to its socket.
-      return relay(running, error.socket)
+      return relayStdioToSocket(context, error.socket)
     })
   }
-  const socket = homeSocketPath(resolve(running.options.home ?? defaultHome()))
-  return hereOrThere(
-    running,
-    () => serveHome(running, options),
+  const socket = homeSocketPath(resolve(context.options.home ?? defaultHome()))
+  return runLocallyOrRemotely(
+    context,
+    () => serveHome(context, options),
     async ({ holder, process }) => {
-      const advice = unreachableSocket(socket)
-      const sentence = `${holder} (process ${process}) already serves this home at ${socket}${advice === undefined ? '' : `. ${advice}`}`
-      throw new HomeError('locked', sentence)
+      const advice = describeSocketPathProblem(socket)
+      const errorMessage = `${holder} (process ${process}) already serves this home at ${socket}${advice === undefined ? '' : `. ${advice}`}`
+      throw new HomeError('locked', errorMessage)
     },
   )
 }
 
-function serveHome(running: Running, { as, socket, stdio }: ServeOptions): Promise<ExitCode> {
-  const wanted = {
+function serveHome(context: CommandContext, { as, socket, stdio }: ServeOptions): Promise<ExitCode> {
+  const needs = {
     keys: true,
     contacts: true,
     isStaying: true,
-    expect: (home: Home) => activeNameOf(home, as),
+    expect: (home: Home) => resolveActiveName(home, as),
   }
-  return withClient(running, wanted, async (opened) => {
+  return withClient(context, needs, async (opened) => {
     const { home } = opened
-    const activeName = await activeNameOf(home, as)
-    const shared = await shareHome(running, { opened, activeName, holder: 'rookery serve' })
-    const { terminal, signal, options, feedback } = running
-    let other: OpenSocket | undefined
+    const activeName = await resolveActiveName(home, as)
+    const shared = await shareHome(context, { opened, activeName, holder: 'rookery serve' })
+    const { terminal, signal, options, feedback } = context
+    let extraSocket: OpenSocket | undefined
     try {
       if (socket !== undefined) {
         const answer = (one: Socket) => void shared.answer(socketStreams(one))
-        other = await openSocket(resolve(terminal.folder, expandedPath(socket)), answer)
+        extraSocket = await openSocket(resolve(terminal.folder, expandTilde(socket)), answer)
       }
       if (activeName !== undefined) {
         feedback.doing('Connecting to your home nodes')
@@ -79,11 +79,11 @@ function serveHome(running: Running, { as, socket, stdio }: ServeOptions): Promi
         await unlessAborted(rookery.login({ timeoutMs: options.timeoutMs }), signal)
         feedback.done()
       }
-      if (stdio) await answerAtStdio(running, shared)
-      else await answerAtSocket(running, other?.path ?? shared.socketPath, activeName)
+      if (stdio) await serveAtStdio(context, shared)
+      else await serveAtSocket(context, extraSocket?.path ?? shared.socketPath, activeName)
       return exitCodes.ok
     } finally {
-      other?.close()
+      extraSocket?.close()
       await shared.close()
     }
   })
@@ -93,34 +93,34 @@ function serveHome(running: Running, { as, socket, stdio }: ServeOptions): Promi
  * Returns the name to serve as, or undefined if the home has none yet. The `register` method can then claim one.
  * @throws UsageError if there are several names and `as` selects none
  */
-async function activeNameOf(home: Home, as: string | undefined): Promise<string | undefined> {
+async function resolveActiveName(home: Home, as: string | undefined): Promise<string | undefined> {
   const hasNone = (await home.keys.list()).length === 0
-  return hasNone && as === undefined ? undefined : ownName(home, as)
+  return hasNone && as === undefined ? undefined : resolveOwnName(home, as)
 }
 
-async function answerAtSocket(
-  { print, signal, feedback }: Running,
+async function serveAtSocket(
+  { print, signal, feedback }: CommandContext,
   socket: string | undefined,
   name: string | undefined,
 ): Promise<void> {
   if (socket === undefined) {
     throw new UsageError('Could not create the socket. Choose another path with --socket.')
   }
-  const advice = unreachableSocket(socket)
+  const advice = describeSocketPathProblem(socket)
   if (advice !== undefined) feedback.show(`Warning: ${advice}`)
   print({ event: 'ready', name, socket }, [`Ready. Listening on ${socket}`])
   await untilAborted(signal)
 }
 
 /** Serves stdin and stdout until stdin ends and all requests are answered. */
-async function answerAtStdio({ signal }: Running, shared: Sharing): Promise<void> {
-  const connection = shared.answer(ownStreams())
+async function serveAtStdio({ signal }: CommandContext, shared: HomeServer): Promise<void> {
+  const connection = shared.answer(stdioStreams())
   connection.notify('ready', {})
   await untilAborted(AbortSignal.any([signal, connection.signal]))
 }
 
-async function relay({ signal }: Running, socket: Socket): Promise<ExitCode> {
-  const { input, output } = ownStreams()
+async function relayStdioToSocket({ signal }: CommandContext, socket: Socket): Promise<ExitCode> {
+  const { input, output } = stdioStreams()
   const stop = () => socket.destroy()
   output.write(`${JSON.stringify({ jsonrpc: '2.0', method: 'ready', params: {} })}\n`)
   signal.addEventListener('abort', stop)

@@ -11,7 +11,7 @@ import { quorumText } from './show-quorum.js'
  */
 export function certificateLines(
   shown: Omit<ReturnType<typeof certificateData>, 'verified'>,
-  asked?: ReturnType<typeof quorumData>,
+  quorumAnswers?: ReturnType<typeof quorumData>,
 ): string[] {
   const { name, fingerprint, sequence, action, issuedAt, epoch } = shown
   const { votes, quorum, members } = shown.certifiedBy
@@ -25,6 +25,6 @@ export function certificateLines(
     ['home nodes', homeNodes.length === 0 ? 'none' : homeNodes],
     ['certified by', `${votes} of ${members} members (quorum ${quorum}), epoch ${epoch}`],
     ['verified', 'yes, on this computer'],
-    ...(asked ? [['newest', quorumText(asked)] as const] : []),
+    ...(quorumAnswers ? [['newest', quorumText(quorumAnswers)] as const] : []),
   ])
 }

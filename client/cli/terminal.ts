@@ -6,7 +6,7 @@ import type { RpcStreams } from '../rpc/connection/rpc-connection.js'
 import type { Screen } from '../tui/terminal/tty.js'
 import { createFeedback } from './feedback.js'
 import type { Output } from './output.js'
-import { passphraseSource } from './passphrase.js'
+import { createPassphraseSource } from './passphrase.js'
 
 /** A request for a passphrase: the file to read it from, or the prompt to show. */
 export interface PassphraseQuestion {
@@ -57,7 +57,7 @@ const inputBytesMax = 1_048_576
  * Returns the terminal of this process.
  * @param output The wrapper of this process's stdout.
  */
-export function ownTerminal(output: Output): Terminal {
+export function createProcessTerminal(output: Output): Terminal {
   const { stdin, stdout, stderr } = process
   let all: Promise<string> | undefined
   return {
@@ -74,7 +74,7 @@ export function ownTerminal(output: Output): Terminal {
     passphrase({ isNew, file, question, newQuestion }) {
       const feedback = createFeedback({ stream: stderr, verbose: false })
       const questions = { ...(question && { question }), ...(newQuestion && { newQuestion }) }
-      return passphraseSource({ ...questions, file, feedback, input: stdin, output: stderr })(isNew)
+      return createPassphraseSource({ ...questions, file, feedback, input: stdin, output: stderr })(isNew)
     },
     screen:
       stdin.isTTY && stdout.isTTY
@@ -102,6 +102,6 @@ function colourDepthOf(output: NodeJS.WriteStream): number {
  * Returns stdin and stdout as the streams of a JSON-RPC connection. Ending the connection stops reading stdin and
  * leaves stdout open.
  */
-export function ownStreams(): RpcStreams {
+export function stdioStreams(): RpcStreams {
   return { input: process.stdin, output: process.stdout, end: () => process.stdin.destroy() }
 }

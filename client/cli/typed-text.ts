@@ -11,7 +11,7 @@ import { optionName } from '../platform/command-line/option-name.js'
 /** The known options by name. One of type `boolean` needs no value; all others take one. */
 export type KnownOptions = Readonly<Record<string, { readonly type?: string }>>
 
-export interface TypedLine {
+export interface SplitCommandLine {
   /** The arguments for yargs: the command, the name and the options. */
   readonly words: readonly string[]
   /** The words of the free text, as typed. It is empty for a command that takes no text. */
@@ -30,19 +30,19 @@ const textCommands: readonly TextCommand[] = [
   { path: ['group', 'recreate'] },
 ]
 
-export function typedLine(words: readonly string[], options: KnownOptions): TypedLine {
-  const found = textCommandOf(words, options)
-  if (found === undefined) return { words: withoutSurplus(words, options), text: [] }
+export function splitFreeText(words: readonly string[], options: KnownOptions): SplitCommandLine {
+  const found = findTextCommand(words, options)
+  if (found === undefined) return { words: truncateArguments(words, options), text: [] }
   const { command, at } = found
   const [begin, rest] = [words.slice(0, at), words.slice(at)]
   const read = (typed: readonly string[], last: readonly string[]) => {
     const hasOther = [...begin, ...last].some((word) => isOption(word, command.insteadOf))
-    const { named, given, ...others } = textIn(typed, { command, hasOther, options })
+    const { named, given, ...others } = splitOperands(typed, { command, hasNameOption: hasOther, options })
     return { words: [...begin, ...named, ...given, ...last], ...others }
   }
   const whole = read(rest, [])
-  if (whole.isAllText || hasGuard(rest)) return whole
-  const end = beginOfLastOptions(rest, options)
+  if (whole.isAllText || hasOptionEscape(rest)) return whole
+  const end = findTrailingOptions(rest, options)
   return read(rest.slice(0, end), rest.slice(end))
 }
 
@@ -50,14 +50,14 @@ export function typedLine(words: readonly string[], options: KnownOptions): Type
  * Reorders the arguments for another process, which may be an older version. All options go before the text, so that an
  * option which that version does not know is refused instead of being sent as text.
  */
-export function optionsFirst(typed: readonly string[], { words, text }: TypedLine) {
+export function moveOptionsBeforeText(typed: readonly string[], { words, text }: SplitCommandLine) {
   return text.length === 0 ? typed : [...words, '--', ...text]
 }
 
-interface Reading {
+interface SplitContext {
   readonly command: TextCommand
   /** Whether the option that replaces the name, such as `--group`, was already given. */
-  readonly hasOther: boolean
+  readonly hasNameOption: boolean
   readonly options: KnownOptions
 }
 
@@ -65,7 +65,7 @@ interface Reading {
  * Splits the arguments after a command into the name, the options and the text. The options at the end of the line are
  * handled by the caller.
  */
-function textIn(words: readonly string[], { command, hasOther, options }: Reading) {
+function splitOperands(words: readonly string[], { command, hasNameOption: hasOther, options }: SplitContext) {
   const given: string[] = []
   const named: string[] = []
   let isNamed = hasOther
@@ -90,12 +90,12 @@ function textIn(words: readonly string[], { command, hasOther, options }: Readin
   const isAllText = words[i] === '--'
   const text = words.slice(isAllText ? i + 1 : i)
   if (!isNamed) named.push(...text.splice(0, 1))
-  const operands = command.insteadOf === undefined ? named : named.map(notAskingForHelp)
+  const operands = command.insteadOf === undefined ? named : named.map(escapeHelpName)
   return { named: operands, given, text, isAllText }
 }
 
 /** Whether the text contains `--` before a word that looks like an option, which keeps that word in the text. */
-function hasGuard(words: readonly string[]): boolean {
+function hasOptionEscape(words: readonly string[]): boolean {
   return words.some((word, i) => word === '--' && looksLikeOption(words[i + 1] ?? ''))
 }
 
@@ -111,19 +111,19 @@ function isOption(word: string, name: string | undefined): boolean {
  * The maximum number of arguments for a command without free text. A longer line has a mistyped command, which yargs
  * can report without the rest.
  */
-const wordsMax = 500
+const argumentsMax = 500
 
-function withoutSurplus(words: readonly string[], options: KnownOptions): readonly string[] {
-  if (words.length <= wordsMax) return words
-  const others = words.slice(wordsMax)
-  return [...words.slice(0, wordsMax), ...others.slice(beginOfLastOptions(others, options))]
+function truncateArguments(words: readonly string[], options: KnownOptions): readonly string[] {
+  if (words.length <= argumentsMax) return words
+  const others = words.slice(argumentsMax)
+  return [...words.slice(0, argumentsMax), ...others.slice(findTrailingOptions(others, options))]
 }
 
 /**
  * Escapes the name `help`, which a user may have. yargs would treat it as a request for help if it is the last
  * argument.
  */
-function notAskingForHelp(name: string): string {
+function escapeHelpName(name: string): string {
   return name === 'help' ? '@help' : name
 }
 
@@ -131,7 +131,7 @@ function notAskingForHelp(name: string): string {
  * Finds a command that takes free text.
  * @returns The command and the index after it, or undefined for any other command.
  */
-function textCommandOf(words: readonly string[], options: KnownOptions) {
+function findTextCommand(words: readonly string[], options: KnownOptions) {
   const path: string[] = []
   for (let i = 0; i < words.length; ) {
     const word = words[i] ?? ''
@@ -148,7 +148,7 @@ function textCommandOf(words: readonly string[], options: KnownOptions) {
   return undefined
 }
 
-function beginOfLastOptions(words: readonly string[], options: KnownOptions): number {
+function findTrailingOptions(words: readonly string[], options: KnownOptions): number {
   let begin = words.length
   for (;;) {
     const length = [1, 2].find((one) => {
@@ -167,8 +167,8 @@ function optionLength(words: readonly string[], at: number, options: KnownOption
   const word = words[at] ?? ''
   if (!/^--[a-z]/i.test(word)) return 0
   const name = optionName(word)
-  const isDenied = name.startsWith('no-') && options[name.slice(3)]?.type === 'boolean'
-  if (isDenied) return 1
+  const isNegated = name.startsWith('no-') && options[name.slice(3)]?.type === 'boolean'
+  if (isNegated) return 1
   const known = Object.hasOwn(options, name) ? options[name] : undefined
   if (known === undefined) return 0
   const next = words[at + 1]

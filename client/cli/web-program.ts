@@ -1,13 +1,13 @@
 /** Defines the options of the `web` command. */
-import { last } from '../platform/command-line/repeated-option.js'
+import { lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { UsageError } from '../rpc/failures.js'
-import type { CommandsContext } from './commands-context.js'
-import { flag, type GlobalArgv, place } from './global-options.js'
+import type { DefinitionContext } from './commands-context.js'
+import { flag, type GlobalArgv, coercePath } from './global-options.js'
 
 /** The default port is fixed, because a browser stores names per origin and would not find them at another port. */
 const portDefault = 7480
 
-export function webCommand(y: GlobalArgv, { running, run }: CommandsContext): GlobalArgv {
+export function defineWebCommand(y: GlobalArgv, { running, run }: DefinitionContext): GlobalArgv {
   return y.command(
     'web',
     'run the chat page for your browser, until Ctrl-C',
@@ -18,27 +18,27 @@ export function webCommand(y: GlobalArgv, { running, run }: CommandsContext): Gl
           type: 'number',
           requiresArg: true,
           default: portDefault,
-          coerce: (value: number | readonly number[]) => checkedPort(last(value)),
+          coerce: (value: number | readonly number[]) => parsePort(lastOptionValue(value)),
           describe: 'port of the page; your browser stores names separately for each port',
         })
         .option('host', {
           type: 'string',
           requiresArg: true,
           default: '127.0.0.1',
-          coerce: last<string>,
+          coerce: lastOptionValue<string>,
           describe: 'address to listen on, for use in a container',
         })
         .option('invite', {
           type: 'string',
           requiresArg: true,
-          coerce: last<string | undefined>,
+          coerce: lastOptionValue<string | undefined>,
           describe:
             'invite of the federation (default: that of your home; otherwise the page asks for it)',
         })
         .option('export', {
           type: 'string',
           requiresArg: true,
-          coerce: place('--export'),
+          coerce: coercePath('--export'),
           describe: 'write the page to this folder instead, to publish it on a website',
         })
         .example('$0 web --open', 'open the chat in your browser')
@@ -52,7 +52,7 @@ export function webCommand(y: GlobalArgv, { running, run }: CommandsContext): Gl
   )
 }
 
-function checkedPort(port: number): number {
+function parsePort(port: number): number {
   if (Number.isInteger(port) && port >= 0 && port < 65_536) return port
   throw new UsageError('--port must be a whole number from 1 to 65535, or 0 for any free port.')
 }

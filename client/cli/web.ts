@@ -1,17 +1,17 @@
 /** The `web` command: serves the chat page to a local browser, or exports it for a web site. */
 import { resolve } from 'node:path'
-import { formatInvite, givenInvite } from '../library/helpers.js'
-import { hasHome, storedMixnet } from '../library/home.js'
-import { writingTo } from '../platform/files/disk.js'
+import { formatInvite, parseEnteredInvite } from '../library/helpers.js'
+import { hasHome, parseStoredMixnet } from '../library/home.js'
+import { withDiskErrors } from '../platform/files/disk.js'
 import { exportSite } from '../web/export-site.js'
 import { openBrowser } from '../web/open-browser.js'
 import type { SiteMixnet } from '../web/policies.js'
 import { PortError, type ServingOptions, serveSite } from '../web/serve-site.js'
 import { readSite, type SiteConfiguration } from '../web/site-files.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { mixnetOf } from './mixnet.js'
-import { settingsFor } from './open-home.js'
-import type { Running } from './running.js'
+import { resolveMixnet } from './mixnet.js'
+import { readHomeSettings } from './open-home.js'
+import type { CommandContext } from './running.js'
 import { untilAborted } from './waiting.js'
 
 export interface WebOptions extends Required<ServingOptions> {
@@ -22,19 +22,19 @@ export interface WebOptions extends Required<ServingOptions> {
   readonly export: string | undefined
 }
 
-export async function web(running: Running, options: WebOptions): Promise<ExitCode> {
-  const configuration = await configurationFor(running, options.invite)
+export async function web(context: CommandContext, options: WebOptions): Promise<ExitCode> {
+  const configuration = await resolveSiteConfiguration(context, options.invite)
   return options.export === undefined
-    ? serve(running, configuration, options)
-    : exportTo(running, configuration, options.export)
+    ? serve(context, configuration, options)
+    : exportTo(context, configuration, options.export)
 }
 
 async function serve(
-  { print, signal, feedback }: Running,
+  { print, signal, feedback }: CommandContext,
   configuration: SiteConfiguration,
   { port, host, open }: WebOptions,
 ): Promise<ExitCode> {
-  const server = await serveSite(readSite(configuration), { port, host }).catch(withAdvice)
+  const server = await serveSite(readSite(configuration), { port, host }).catch(rethrowWithAdvice)
   const { url } = server
   try {
     const lines = [`Open ${url} in your browser. Press Ctrl-C to stop the server.`]
@@ -50,7 +50,7 @@ async function serve(
 }
 
 /** Rethrows the error, and adds advice if the port is in use. */
-function withAdvice(error: unknown): never {
+function rethrowWithAdvice(error: unknown): never {
   if (!(error instanceof PortError) || error.code !== 'EADDRINUSE') throw error
   const advice =
     'Stop that program (it may be another rookery web), or choose another port with --port. Your browser stores names separately for each port.'
@@ -58,13 +58,13 @@ function withAdvice(error: unknown): never {
 }
 
 async function exportTo(
-  { print, feedback, terminal }: Running,
+  { print, feedback, terminal }: CommandContext,
   configuration: SiteConfiguration,
   to: string,
 ): Promise<ExitCode> {
   const folder = resolve(terminal.folder, to)
   const files = readSite(configuration)
-  await writingTo(folder, async () => exportSite(files, folder))
+  await withDiskErrors(folder, async () => exportSite(files, folder))
   const { invite, mixnet } = configuration
   const hashes = Object.fromEntries([...files].map(([path, { sha256 }]) => [path, sha256]))
   print({ ok: true, folder, invite, mixnet, files: hashes }, [
@@ -80,21 +80,21 @@ async function exportTo(
   return exitCodes.ok
 }
 
-async function configurationFor(
-  running: Running,
-  said: string | undefined,
+async function resolveSiteConfiguration(
+  context: CommandContext,
+  inviteInput: string | undefined,
 ): Promise<SiteConfiguration> {
-  const given = said === undefined ? undefined : formatInvite(givenInvite(said))
-  const isAllSaid = given !== undefined && running.options.mixnet !== undefined
-  const { home: folder, typedHome } = running.options
-  const hasSettings = !isAllSaid && (typedHome !== undefined || hasHome(folder))
-  const home = hasSettings ? await settingsFor(running) : undefined
+  const given = inviteInput === undefined ? undefined : formatInvite(parseEnteredInvite(inviteInput))
+  const isFullyConfigured = given !== undefined && context.options.mixnet !== undefined
+  const { home: folder, typedHome } = context.options
+  const hasSettings = !isFullyConfigured && (typedHome !== undefined || hasHome(folder))
+  const home = hasSettings ? await readHomeSettings(context) : undefined
   const invite = given ?? home?.invite
-  return { ...(invite !== undefined && { invite }), mixnet: mixnetFor(running, home?.mixnet) }
+  return { ...(invite !== undefined && { invite }), mixnet: resolveSiteMixnet(context, home?.mixnet) }
 }
 
-function mixnetFor({ options, feedback }: Running, stored: string | undefined): SiteMixnet {
-  const found = mixnetOf(options, stored === undefined ? undefined : storedMixnet(stored))
+function resolveSiteMixnet({ options, feedback }: CommandContext, stored: string | undefined): SiteMixnet {
+  const found = resolveMixnet(options, stored === undefined ? undefined : parseStoredMixnet(stored))
   if (found.kind === 'nym-client') {
     feedback.show(
       'The page cannot use your nym-client. It connects to the public network by itself.',

@@ -8,21 +8,21 @@ import type { ManifestChain } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
-import type { CarrierState } from '../mixnet/carrier.js'
+import type { TransportState } from '../mixnet/carrier.js'
 import { contextOf, registerContext } from './client-context.js'
 import type { Context } from './context.js'
-import { createContext, type OpenAnother } from './create-context.js'
+import { createContext, type OpenLane } from './create-context.js'
 import { nodeShareMsDefault, timeoutMsDefault } from './default-timeouts.js'
 import { ClientError } from './errors.js'
 import type { ClientEvent, Tell } from './events.js'
-import type { ClaimWishes, OwnResult, ServiceWishes } from './names/change-name.js'
-import { keepInvitation } from './names/invitation.js'
+import type { ClaimWishes, NameChangeResult, ServiceWishes } from './names/change-name.js'
+import { storeInvitation } from './names/invitation.js'
 import { type FriendInvites, inviteFriends } from './names/invite-friends.js'
-import { type Assurance, type LookupResult, lookup, normalName } from './names/lookup.js'
+import { type Assurance, type LookupResult, lookup, normaliseName } from './names/lookup.js'
 import { followPushedCertificates } from './names/pushed-certificates.js'
-import { createMeeting, followNode } from './nodes/discover-members.js'
+import { createMemberDiscovery, followMovedNode } from './nodes/discover-members.js'
 import { Federation } from './nodes/federation.js'
-import { askNodes } from './nodes/nodes.js'
+import { fetchPresences } from './nodes/nodes.js'
 import {
   type Clock,
   type Keys,
@@ -34,12 +34,12 @@ import {
   systemRandom,
 } from './ports.js'
 import { type Exchange, openExchange } from './requests/exchange.js'
-import { createUnaskedMessages } from './requests/pushed-messages.js'
-import { type Patience, patienceDefault, RoundTrips } from './requests/round-trips.js'
+import { createPushListeners } from './requests/pushed-messages.js'
+import { type RetransmissionTiming, retransmissionTimingDefault, RoundTripEstimator } from './requests/round-trips.js'
 import { login, logout, type Pong, ping, type Session } from './requests/sessions.js'
 import { shuffled } from './shuffled.js'
-import { forgetfulKeys, forgetfulMemory } from './store-in-memory.js'
-import { turns } from './turns.js'
+import { createInMemoryKeys, createInMemoryStore } from './store-in-memory.js'
+import { createKeyedMutex } from './turns.js'
 import { backgroundDeadline, type Deadline, deadlineIn } from './waiting.js'
 
 export interface ConnectOptions {
@@ -67,7 +67,7 @@ export interface ConnectOptions {
   readonly signatures?: Signatures
   readonly clock?: Clock
   readonly random?: RandomBytes
-  readonly patience?: Patience
+  readonly patience?: RetransmissionTiming
   /** The default timeout of each call, in milliseconds. A call can override it. */
   readonly timeoutMs?: number
   /** The time that one node gets to respond before the client tries the next one, in milliseconds. */
@@ -108,16 +108,16 @@ export interface Client {
   /** This client's mixnet address. */
   readonly address: string
   /** The current state of the connection to the mixnet gateway. */
-  readonly connection: CarrierState
+  readonly connection: TransportState
   lookup(name: string, options?: LookupOptions): Promise<LookupResult>
-  register(name: string, options?: CallOptions & ClaimWishes): Promise<OwnResult>
-  update(name: string, options: CallOptions & ServiceWishes): Promise<OwnResult>
+  register(name: string, options?: CallOptions & ClaimWishes): Promise<NameChangeResult>
+  update(name: string, options: CallOptions & ServiceWishes): Promise<NameChangeResult>
   /**
    * Replaces the name's owner key with a new one. The same registration also changes the devices and home nodes, if the
    * options list them.
    */
-  rotate(name: string, options?: CallOptions & ServiceWishes): Promise<OwnResult>
-  retire(name: string, options?: CallOptions): Promise<OwnResult>
+  rotate(name: string, options?: CallOptions & ServiceWishes): Promise<NameChangeResult>
+  retire(name: string, options?: CallOptions): Promise<NameChangeResult>
   /** Creates invite links for friends on behalf of one of this client's names. `count` defaults to 1. */
   inviteFriends(
     name: string,
@@ -147,31 +147,31 @@ export async function connect(options: ConnectOptions): Promise<Client> {
   const {
     clock = systemClock,
     random = systemRandom,
-    memory = forgetfulMemory(),
-    keys = forgetfulKeys(random),
+    memory = createInMemoryStore(),
+    keys = createInMemoryKeys(random),
     signatures = portableSignatures,
     timeoutMs = timeoutMsDefault,
     nodeShareMs = nodeShareMsDefault,
     assurance = 'one',
-    patience = patienceDefault,
+    patience = retransmissionTimingDefault,
     openSeparateCarrier,
     signal,
   } = options
-  const invite = inviteToAsk(options, random)
+  const invite = prepareInvite(options, random)
   const tell: Tell = (event) => options.onEvent?.(event)
   const until = (call: CallOptions = {}) =>
     deadlineIn(clock, call.timeoutMs ?? timeoutMs, call.signal)
-  const introduction = until(signal === undefined ? {} : { signal })
-  const unasked = createUnaskedMessages()
+  const connectDeadline = until(signal === undefined ? {} : { signal })
+  const unasked = createPushListeners()
   const onRepeat = (node: string, attempt: number) => tell({ kind: 'repeat', node, attempt })
-  const ports = { random, clock, roundTrips: new RoundTrips(patience), onRepeat }
+  const ports = { random, clock, roundTrips: new RoundTripEstimator(patience), onRepeat }
   const open = (
     openCarrier: OpenCarrier,
-    { onUnasked, onForeign }: Parameters<OpenAnother>[0],
+    { onUnasked, onForeign }: Parameters<OpenLane>[0],
     deadline: Deadline,
   ) => openExchange({ ...ports, openCarrier, onUnasked, onForeign }, deadline)
-  const exchange = await open(options.openCarrier, unasked, introduction)
-  const openAnother: OpenAnother | undefined =
+  const exchange = await open(options.openCarrier, unasked, connectDeadline)
+  const openAnother: OpenLane | undefined =
     openSeparateCarrier &&
     ((listeners, deadline) =>
       open((events) => openSeparateCarrier(events, exchange.address), listeners, deadline))
@@ -185,10 +185,10 @@ export async function connect(options: ConnectOptions): Promise<Client> {
       exchange,
       signatures,
       nodeShareMs,
-      onNews: () => meeting.start(),
-      onLeft: (node, deadline) => followNode(federation, node, deadline),
+      onNews: () => discovery.start(),
+      onLeft: (node, deadline) => followMovedNode(federation, node, deadline),
     })
-    const meeting = createMeeting(federation, () => backgroundDeadline(clock, timeoutMs))
+    const discovery = createMemberDiscovery(federation, () => backgroundDeadline(clock, timeoutMs))
     const parts = {
       ...shared,
       federation,
@@ -201,25 +201,25 @@ export async function connect(options: ConnectOptions): Promise<Client> {
     }
     const { context, close: closeOthers } = createContext(parts)
     tell({ kind: 'stage', stage: 'asking' })
-    await federation.withNode(introduction, async () => {})
+    await federation.withNode(connectDeadline, async () => {})
     if (invite.code !== undefined) {
       // A failure to save the code, as on a full disk, must not prevent the connection.
-      await keepInvitation(memory, invite.code).catch(() => {})
+      await storeInvitation(memory, invite.code).catch(() => {})
     }
-    meeting.start()
+    discovery.start()
     // If no member's address is known yet, wait for discovery: a mirror cannot confirm that a name is free.
     const { membersWithoutAddress: unknown, newest } = federation
-    if (unknown.length === newest.members.length) await meeting.ended()
+    if (unknown.length === newest.members.length) await discovery.ended()
     context.onPushed('expiring', ({ sessionSeconds }) => tell({ kind: 'expiring', sessionSeconds }))
-    const certificatesTaken = followPushedCertificates(context, signatures)
+    const certificatesHandled = followPushedCertificates(context, signatures)
     const close = async () => {
       closing.abort()
       await Promise.all([exchange.close(), closeOthers()])
-      await Promise.all([meeting.ended(), certificatesTaken()])
+      await Promise.all([discovery.ended(), certificatesHandled()])
       // If saving fails, the next run detects the unresponsive nodes again.
-      await federation.keepSilences().catch(() => {})
+      await federation.saveSilences().catch(() => {})
     }
-    return clientOf(context, { exchange, until, assurance, close })
+    return createClient(context, { exchange, until, assurance, close })
   } catch (error) {
     await exchange.close()
     throw error
@@ -230,7 +230,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
  * Parses the invite and shuffles its addresses, unless `inviteOrder` is `given`.
  * @throws ClientError `invalid-input`
  */
-function inviteToAsk({ invite, inviteOrder }: ConnectOptions, random: RandomBytes): Invite {
+function prepareInvite({ invite, inviteOrder }: ConnectOptions, random: RandomBytes): Invite {
   const given = readInvite(invite)
   if (inviteOrder === 'given') return given
   return { ...given, addresses: shuffled(given.addresses, random) }
@@ -246,7 +246,7 @@ function readInvite(invite: string | Invite): Invite {
   }
 }
 
-interface ClientParts {
+interface ClientDeps {
   readonly exchange: Exchange
   readonly until: (call?: CallOptions) => Deadline
   readonly assurance: Assurance
@@ -254,13 +254,13 @@ interface ClientParts {
 }
 
 /** Most runs change no name, so the chat page fetches this code only when it is needed. */
-const nameChanges = () => import('./names/change-name.js')
+const loadNameChanges = () => import('./names/change-name.js')
 
-function clientOf(context: Context, { exchange, until, assurance, close }: ClientParts): Client {
+function createClient(context: Context, { exchange, until, assurance, close }: ClientDeps): Client {
   const { federation } = context
   // Changes to one name run one at a time. Two concurrent registrations by the same owner would compete with each
   // other.
-  const inTurn = turns()
+  const runExclusive = createKeyedMutex()
   const client: Client = {
     federationId: federation.id,
     get manifests() {
@@ -273,48 +273,48 @@ function clientOf(context: Context, { exchange, until, assurance, close }: Clien
       return exchange.state
     },
     lookup: async (text, call = {}) => {
-      const look =
+      const lookupName =
         (call.assurance ?? assurance) === 'quorum'
           ? (await import('./names/quorum.js')).lookupWithQuorum
           : lookup
-      const name = normalName(text)
+      const name = normaliseName(text)
       const deadline = until(call)
-      return context.about(name, deadline, (about) => look(about, name, deadline))
+      return context.about(name, deadline, (about) => lookupName(about, name, deadline))
     },
     register: async (text, call = {}) => {
-      const name = normalName(text)
-      return inTurn(name, async () =>
-        (await nameChanges()).register(context, name, call, until(call)),
+      const name = normaliseName(text)
+      return runExclusive(name, async () =>
+        (await loadNameChanges()).register(context, name, call, until(call)),
       )
     },
     update: async (text, call) => {
-      const name = normalName(text)
-      return inTurn(name, async () =>
-        (await nameChanges()).update(context, name, call, until(call)),
+      const name = normaliseName(text)
+      return runExclusive(name, async () =>
+        (await loadNameChanges()).update(context, name, call, until(call)),
       )
     },
     rotate: async (text, call = {}) => {
-      const name = normalName(text)
-      return inTurn(name, async () =>
-        (await nameChanges()).rotate(context, name, call, until(call)),
+      const name = normaliseName(text)
+      return runExclusive(name, async () =>
+        (await loadNameChanges()).rotate(context, name, call, until(call)),
       )
     },
     retire: async (text, call) => {
-      const name = normalName(text)
-      return inTurn(name, async () => (await nameChanges()).retire(context, name, until(call)))
+      const name = normaliseName(text)
+      return runExclusive(name, async () => (await loadNameChanges()).retire(context, name, until(call)))
     },
     inviteFriends: async (name, call = {}) =>
-      inviteFriends(context, normalName(name), call.count ?? 1, until(call)),
-    login: async (name, call) => login(context, normalName(name), until(call)),
+      inviteFriends(context, normaliseName(name), call.count ?? 1, until(call)),
+    login: async (name, call) => login(context, normaliseName(name), until(call)),
     logout: (session, call) => logout(context, session, until(call)),
     ping: (call) => ping(context, call?.node, until(call)),
     nodes: (call) =>
-      federation.withNode(until(call), async ({ address }, share) => {
-        const met: Verified<Presence>[] = []
-        for await (const nodes of askNodes(federation, address, share)) {
-          met.push(...(await federation.answers.meet(address, nodes, share)))
+      federation.withNode(until(call), async ({ address }, nodeDeadline) => {
+        const presences: Verified<Presence>[] = []
+        for await (const nodes of fetchPresences(federation, address, nodeDeadline)) {
+          presences.push(...(await federation.answers.meet(address, nodes, nodeDeadline)))
         }
-        return met
+        return presences
       }),
     close,
   }

@@ -40,7 +40,7 @@ export interface Context {
    * has no additional lanes, this returns the main lane.
    * @throws ClientError `unreachable`, `aborted`
    */
-  readonly openFresh: (deadline: Deadline) => Promise<FreshClient>
+  readonly openFresh: (deadline: Deadline) => Promise<DedicatedLane>
   /** Whether the transport can open additional lanes. */
   readonly canBeApart: boolean
   /**
@@ -48,7 +48,7 @@ export interface Context {
    * @throws ClientError `invalid-input` if another name is online and the transport has no additional lanes;
    *   `unreachable`, `timeout`
    */
-  readonly onlineAs: (name: string, deadline: Deadline) => Promise<Online>
+  readonly onlineAs: (name: string, deadline: Deadline) => Promise<OnlineLane>
   /**
    * Subscribes to pushed messages of one kind. Their sender is unknown, and anyone who knows our address can push, so
    * verify them or treat them as hints.
@@ -73,13 +73,13 @@ export interface Context {
   readonly closed: AbortSignal
 }
 
-export interface FreshClient {
+export interface DedicatedLane {
   readonly federation: Federation
   close(): Promise<void>
 }
 
 /** A lane that is reserved for one of our names. No other name logs in on it until `leave` is called. */
-export interface Online {
+export interface OnlineLane {
   readonly context: Context
   leave(): Promise<void>
 }

@@ -2,35 +2,35 @@
  * Builds a client's context, which assigns requests to lanes: the main lane for our first name, one lane for each
  * further name of ours, and short-lived lanes for other users' names.
  */
-import type { Context, FreshClient } from './context.js'
+import type { Context, DedicatedLane } from './context.js'
 import { createOnlineNames } from './names/online-names.js'
 import { isOwnName } from './names/own-keys.js'
 import type { Federation } from './nodes/federation.js'
 import type { Exchange, ExchangeOptions } from './requests/exchange.js'
 import {
-  createUnaskedMessages,
+  createPushListeners,
   subscriptionsTo,
-  type UnaskedMessages,
+  type PushListeners,
 } from './requests/pushed-messages.js'
-import { SeparateClients } from './requests/separate-clients.js'
+import { LanePool } from './requests/separate-clients.js'
 import type { Deadline } from './waiting.js'
 
 /**
  * Opens an additional lane.
  * @throws ClientError `unreachable`, `aborted`
  */
-export type OpenAnother = (
+export type OpenLane = (
   listeners: Pick<ExchangeOptions, 'onUnasked' | 'onForeign'>,
   deadline: Deadline,
 ) => Promise<Exchange>
 
-export interface ContextParts
+export interface ContextDeps
   extends Pick<Context, 'federation' | 'keys' | 'memory' | 'clock' | 'random' | 'tell' | 'closed'> {
   /** The exchange of the main lane. `unasked` has the listeners for its unsolicited messages. */
   readonly exchange: Exchange
-  readonly unasked: UnaskedMessages
+  readonly unasked: PushListeners
   /** Opens an additional lane. Undefined if the transport has only one. */
-  readonly openAnother: OpenAnother | undefined
+  readonly openAnother: OpenLane | undefined
   /**
    * Returns a new default deadline. Several calls may wait for one lane to open, so no single call's deadline applies.
    */
@@ -44,24 +44,24 @@ export interface OpenContext {
 }
 
 /** A lane that is used only for requests about one name. */
-interface SeparateClient {
+interface NameLane {
   readonly federation: Federation
   close(): Promise<void>
 }
 
-export function createContext(parts: ContextParts): OpenContext {
-  const { federation, keys, memory, clock, random, tell, closed, exchange, openAnother } = parts
-  const separate: SeparateClients<SeparateClient> | undefined =
+export function createContext(deps: ContextDeps): OpenContext {
+  const { federation, keys, memory, clock, random, tell, closed, exchange, openAnother } = deps
+  const separate: LanePool<NameLane> | undefined =
     openAnother &&
-    new SeparateClients({
+    new LanePool({
       clock,
       async open() {
-        const own = await openAnother({ onUnasked: () => {}, onForeign: () => {} }, parts.until())
-        return { federation: federation.askedBy(own), close: () => own.close() }
+        const laneExchange = await openAnother({ onUnasked: () => {}, onForeign: () => {} }, deps.until())
+        return { federation: federation.onLane(laneExchange), close: () => laneExchange.close() }
       },
     })
-  const further = new Set<Exchange>()
-  const fresh = new Set<FreshClient>()
+  const onlineLanes = new Set<Exchange>()
+  const dedicatedLanes = new Set<DedicatedLane>()
   const context: Context = {
     federation,
     keys,
@@ -76,22 +76,22 @@ export function createContext(parts: ContextParts): OpenContext {
     async apart(name, deadline, work) {
       if (separate === undefined) return work(context)
       return separate.use(name, deadline, (client) =>
-        work(contextAbout(name, context, client.federation)),
+        work(contextForName(name, context, client.federation)),
       )
     },
     canBeApart: openAnother !== undefined,
     async openFresh(deadline) {
       if (openAnother === undefined) return { federation, close: async () => {} }
-      const own = await openAnother({ onUnasked: () => {}, onForeign: () => {} }, deadline)
+      const laneExchange = await openAnother({ onUnasked: () => {}, onForeign: () => {} }, deadline)
       let closing: Promise<void> | undefined
-      const client: FreshClient = {
-        federation: federation.askedBy(own),
+      const client: DedicatedLane = {
+        federation: federation.onLane(laneExchange),
         close() {
-          closing ??= own.close().finally(() => fresh.delete(client))
+          closing ??= laneExchange.close().finally(() => dedicatedLanes.delete(client))
           return closing
         },
       }
-      fresh.add(client)
+      dedicatedLanes.add(client)
       // The client was closed while this lane was opening.
       if (closed.aborted) await client.close()
       return client
@@ -101,14 +101,14 @@ export function createContext(parts: ContextParts): OpenContext {
       openFurther:
         openAnother &&
         (async (name, deadline) => {
-          const unasked = createUnaskedMessages()
-          const own = await openAnother(unasked, deadline)
-          further.add(own)
+          const unasked = createPushListeners()
+          const laneExchange = await openAnother(unasked, deadline)
+          onlineLanes.add(laneExchange)
           return {
-            context: contextOnline(name, context, own, unasked),
+            context: contextForOnlineName(name, context, laneExchange, unasked),
             async leave() {
-              further.delete(own)
-              await own.close()
+              onlineLanes.delete(laneExchange)
+              await laneExchange.close()
             },
           }
         }),
@@ -116,20 +116,20 @@ export function createContext(parts: ContextParts): OpenContext {
     get address() {
       return exchange.address
     },
-    ...subscriptionsTo(parts.unasked),
+    ...subscriptionsTo(deps.unasked),
     sendForeign: (address, bytes) => exchange.sendForeign(address, bytes),
     closed,
   }
   return {
     context,
     async close() {
-      const others = [...further, ...fresh]
+      const others = [...onlineLanes, ...dedicatedLanes]
       await Promise.all([separate?.close(), ...others.map((one) => one.close())])
     },
   }
 }
 
-function contextAbout(name: string, context: Context, federation: Federation): Context {
+function contextForName(name: string, context: Context, federation: Federation): Context {
   const separate: Context = {
     ...context,
     federation,
@@ -142,22 +142,22 @@ function contextAbout(name: string, context: Context, federation: Federation): C
 }
 
 /** Returns the context of one of our names that logs in on its own lane. */
-function contextOnline(
+function contextForOnlineName(
   name: string,
   context: Context,
-  own: Exchange,
-  unasked: UnaskedMessages,
+  laneExchange: Exchange,
+  unasked: PushListeners,
 ): Context {
   const online: Context = {
-    ...contextAbout(name, context, context.federation.askedBy(own)),
+    ...contextForName(name, context, context.federation.onLane(laneExchange)),
     ...subscriptionsTo(unasked),
     about: (other, deadline, work) =>
       other === name ? work(online) : context.about(other, deadline, work),
     apart: context.apart,
     get address() {
-      return own.address
+      return laneExchange.address
     },
-    sendForeign: (address, bytes) => own.sendForeign(address, bytes),
+    sendForeign: (address, bytes) => laneExchange.sendForeign(address, bytes),
   }
   return online
 }

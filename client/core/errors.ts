@@ -1,5 +1,5 @@
 /** Defines the errors of a client. Error codes are stable; error messages may change. */
-import { briefSentence } from '../../proto/basics/brief.js'
+import { truncateErrorMessage } from '../../proto/basics/brief.js'
 import { describeReason, parseReason, type Reason } from '../../proto/reasons.js'
 import type { Refusal } from '../../proto/requests/requests.js'
 import type { Holder, QuorumView } from './names/quorum-view.js'
@@ -88,13 +88,13 @@ export class ClientError extends Error {
   readonly #reason: Reason | undefined
   constructor(
     readonly code: ClientErrorCode,
-    sentence: string | Reason,
+    message: string | Reason,
     readonly details: ClientErrorDetails = {},
     options?: ErrorOptions,
   ) {
-    const isText = typeof sentence === 'string'
-    super(briefSentence(isText ? sentence : describeReason(sentence)), options)
-    this.#reason = isText ? undefined : sentence
+    const isText = typeof message === 'string'
+    super(truncateErrorMessage(isText ? message : describeReason(message)), options)
+    this.#reason = isText ? undefined : message
   }
 
   /** The specific code and the parameters of `message`, for translating it. Rare errors have none. */
@@ -118,12 +118,12 @@ export function reasonOf(source: unknown): Reason | undefined {
 export function misbehaviour(
   node: string,
   statement: Statement,
-  sentence: string,
+  message: string,
   cause?: unknown,
 ): ClientError {
   return new ClientError(
     'misbehaviour',
-    `Node ${shortAddress(node)} gave an invalid ${statement}: ${sentence}`,
+    `Node ${shortAddress(node)} gave an invalid ${statement}: ${message}`,
     { statement, node },
     cause === undefined ? undefined : { cause },
   )

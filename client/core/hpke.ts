@@ -18,7 +18,7 @@ export type Opener = (
  * when it is used.
  * @param privateKey The secret scalar, 32 bytes big-endian. The returned function keeps a copy of it.
  */
-export function hpkeOpener(privateKey: Uint8Array): Opener {
+export function createHpkeOpener(privateKey: Uint8Array): Opener {
   const privateBytes = exactBuffer(privateKey)
   let loading: Promise<{ suite: CipherSuite; recipientKey: CryptoKey }> | undefined
   const load = async () => {

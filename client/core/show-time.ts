@@ -1,5 +1,5 @@
 /** Formats times and durations for error messages. */
-import { counted } from '../../proto/basics/count-with-noun.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 
 /**
  * Formats a time as ISO 8601. A time from another party may be out of range for a Date, and is then shown as a number.
@@ -22,5 +22,5 @@ const units: readonly (readonly [name: string, ms: number])[] = [
 export function showDuration(durationMs: number): string {
   const unit = units.find(([, ms]) => durationMs >= 2 * ms)
   const [name, ms] = unit ?? ['second', 1_000]
-  return counted(Math.ceil(durationMs / ms), name)
+  return countWithNoun(Math.ceil(durationMs / ms), name)
 }

@@ -6,11 +6,11 @@ import type { Certificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { hpkeOpener, type Opener } from './hpke.js'
+import { createHpkeOpener, type Opener } from './hpke.js'
 import type { KeptInvitation, KeyEntry, Keys, Memory, RandomBytes } from './ports.js'
 import { systemRandom } from './ports.js'
 
-export function forgetfulKeys(random: RandomBytes = systemRandom): Keys {
+export function createInMemoryKeys(random: RandomBytes = systemRandom): Keys {
   const entries: (KeyEntry & { readonly signer: Signer; readonly opener: Opener })[] = []
   const entryOf = (publicKey: Uint8Array) =>
     entries.find((entry) => equalBytes(entry.publicKey, publicKey))
@@ -18,7 +18,7 @@ export function forgetfulKeys(random: RandomBytes = systemRandom): Keys {
     async create(label) {
       const privateKey = p256PrivateKey(random(48))
       const signer = p256Signer(privateKey)
-      const opener = hpkeOpener(privateKey)
+      const opener = createHpkeOpener(privateKey)
       entries.push({ ...label, publicKey: signer.publicKey, signer, opener })
       return signer
     },
@@ -30,7 +30,7 @@ export function forgetfulKeys(random: RandomBytes = systemRandom): Keys {
   }
 }
 
-export function forgetfulMemory(): Memory {
+export function createInMemoryStore(): Memory {
   let manifests: readonly CertifiedManifest[] = []
   let nodes: readonly Presence[] = []
   const certificates = new Map<string, Certificate>()
@@ -42,8 +42,8 @@ export function forgetfulMemory(): Memory {
       manifests = chain
     },
     loadNodes: async () => nodes,
-    saveNodes: async (met) => {
-      nodes = met
+    saveNodes: async (presences) => {
+      nodes = presences
     },
     loadCertificate: async (name) => certificates.get(name),
     saveCertificate: async (certificate) => {
@@ -60,8 +60,8 @@ export function forgetfulMemory(): Memory {
       drafts.delete(name)
     },
     loadInvitation: async () => invitation,
-    saveInvitation: async (kept) => {
-      invitation = kept
+    saveInvitation: async (stored) => {
+      invitation = stored
     },
   }
 }

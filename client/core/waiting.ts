@@ -37,7 +37,7 @@ export function backgroundDeadline(
   timeoutMs: number,
   signal?: AbortSignal,
 ): Deadline {
-  return sooner(deadlineIn(clock, timeoutMs + queuedMsMax, signal), timeoutMs)
+  return narrowDeadline(deadlineIn(clock, timeoutMs + queuedMsMax, signal), timeoutMs)
 }
 
 /** Returns the remaining time, assuming that no further request has to wait in our own send queue. */
@@ -49,7 +49,7 @@ export function remainingMs({ clock, atMs, allowances = [] }: Deadline): number 
 }
 
 /** Returns a deadline that also ends once nodes have taken `timeoutMs`. The requests made under it pause the stopwatch. */
-export function sooner(
+export function narrowDeadline(
   deadline: Deadline,
   timeoutMs: number,
   stopwatch = new Stopwatch(deadline.clock),
@@ -60,7 +60,7 @@ export function sooner(
 
 /** Returns the same deadline, except that the requests made under it also pause the stopwatch. */
 export function timedBy(deadline: Deadline, stopwatch: Stopwatch): Deadline {
-  return sooner(deadline, Number.POSITIVE_INFINITY, stopwatch)
+  return narrowDeadline(deadline, Number.POSITIVE_INFINITY, stopwatch)
 }
 
 /** Pauses the deadline's allowances whenever the stopwatch of a request is paused. */
@@ -69,7 +69,7 @@ export function pauseWith({ allowances = [] }: Deadline, request: Stopwatch): vo
 }
 
 /** Extends a deadline by the time since `sinceMs` (by `clock.elapsedMs`), which we spent on our own work. */
-export function notCounting(deadline: Deadline, sinceMs: number): Deadline {
+export function extendByOwnTime(deadline: Deadline, sinceMs: number): Deadline {
   const ownMs = deadline.clock.elapsedMs() - sinceMs
   const allowances = (deadline.allowances ?? []).map((one) => ({
     ...one,
@@ -82,7 +82,7 @@ export function notCounting(deadline: Deadline, sinceMs: number): Deadline {
  * Returns the result of `work`, or undefined if the deadline passes first.
  * @throws ClientError `aborted` as soon as the signal fires, and any error of `work`
  */
-export async function before<T extends NonNullable<unknown>>(
+export async function raceDeadline<T extends NonNullable<unknown>>(
   work: Promise<T>,
   deadline: Deadline,
 ): Promise<T | undefined> {
@@ -93,13 +93,13 @@ export async function before<T extends NonNullable<unknown>>(
       return stopwatch.isPaused && leftMs > 0 ? Math.max(leftMs, recheckMs) : leftMs
     })
     const waitMs = Math.max(0, Math.min(atMs - clock.elapsedMs(), ...waitsMs))
-    const result = await within(work, waitMs, deadline)
+    const result = await raceTimeout(work, waitMs, deadline)
     if (result !== undefined || remainingMs(deadline) === 0) return result
   }
 }
 
 /** Throws the ClientError `aborted` if the signal has fired. */
-export function expectGoingOn(signal: AbortSignal | undefined): void {
+export function throwIfAborted(signal: AbortSignal | undefined): void {
   if (signal?.aborted) throw new ClientError('aborted', 'Stopped.')
 }
 
@@ -107,7 +107,7 @@ export function expectGoingOn(signal: AbortSignal | undefined): void {
  * Returns the result of `work`, or undefined if `delayMs` passes first.
  * @throws ClientError `aborted` as soon as the signal fires, and any error of `work`
  */
-export function within<T>(
+export function raceTimeout<T>(
   work: Promise<T>,
   delayMs: number,
   { clock, signal }: Pick<Deadline, 'clock' | 'signal'>,
@@ -126,7 +126,7 @@ export function within<T>(
       onAbort()
       return
     }
-    stopListening = listen(signal, onAbort)
+    stopListening = addAbortCallback(signal, onAbort)
     const finish = () => {
       cancel()
       stopListening()
@@ -151,7 +151,7 @@ const listeners = new WeakMap<AbortSignal, Set<() => void>>()
  * and Node.js warns of a leak above ten.
  * @returns A function that removes the callback.
  */
-function listen(signal: AbortSignal | undefined, callback: () => void): () => void {
+function addAbortCallback(signal: AbortSignal | undefined, callback: () => void): () => void {
   if (signal === undefined) return () => {}
   const all = listeners.get(signal) ?? new Set()
   if (!listeners.has(signal)) {
@@ -175,7 +175,7 @@ export async function pause(
   delayMs: number,
   deadline: Pick<Deadline, 'clock' | 'signal'>,
 ): Promise<void> {
-  await within(new Promise<never>(() => {}), delayMs, deadline)
+  await raceTimeout(new Promise<never>(() => {}), delayMs, deadline)
 }
 
 /**
@@ -193,8 +193,8 @@ export async function withRetries<T>(
     try {
       return await work()
     } catch (error) {
-      const isPassing = error instanceof ClientError && codes.includes(error.code)
-      if (!isPassing || pauseMs >= remainingMs(deadline)) throw error
+      const isRetryable = error instanceof ClientError && codes.includes(error.code)
+      if (!isRetryable || pauseMs >= remainingMs(deadline)) throw error
     }
     await pause(pauseMs, deadline)
   }
@@ -208,7 +208,7 @@ export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal | undefin
   return new Promise((resolve, reject) => {
     const onAbort = () => reject(new ClientError('aborted', 'Stopped.'))
     if (signal?.aborted) onAbort()
-    const stopListening = listen(signal, onAbort)
+    const stopListening = addAbortCallback(signal, onAbort)
     work.then(resolve, reject).finally(stopListening)
   })
 }

@@ -9,10 +9,10 @@ import { ClientError } from '../core/errors.js'
 import { systemClock } from '../core/ports.js'
 import { type Deadline, deadlineIn } from '../core/waiting.js'
 import {
-  leavePushAddress,
+  registerPushAddress,
   renewPushAddress,
-  ringPlaceOf,
-  takePushAddressBack,
+  pushTargetOf,
+  withdrawPushAddress,
 } from '../messaging/mail/push-address.js'
 import type { Rookery } from './rookery.js'
 
@@ -41,7 +41,7 @@ export async function registerPush(
 ): Promise<PushRegistration | undefined> {
   const context = connectedContext(rookery)
   const homes = (await rookery.login()).map(({ node }) => node)
-  return leavePushAddress(context, homes, subscribe, deadlineOf(options))
+  return registerPushAddress(context, homes, subscribe, deadlineOf(options))
 }
 
 /**
@@ -53,7 +53,7 @@ export async function setPushRegistration(
   registration: PushRegistration | undefined,
 ): Promise<void> {
   const messenger = await rookery.messenger()
-  messenger.ringAt(registration && ringPlaceOf(registration))
+  messenger.ringAt(registration && pushTargetOf(registration))
 }
 
 /**
@@ -76,7 +76,7 @@ export async function unregisterPush(
   registration: PushRegistration,
   options: CallOptions = {},
 ): Promise<void> {
-  await takePushAddressBack(connectedContext(rookery), registration, deadlineOf(options))
+  await withdrawPushAddress(connectedContext(rookery), registration, deadlineOf(options))
 }
 
 function connectedContext({ client }: Rookery): Context {

@@ -8,24 +8,24 @@ import { databaseName } from '../mixnet/browser-messages.js'
 import { removeDatabase } from '../mixnet/indexed-db-content.js'
 import { TrafficControl } from '../mixnet/traffic-modes.js'
 import type { ScryptCost } from '../store/cipher.js'
-import { takeInput, takeOptions } from './checked-calls.js'
-import { givenInvite } from './homes/given-invite.js'
-import { inviteOf, openInPlace, readInvite } from './homes/open-in-place.js'
-import { forgetfulPlace } from './homes/storage-location.js'
-import { openingOptions, pageMixnet } from './option-kinds.js'
-import { openPageHome, pageHomeDatabase } from './page/home.js'
+import { validateInput, validateOptions } from './checked-calls.js'
+import { parseEnteredInvite } from './homes/given-invite.js'
+import { resolveInvite, openInPlace, readInvite } from './homes/open-in-place.js'
+import { createInMemoryStorage } from './homes/storage-location.js'
+import { openOptionsSchema, pageMixnetSchema } from './option-kinds.js'
+import { openPageHome, homeDatabaseName } from './page/home.js'
 import {
   clientIdOf,
   mixnetSetting,
   type PageMixnet,
   pageTrafficMode,
-  pageWays,
+  browserTransports,
 } from './page/ways.js'
 import type { CommonOptions, Rookery } from './rookery.js'
 
 export type { ManifestChain, Member } from '../../proto/members/manifest.js'
 export type { FriendInvites } from '../core/names/invite-friends.js'
-export type { CarrierState } from '../mixnet/carrier.js'
+export type { TransportState } from '../mixnet/carrier.js'
 export { isTrafficMode, TrafficControl, trafficModes } from '../mixnet/traffic-modes.js'
 export type { Vault } from '../store/vault.js'
 export * from './common.js'
@@ -54,7 +54,7 @@ export { smallPicture } from './page/small-picture.js'
 export { type PageMixnet, pageTrafficMode } from './page/ways.js'
 
 export { countPollFile } from './polls/count-poll-file.js'
-export { noteProblem } from './report/problems.js'
+export { recordProblem } from './report/problems.js'
 export * from './user-interface.js'
 
 /** The options of `openRookery` in a browser: where it stores keys and messages, and how it connects to the mixnet. */
@@ -84,7 +84,7 @@ export interface PageOptions extends CommonOptions {
   readonly mixnet: PageMixnet
 }
 
-const optionKinds = openingOptions({ passphrase: text, mixnet: pageMixnet })
+const optionKinds = openOptionsSchema({ passphrase: text, mixnet: pageMixnetSchema })
 
 /**
  * Opens a home in this browser, or in-memory storage, and connects to the federation.
@@ -93,7 +93,7 @@ const optionKinds = openingOptions({ passphrase: text, mixnet: pageMixnet })
  * @throws HomeError `locked` (another page has the home open), `passphrase`, `damaged`
  */
 export async function openRookery(given: PageOptions): Promise<Rookery> {
-  const options = takeOptions(optionKinds, given, 'openRookery()')
+  const options = validateOptions(optionKinds, given, 'openRookery()')
   const { home, passphrase = '', scryptCost, memory = false } = options
   if ((home !== undefined) === memory) {
     throw new ClientError('invalid-input', 'Give openRookery either a home or memory: true.')
@@ -102,27 +102,27 @@ export async function openRookery(given: PageOptions): Promise<Rookery> {
     throw new ClientError('invalid-input', 'In a web page, openRookery needs the option mixnet.')
   }
   const trafficControl = new TrafficControl(pageTrafficMode(options.mixnet))
-  const ways = pageWays(options.mixnet, home, { trafficControl, timeoutMs: options.timeoutMs })
-  if (options.invite !== undefined) readInvite(options.invite, givenInvite)
-  const place =
+  const ways = browserTransports(options.mixnet, home, { trafficControl, timeoutMs: options.timeoutMs })
+  if (options.invite !== undefined) readInvite(options.invite, parseEnteredInvite)
+  const storage =
     home === undefined
-      ? forgetfulPlace()
+      ? createInMemoryStorage()
       : await openPageHome({ name: home, passphrase, scryptCost })
   try {
-    const inviteText = inviteOf(place, options.invite)
+    const inviteText = resolveInvite(storage, options.invite)
     const given = options.invite === undefined ? undefined : readInvite(options.invite)
     const invite = { ...readInvite(inviteText), code: given?.code }
     const settings = { invite: inviteText, mixnet: mixnetSetting(options.mixnet) }
-    return await openInPlace({ place, invite, ways, trafficControl, options, settings })
+    return await openInPlace({ place: storage, invite, ways, trafficControl, options, settings })
   } catch (error) {
-    await place.close()
+    await storage.close()
     throw error
   }
 }
 
 /** Permanently deletes a home from this browser. It must not be open in any page. */
 export async function removeHome(home: string): Promise<void> {
-  takeInput(text, home, "'home' of removeHome()")
-  await removeDatabase(indexedDB, pageHomeDatabase(home))
+  validateInput(text, home, "'home' of removeHome()")
+  await removeDatabase(indexedDB, homeDatabaseName(home))
   await removeDatabase(indexedDB, databaseName(clientIdOf(home)))
 }

@@ -8,17 +8,17 @@ import {
   callback,
   count,
   InputError,
-  type InputKind,
-  type InputKinds,
+  type InputValidator,
+  type InputValidators,
   listOf,
   object,
   text,
 } from '../../proto/basics/input-kinds.js'
 import { ClientError } from '../core/errors.js'
-import { optionsOf } from './option-kinds.js'
+import { optionsSchemaOf } from './option-kinds.js'
 import type { Passes } from './polls/passes.js'
 import type { Polls } from './polls/polls.js'
-import { noteProblem } from './report/problems.js'
+import { recordProblem } from './report/problems.js'
 import type {
   Contacts,
   Devices,
@@ -29,19 +29,19 @@ import type {
   Rookery,
 } from './rookery.js'
 
-type CallsOf<Part> = {
+type MethodSchemas<Part> = {
   readonly [Name in keyof Part as Part[Name] extends (...given: never[]) => unknown
     ? Name & string
-    : never]: InputKinds
+    : never]: InputValidators
 }
 
-const timed = { options: optionsOf('timed') }
-const sendingFile = { file: object, options: optionsOf('sendingFile') }
-const sending = { text, options: optionsOf('sending') }
+const timed = { options: optionsSchemaOf('timed') }
+const sendingFile = { file: object, options: optionsSchemaOf('sendingFile') }
+const sending = { text, options: optionsSchemaOf('sending') }
 
-const calls: CallsOf<Rookery> = {
-  register: { name: text, options: optionsOf('registering') },
-  lookup: { name: text, options: optionsOf('lookingUp') },
+const rookeryMethods: MethodSchemas<Rookery> = {
+  register: { name: text, options: optionsSchemaOf('registering') },
+  lookup: { name: text, options: optionsSchemaOf('lookingUp') },
   send: { to: text, ...sending },
   sendFile: { to: text, ...sendingFile },
   fileOf: { key: text, ...timed },
@@ -54,28 +54,28 @@ const calls: CallsOf<Rookery> = {
   retry: { key: text },
   checkDeliveries: { conversation: text },
   acceptRequest: { conversation: text },
-  messages: { options: optionsOf('hearing') },
+  messages: { options: optionsSchemaOf('hearing') },
   conversations: {},
-  archive: { conversation: text, options: optionsOf('archiving') },
+  archive: { conversation: text, options: optionsSchemaOf('archiving') },
   unarchive: { conversation: text },
-  mark: { conversation: text, marks: optionsOf('marking') },
+  mark: { conversation: text, marks: optionsSchemaOf('marking') },
   setLifetime: { conversation: text, lifetimeMs: count },
   deleteConversation: { conversation: text },
-  history: { conversation: text, options: optionsOf('reading') },
-  texts: { conversation: text, options: optionsOf('readingTexts') },
+  history: { conversation: text, options: optionsSchemaOf('reading') },
+  texts: { conversation: text, options: optionsSchemaOf('readingTexts') },
   message: { key: text },
   unread: { conversation: text },
-  newMessages: { conversation: text, options: optionsOf('readingNew') },
+  newMessages: { conversation: text, options: optionsSchemaOf('readingNew') },
   markRead: { messages: listOf(object) },
   login: timed,
   start: {},
   requestCopies: {},
   flush: {},
-  fetch: { options: optionsOf('waiting') },
+  fetch: { options: optionsSchemaOf('waiting') },
   unsent: {},
   backup: { passphrase: text },
   words: {},
-  recover: { words: text, options: optionsOf('recovering') },
+  recover: { words: text, options: optionsSchemaOf('recovering') },
   replaceDevices: timed,
   report: timed,
   onEvent: { listener: callback },
@@ -83,21 +83,21 @@ const calls: CallsOf<Rookery> = {
   close: {},
 }
 
-const callsOfGroups: CallsOf<Groups> = {
+const groupsMethods: MethodSchemas<Groups> = {
   list: {},
-  create: { title: text, members: listOf(text), options: optionsOf('creatingGroup') },
+  create: { title: text, members: listOf(text), options: optionsSchemaOf('creatingGroup') },
   send: { group: text, ...sending },
   sendFile: { group: text, ...sendingFile },
   invite: { group: text, names: listOf(text), ...timed },
   remove: { group: text, name: text, ...timed },
-  changeRoles: { group: text, change: optionsOf('changingRoles'), ...timed },
+  changeRoles: { group: text, change: optionsSchemaOf('changingRoles'), ...timed },
   rename: { group: text, title: text, ...timed },
   leave: { group: text, ...timed },
   accept: { group: text },
   dismiss: { group: text },
   recreate: { group: text, reason: text },
   link: { group: text },
-  changeLink: { group: text, options: optionsOf('linking') },
+  changeLink: { group: text, options: optionsSchemaOf('linking') },
   join: { link: text },
   joining: {},
   forgetJoining: { key: text },
@@ -105,7 +105,7 @@ const callsOfGroups: CallsOf<Groups> = {
   turnAway: { group: text, name: text },
 }
 
-const callsOfContacts: CallsOf<Contacts> = {
+const contactsMethods: MethodSchemas<Contacts> = {
   list: {},
   check: { name: text, ...timed },
   lookAlikes: { name: text },
@@ -116,54 +116,54 @@ const callsOfContacts: CallsOf<Contacts> = {
   unblock: { name: text },
 }
 
-const callsOfProfiles: CallsOf<Profiles> = {
+const profilesMethods: MethodSchemas<Profiles> = {
   own: {},
-  set: { options: optionsOf('profile') },
+  set: { options: optionsSchemaOf('profile') },
   list: {},
   picture: { name: text },
 }
 
-const callsOfDevices: CallsOf<Devices> = {
+const devicesMethods: MethodSchemas<Devices> = {
   list: timed,
   request: { name: text },
   requests: {},
-  joined: { name: text, options: optionsOf('waiting') },
-  add: { code: text, options: optionsOf('changing') },
-  remove: { key: bytesOrCallback, options: optionsOf('changing') },
-  lost: { options: optionsOf('losing') },
+  joined: { name: text, options: optionsSchemaOf('waiting') },
+  add: { code: text, options: optionsSchemaOf('changing') },
+  remove: { key: bytesOrCallback, options: optionsSchemaOf('changing') },
+  lost: { options: optionsSchemaOf('losing') },
   toBring: {},
   bring: { device: bytes },
   bringing: {},
   stopBringing: { device: bytes },
 }
 
-const callsOfHomeNodes: CallsOf<HomeNodes> = {
+const homeNodesMethods: MethodSchemas<HomeNodes> = {
   list: timed,
-  add: { options: optionsOf('adding') },
-  remove: { node: bytesOrCallback, options: optionsOf('leaving') },
-  move: { from: bytesOrCallback, options: optionsOf('moving') },
+  add: { options: optionsSchemaOf('adding') },
+  remove: { node: bytesOrCallback, options: optionsSchemaOf('leaving') },
+  move: { from: bytesOrCallback, options: optionsSchemaOf('moving') },
 }
 
-const callsOfPolls: CallsOf<Polls> = {
-  checkAge: { options: optionsOf('checkingAge') },
-  create: { question: text, choices: listOf(text), options: optionsOf('asking') },
+const pollsMethods: MethodSchemas<Polls> = {
+  checkAge: { options: optionsSchemaOf('checkingAge') },
+  create: { question: text, choices: listOf(text), options: optionsSchemaOf('asking') },
   open: { link: text, ...timed },
   list: {},
-  vote: { link: text, choice: count, options: optionsOf('voting') },
+  vote: { link: text, choice: count, options: optionsSchemaOf('voting') },
   count: { link: text, ...timed },
 }
 
-const callsOfPasses: CallsOf<Passes> = {
-  create: { what: text, options: optionsOf('serving') },
-  draw: { serviceFile: text, options: optionsOf('drawing') },
+const passesMethods: MethodSchemas<Passes> = {
+  create: { what: text, options: optionsSchemaOf('serving') },
+  draw: { serviceFile: text, options: optionsSchemaOf('drawing') },
 }
 
-const callsOfMessage: CallsOf<Pick<IncomingMessage, 'reply' | 'done'>> = {
+const messageMethods: MethodSchemas<Pick<IncomingMessage, 'reply' | 'done'>> = {
   reply: sending,
   done: {},
 }
 
-type NamesOf<Part> = readonly (keyof CallsOf<Part>)[]
+type MethodNames<Part> = readonly (keyof MethodSchemas<Part>)[]
 
 /**
  * The calls by which a program acts for its user, and which use the network. They count as activity for the traffic mode `balanced`.
@@ -175,13 +175,13 @@ const userActions = {
     ...(['register', 'lookup', 'login', 'fetch', 'recover', 'replaceDevices', 'report'] as const),
     ...(['send', 'sendFile', 'fileOf', 'retryFile', 'react', 'edit', 'deleteForAll'] as const),
     ...(['retry', 'acceptRequest', 'setLifetime', 'deleteConversation'] as const),
-  ] satisfies NamesOf<Rookery>,
+  ] satisfies MethodNames<Rookery>,
   groups: [
     ...(['create', 'send', 'sendFile', 'invite', 'remove', 'changeRoles', 'rename'] as const),
     ...(['leave', 'accept', 'recreate', 'changeLink', 'join', 'letIn'] as const),
-  ] satisfies NamesOf<Groups>,
-  contacts: ['check', 'accept', 'block', 'unblock'] satisfies NamesOf<Contacts>,
-  profiles: ['set'] satisfies NamesOf<Profiles>,
+  ] satisfies MethodNames<Groups>,
+  contacts: ['check', 'accept', 'block', 'unblock'] satisfies MethodNames<Contacts>,
+  profiles: ['set'] satisfies MethodNames<Profiles>,
   devices: [
     'list',
     'joined',
@@ -190,20 +190,20 @@ const userActions = {
     'lost',
     'bring',
     'stopBringing',
-  ] satisfies NamesOf<Devices>,
-  homeNodes: ['list', 'add', 'remove', 'move'] satisfies NamesOf<HomeNodes>,
-  polls: ['checkAge', 'create', 'open', 'vote', 'count'] satisfies NamesOf<Polls>,
-  passes: ['create', 'draw'] satisfies NamesOf<Passes>,
+  ] satisfies MethodNames<Devices>,
+  homeNodes: ['list', 'add', 'remove', 'move'] satisfies MethodNames<HomeNodes>,
+  polls: ['checkAge', 'create', 'open', 'vote', 'count'] satisfies MethodNames<Polls>,
+  passes: ['create', 'draw'] satisfies MethodNames<Passes>,
 }
 
-const callsOfParts = {
-  groups: callsOfGroups,
-  contacts: callsOfContacts,
-  profiles: callsOfProfiles,
-  devices: callsOfDevices,
-  homeNodes: callsOfHomeNodes,
-  polls: callsOfPolls,
-  passes: callsOfPasses,
+const methodsByNamespace = {
+  groups: groupsMethods,
+  contacts: contactsMethods,
+  profiles: profilesMethods,
+  devices: devicesMethods,
+  homeNodes: homeNodesMethods,
+  polls: pollsMethods,
+  passes: passesMethods,
 }
 
 /**
@@ -211,19 +211,19 @@ const callsOfParts = {
  * arguments with ClientError `invalid-input`.
  * @param noteActivity Called when a method that acts for the user has passed validation.
  */
-export function withChecks(rookery: Rookery, noteActivity: () => void): Rookery {
-  for (const part of Object.keys(callsOfParts) as (keyof typeof callsOfParts)[]) {
+export function withValidation(rookery: Rookery, noteActivity: () => void): Rookery {
+  for (const part of Object.keys(methodsByNamespace) as (keyof typeof methodsByNamespace)[]) {
     const actions = userActions[part]
-    addChecks(rookery[part], callsOfParts[part], { actions, noteActivity }, `${part}.`)
+    addValidation(rookery[part], methodsByNamespace[part], { actions, noteActivity }, `${part}.`)
   }
-  return addChecks(rookery, calls, { actions: userActions.rookery, noteActivity })
+  return addValidation(rookery, rookeryMethods, { actions: userActions.rookery, noteActivity })
 }
 
-export function checkedMessage(
+export function withMessageValidation(
   message: IncomingMessage,
   noteActivity: () => void,
 ): IncomingMessage {
-  return addChecks(message, callsOfMessage, { actions: ['reply'], noteActivity })
+  return addValidation(message, messageMethods, { actions: ['reply'], noteActivity })
 }
 
 /**
@@ -231,7 +231,7 @@ export function checkedMessage(
  * @param name How the error message refers to the argument.
  * @throws ClientError `invalid-input`
  */
-export function takeInput<Value>(kind: InputKind, value: Value, name: string): Value {
+export function validateInput<Value>(kind: InputValidator, value: Value, name: string): Value {
   try {
     return kind.take(value, name) as Value
   } catch (error) {
@@ -244,22 +244,22 @@ export function takeInput<Value>(kind: InputKind, value: Value, name: string): V
  * Validates the options object of a function, and returns it. Missing options become an empty object.
  * @throws ClientError `invalid-input`
  */
-export function takeOptions<Options extends object>(
-  kind: InputKind,
+export function validateOptions<Options extends object>(
+  kind: InputValidator,
   given: Options,
-  called: string,
+  methodLabel: string,
 ): Options {
-  return takeInput(kind, given, called) ?? ({} as Options)
+  return validateInput(kind, given, methodLabel) ?? ({} as Options)
 }
 
 type Call = (...given: unknown[]) => unknown
 
 /** The methods that do not return a promise, and so throw validation errors synchronously. */
-const immediate = ['messages', 'fileOf', 'backup', 'onEvent']
+const synchronousMethods = ['messages', 'fileOf', 'backup', 'onEvent']
 
-function addChecks<Part extends object>(
+function addValidation<Part extends object>(
   part: Part,
-  kinds: Readonly<Record<string, InputKinds>>,
+  kinds: Readonly<Record<string, InputValidators>>,
   {
     actions,
     noteActivity,
@@ -268,29 +268,29 @@ function addChecks<Part extends object>(
 ): Part {
   for (const [name, parameters] of Object.entries(kinds)) {
     const call = Reflect.get(part, name) as Call
-    const taken = (given: unknown[]) => {
-      const meant = isMapped(given) ? given.slice(0, 1) : given
+    const validateArguments = (given: unknown[]) => {
+      const intended = isArrayMapCall(given) ? given.slice(0, 1) : given
       return Object.entries(parameters).map(([parameter, kind], i) => {
-        const called = `${path}${name}()`
-        return takeInput(
+        const methodLabel = `${path}${name}()`
+        return validateInput(
           kind,
-          meant[i],
-          parameter === 'options' ? called : `'${parameter}' of ${called}`,
+          intended[i],
+          parameter === 'options' ? methodLabel : `'${parameter}' of ${methodLabel}`,
         )
       })
     }
     const run: Call = (...given) => {
-      const values = taken(given)
+      const values = validateArguments(given)
       if (actions.includes(name)) noteActivity()
       return call(...values)
     }
-    const checked: Call = immediate.includes(name)
+    const checked: Call = synchronousMethods.includes(name)
       ? run
       : async (...given) => {
           try {
             return await run(...given)
           } catch (error) {
-            noteProblem(`${path}${name}`, error)
+            recordProblem(`${path}${name}`, error)
             throw error
           }
         }
@@ -303,6 +303,6 @@ function addChecks<Part extends object>(
  * Whether the arguments come from `Array.map`, as in `names.map(rookery.lookup)`, which also passes the index and the
  * array.
  */
-function isMapped([value, place, list]: readonly unknown[]): boolean {
-  return Array.isArray(list) && typeof place === 'number' && list[place] === value
+function isArrayMapCall([value, index, list]: readonly unknown[]): boolean {
+  return Array.isArray(list) && typeof index === 'number' && list[index] === value
 }

@@ -6,34 +6,34 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CallOptions } from '../core/connect.js'
 import { ClientError } from '../core/errors.js'
 import { fingerprintOf } from '../core/fingerprint.js'
-import { normalName } from '../core/names/lookup.js'
+import { normaliseName } from '../core/names/lookup.js'
 import type { Conversation } from '../messaging/events.js'
 import type { HomeState } from '../messaging/mail/mail.js'
 import type { Messenger } from '../messaging/messenger.js'
 import { historyPageMax } from '../messaging/runtime/limits.js'
-import { contactsOf } from './chats/contacts.js'
-import { fileCallsOf } from './chats/file-calls.js'
-import { groupsOf } from './chats/groups.js'
-import { profilesOf } from './chats/profiles.js'
-import { TextSender } from './chats/text-sender.js'
-import { checkedMessage, withChecks } from './checked-calls.js'
-import { devicesOf } from './devices/devices.js'
-import { nameOfKey, ownerWords, recoverName } from './devices/recovery.js'
+import { createContactsApi } from './chats/contacts.js'
+import { createFileApi } from './chats/file-calls.js'
+import { createGroupsApi } from './chats/groups.js'
+import { createProfilesApi } from './chats/profiles.js'
+import { MessageSender } from './chats/text-sender.js'
+import { withMessageValidation, withValidation } from './checked-calls.js'
+import { createDevicesApi } from './devices/devices.js'
+import { nameOfKey, recoveryPhraseOf, recoverName } from './devices/recovery.js'
 import { replaceDevices } from './devices/replace-devices.js'
-import { homeNodesOf } from './home-nodes/home-nodes.js'
-import { homesSettled, isPassing } from './home-nodes/homes.js'
-import { ActiveName, type ActiveNameParts } from './messenger/active-name.js'
-import { fetchWaiting } from './messenger/fetching.js'
-import type { InHand } from './messenger/incoming.js'
+import { createHomeNodesApi } from './home-nodes/home-nodes.js'
+import { waitForHomeNodes, isTemporaryError } from './home-nodes/homes.js'
+import { ActiveName, type ActiveNameDeps } from './messenger/active-name.js'
+import { fetchAllWaiting } from './messenger/fetching.js'
+import type { YieldedMessage } from './messenger/incoming.js'
 import { ownNames } from './messenger/own-names.js'
-import { passesOf } from './polls/passes-of.js'
-import { pollsOf } from './polls/polls-of.js'
+import { createPassesApi } from './polls/passes-of.js'
+import { createPollsApi } from './polls/polls-of.js'
 import type { IncomingMessage, Rookery } from './rookery.js'
-import { trafficOf } from './traffic.js'
+import { createTrafficApi } from './traffic.js'
 
 /** Creates a Rookery. Closing it also closes the client and the storage. */
-export async function createRookery(parts: ActiveNameParts): Promise<Rookery> {
-  return rookeryOf(parts, await ownNames(parts.place))
+export async function createRookery(deps: ActiveNameDeps): Promise<Rookery> {
+  return buildRookery(deps, await ownNames(deps.place))
 }
 
 const activeNames = new WeakMap<Rookery, ActiveName>()
@@ -51,24 +51,24 @@ export function activeNameOf(rookery: Rookery): ActiveName {
  * Builds the Rookery object synchronously.
  * @param names The user's names that the storage has at this time.
  */
-export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Rookery {
-  const { place, client, federationId, listeners, trafficControl } = parts
+export function buildRookery(deps: ActiveNameDeps, names: readonly string[]): Rookery {
+  const { place: storage, client, federationId, listeners, trafficControl } = deps
   const noteActivity = () => trafficControl?.noteActivity()
-  const activeName = new ActiveName(parts, names)
+  const activeName = new ActiveName(deps, names)
   const { timeoutMs } = activeName
-  const sender = new TextSender(activeName, client)
-  const { sendGroupFile, ...files } = fileCallsOf(activeName, sender)
+  const sender = new MessageSender(activeName, client)
+  const { sendGroupFile, ...files } = createFileApi(activeName, sender)
   const messenger = () => activeName.messenger()
-  const reading = async () => (await activeName.reading()).messenger
-  const { companion, whileOpen, ...polls } = pollsOf({
+  const readOnlyMessenger = async () => (await activeName.reading()).messenger
+  const { backgroundTask: companion, whileOpen, ...polls } = createPollsApi({
     activeName,
-    place,
+    place: storage,
     client,
     federationId,
     tell: listeners.tell,
-    checks: parts.countChecks,
+    checks: deps.countChecks,
   })
-  activeName.accompany(companion)
+  activeName.setBackgroundTask(companion)
   const rookery: Rookery = {
     get name() {
       return activeName.name
@@ -80,7 +80,7 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
       return activeName.openMessenger?.homes ?? []
     },
     async login(call) {
-      return homesSettled(await messenger(), activeName.untilOf(call))
+      return waitForHomeNodes(await messenger(), activeName.untilOf(call))
     },
     async start() {
       await messenger()
@@ -88,144 +88,144 @@ export function rookeryOf(parts: ActiveNameParts, names: readonly string[]): Roo
     requestCopies: async () => (await messenger()).attend(),
     flush: async () => (await messenger()).hurry(0),
     async fetch({ signal = activeName.signal } = {}) {
-      return fetchWaiting(await messenger(), { signal, onProgress: () => {} })
+      return fetchAllWaiting(await messenger(), { signal, onProgress: () => {} })
     },
     unsent: async () => (await activeName.messaging()).pending.untried,
     async register(text, call = {}) {
-      const name = normalName(text)
-      const registering = activeName.expectClient().register(name, { timeoutMs, ...call })
+      const name = normaliseName(text)
+      const registering = activeName.requireClient().register(name, { timeoutMs, ...call })
       const { certificate, changed } = await registering
       return {
         name,
         changed,
         certificate,
         fingerprint: fingerprintOf(certificate.registration.ownerKey),
-        homes: activeName.registered(name) ? await becomeReachable(rookery, call) : [],
+        homes: activeName.registered(name) ? await loginAfterRegistration(rookery, call) : [],
       }
     },
-    lookup: async (name, call) => activeName.expectClient().lookup(name, { timeoutMs, ...call }),
+    lookup: async (name, call) => activeName.requireClient().lookup(name, { timeoutMs, ...call }),
     send: (to, text, call) => sender.send(to, text, call),
     ...files,
     react: async (key, emoji) => (await messenger()).react(key, emoji),
     edit: async (key, text) => (await messenger()).edit(key, text),
     deleteForAll: async (key) => (await messenger()).deleteForAll(key),
     retry: async (key) => (await messenger()).retry(key),
-    checkDeliveries: async (typed) => (await messenger()).checkDeliveries(conversationKey(typed)),
-    acceptRequest: async (typed) => (await messenger()).acceptRequest(conversationKey(typed)),
+    checkDeliveries: async (input) => (await messenger()).checkDeliveries(normalConversationKey(input)),
+    acceptRequest: async (input) => (await messenger()).acceptRequest(normalConversationKey(input)),
     async *messages({ notes = false, signal } = {}) {
-      activeName.expectOpen()
-      const { messenger: one, incoming } = await activeName.messaging()
-      for await (const inHand of incoming.each(signal)) {
-        if (!notes && inHand.message.kind !== 'text') continue
-        yield checkedMessage(incomingMessageOf(inHand, one, sender), noteActivity)
+      activeName.assertOpen()
+      const { messenger: activeMessenger, incoming } = await activeName.messaging()
+      for await (const yielded of incoming.each(signal)) {
+        if (!notes && yielded.message.kind !== 'text') continue
+        yield withMessageValidation(toIncomingMessage(yielded, activeMessenger, sender), noteActivity)
       }
     },
-    groups: groupsOf({
+    groups: createGroupsApi({
       messenger,
-      reading,
+      reading: readOnlyMessenger,
       sendGroup: (group, text, call) => sender.sendGroup(group, text, call),
       sendFile: sendGroupFile,
       untilOf: (call) => activeName.untilOf(call),
     }),
-    contacts: contactsOf(messenger, reading),
-    profiles: profilesOf(messenger, reading),
-    devices: devicesOf({ activeName, place, federationId, tell: listeners.tell }),
-    homeNodes: homeNodesOf(activeName, place.keys),
+    contacts: createContactsApi(messenger, readOnlyMessenger),
+    profiles: createProfilesApi(messenger, readOnlyMessenger),
+    devices: createDevicesApi({ activeName, place: storage, federationId, tell: listeners.tell }),
+    homeNodes: createHomeNodesApi(activeName, storage.keys),
     polls,
-    passes: passesOf({ activeName, place, whileOpen }),
-    traffic: trafficControl && trafficOf(trafficControl),
-    conversations: async () => (await reading()).conversations(),
-    async archive(typed, { stays = false } = {}) {
-      const one = await reading()
-      const key = conversationKey(typed)
-      return archived(one, key, stays || one.conversation(key)?.isMuted ? 'always' : 'until-text')
+    passes: createPassesApi({ activeName, place: storage, whileOpen }),
+    traffic: trafficControl && createTrafficApi(trafficControl),
+    conversations: async () => (await readOnlyMessenger()).conversations(),
+    async archive(input, { stays = false } = {}) {
+      const activeMessenger = await readOnlyMessenger()
+      const key = normalConversationKey(input)
+      return setArchived(activeMessenger, key, stays || activeMessenger.conversation(key)?.isMuted ? 'always' : 'until-text')
     },
-    unarchive: async (typed) => archived(await reading(), conversationKey(typed), undefined),
-    async mark(typed, marks = {}) {
-      const one = await reading()
-      const key = conversationKey(typed)
-      await one.mark(key, marks)
-      return conversationIn(one, key)
+    unarchive: async (input) => setArchived(await readOnlyMessenger(), normalConversationKey(input), undefined),
+    async mark(input, marks = {}) {
+      const activeMessenger = await readOnlyMessenger()
+      const key = normalConversationKey(input)
+      await activeMessenger.mark(key, marks)
+      return requireConversation(activeMessenger, key)
     },
-    async setLifetime(typed, lifetimeMs) {
-      const one = await messenger()
-      const key = conversationKey(typed)
-      await one.setLifetime(key, lifetimeMs)
-      return conversationIn(one, key)
+    async setLifetime(input, lifetimeMs) {
+      const activeMessenger = await messenger()
+      const key = normalConversationKey(input)
+      await activeMessenger.setLifetime(key, lifetimeMs)
+      return requireConversation(activeMessenger, key)
     },
-    deleteConversation: async (typed) =>
-      (await reading()).deleteConversation(conversationKey(typed)),
-    history: async (typed, page) => (await reading()).history(conversationKey(typed), page),
-    texts: async (typed, page) => (await reading()).texts(conversationKey(typed), page),
-    message: async (key) => (await reading()).message(key),
-    unread: async (typed) => (await activeName.reading()).marks.count(conversationKey(typed)),
-    async newMessages(typed, { after, limit = 50 } = {}) {
+    deleteConversation: async (input) =>
+      (await readOnlyMessenger()).deleteConversation(normalConversationKey(input)),
+    history: async (input, page) => (await readOnlyMessenger()).history(normalConversationKey(input), page),
+    texts: async (input, page) => (await readOnlyMessenger()).texts(normalConversationKey(input), page),
+    message: async (key) => (await readOnlyMessenger()).message(key),
+    unread: async (input) => (await activeName.reading()).marks.count(normalConversationKey(input)),
+    async newMessages(input, { after, limit = 50 } = {}) {
       const { marks } = await activeName.reading()
-      return marks.unshown(conversationKey(typed), Math.min(limit, historyPageMax), after)
+      return marks.listUnread(normalConversationKey(input), Math.min(limit, historyPageMax), after)
     },
     markRead: async (messages) => (await activeName.reading()).marks.add(messages),
     async *backup(passphrase) {
-      activeName.expectOpen()
+      activeName.assertOpen()
       try {
         const { backupFile } = await import('./homes/backing-up.js')
-        yield* backupFile(place, passphrase)
+        yield* backupFile(storage, passphrase)
       } catch (error) {
         // If the Rookery was closed during the backup, throw `closed` instead of the resulting read error.
-        activeName.expectOpen()
+        activeName.assertOpen()
         throw error
       }
     },
     async words() {
-      activeName.expectOpen()
-      return ownerWords(place, activeName.expectName())
+      activeName.assertOpen()
+      return recoveryPhraseOf(storage, activeName.requireName())
     },
-    async recover(words, { name: typed, ...call } = {}) {
-      const asked = activeName.expectClient()
-      const { keyOfWords } = await import('./devices/owner-words.js')
+    async recover(words, { name: input, ...call } = {}) {
+      const onlineClient = activeName.requireClient()
+      const { parseRecoveryPhrase: keyOfWords } = await import('./devices/owner-words.js')
       const privateKey = keyOfWords(words)
-      const name = typed === undefined ? await nameOfKey(place, privateKey) : normalName(typed)
+      const name = input === undefined ? await nameOfKey(storage, privateKey) : normaliseName(input)
       if (name === undefined)
         throw new ClientError('no-name', 'Missing name: which name do these words belong to?')
-      await recoverName(place, asked, { name, privateKey }, { timeoutMs, ...call })
+      await recoverName(storage, onlineClient, { name, privateKey }, { timeoutMs, ...call })
       return { ...(await rookery.register(name, call)), changed: true }
     },
     async replaceDevices(call) {
-      const asked = activeName.expectClient()
-      const name = activeName.expectName()
-      await replaceDevices(place, asked, name, { timeoutMs, ...call })
+      const onlineClient = activeName.requireClient()
+      const name = activeName.requireName()
+      await replaceDevices(storage, onlineClient, name, { timeoutMs, ...call })
       activeName.registered(name)
     },
     async report(call) {
       const { makeReport } = await import('./report/make-report.js')
-      return makeReport({ activeName, place, client }, call)
+      return makeReport({ activeName, place: storage, client }, call)
     },
     onEvent: listeners.add,
     close: () => activeName.close(),
     [Symbol.asyncDispose]: () => activeName.close(),
   }
   activeNames.set(rookery, activeName)
-  return withChecks(rookery, noteActivity)
+  return withValidation(rookery, noteActivity)
 }
 
-function conversationKey(typed: string): string {
-  return typed.startsWith('@') ? `@${normalName(typed)}` : typed
+function normalConversationKey(input: string): string {
+  return input.startsWith('@') ? `@${normaliseName(input)}` : input
 }
 
-async function archived(
-  one: Messenger,
+async function setArchived(
+  activeMessenger: Messenger,
   key: string,
   how: Parameters<Messenger['archive']>[1],
 ): Promise<Conversation> {
-  await one.archive(key, how)
-  return conversationIn(one, key)
+  await activeMessenger.archive(key, how)
+  return requireConversation(activeMessenger, key)
 }
 
 /**
  * Returns the conversation with this key.
  * @throws ClientError `unknown-name`
  */
-function conversationIn(one: Messenger, key: string): Conversation {
-  const conversation = one.conversation(key)
+function requireConversation(activeMessenger: Messenger, key: string): Conversation {
+  const conversation = activeMessenger.conversation(key)
   if (conversation !== undefined) return conversation
   throw new ClientError('unknown-name', 'This conversation no longer exists.')
 }
@@ -234,19 +234,19 @@ function conversationIn(one: Messenger, key: string): Conversation {
  * Logs in after a registration, and returns the state of the home nodes. It ignores temporary failures, because the
  * name is registered in any case.
  */
-async function becomeReachable(rookery: Rookery, call: CallOptions): Promise<readonly HomeState[]> {
+async function loginAfterRegistration(rookery: Rookery, call: CallOptions): Promise<readonly HomeState[]> {
   try {
     return await rookery.login(call)
   } catch (error) {
-    if (isPassing(error)) return rookery.homes
+    if (isTemporaryError(error)) return rookery.homes
     throw error
   }
 }
 
-function incomingMessageOf(
-  { message, done }: InHand,
+function toIncomingMessage(
+  { message, done }: YieldedMessage,
   messenger: Messenger,
-  sender: TextSender,
+  sender: MessageSender,
 ): IncomingMessage {
   const { conversation: key, id, sender: writer } = message
   const conversation = messenger.conversation(key)
@@ -256,8 +256,8 @@ function incomingMessageOf(
     ...(group && { group }),
     done,
     reply(text, call) {
-      const answer = { ...call, replyTo: id }
-      return group ? sender.sendGroup(key, text, answer) : sender.send(writer, text, answer)
+      const replyOptions = { ...call, replyTo: id }
+      return group ? sender.sendGroup(key, text, replyOptions) : sender.send(writer, text, replyOptions)
     },
   }
 }

@@ -3,7 +3,7 @@
  * command loads this file, so large modules must stay behind `import()`.
  */
 import type {
-  AccountAtHome,
+  StoredNymchatAccount,
   NymchatConnection,
   NymchatServer,
   OnlineAccount,
@@ -12,7 +12,7 @@ import type {
 // Its settings.
 export { checkCarrierConfiguration } from '../mixnet/open-carrier.js'
 // Finding and opening a home.
-export { defaultHome, expectNoHome, type Home, hasHome } from '../store/home.js'
+export { defaultHome, assertNoHome, type Home, hasHome } from '../store/home.js'
 // Its accounts at nymCHAT servers.
 export type {
   NymchatAccount,
@@ -21,7 +21,7 @@ export type {
   NymchatText,
 } from '../store/nymchat-memory.js'
 // Its passphrase.
-export { openedBy, type Passphrase, textOf } from '../store/passphrase.js'
+export { tryPassphrases, type Passphrase, passphraseTextOf } from '../store/passphrase.js'
 // Backups and problem reports.
 export {
   type BackupSummary,
@@ -41,33 +41,33 @@ export {
   namesIn,
   requestedCode,
 } from './homes/home-names.js'
-export { mixnetFor, settingsOf } from './homes/home-settings.js'
-export { type InviteFaults, inviteFor } from './homes/invite-for.js'
-export { storedMixnet, type Ways } from './homes/mixnet.js'
+export { mixnetFor, homeSettingsOf } from './homes/home-settings.js'
+export { type InviteErrors, chooseInvite } from './homes/invite-for.js'
+export { parseStoredMixnet, type TransportFactories } from './homes/mixnet.js'
 export {
-  type HomeOfActiveName,
+  type HomeWithRookery,
   type HomeUse,
-  type OpeningForCommand,
+  type OpenForCommandOptions,
   openForCommand,
 } from './homes/open-for-command.js'
 export {
-  type Connecting,
-  type HomeOpening,
+  type HomeConnectOptions,
+  type CommandHomeOptions,
   type OpenedHome,
   openHomeForCommand,
 } from './homes/opened-home.js'
 export type {
-  AccountAtHome,
+  StoredNymchatAccount,
   NymchatConnection,
   NymchatServer,
   OnlineAccount,
 } from './nymchat/online-account.js'
-export { noteProblem } from './report/problems.js'
+export { recordProblem } from './report/problems.js'
 
 /** Connects an account of the home to its nymCHAT server, runs `work`, and disconnects once the pending messages have left. */
 export async function withNymchatAccount<T>(
   server: NymchatServer,
-  account: AccountAtHome,
+  account: StoredNymchatAccount,
   connection: NymchatConnection,
   work: (account: OnlineAccount) => Promise<T>,
 ): Promise<T> {

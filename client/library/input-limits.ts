@@ -3,7 +3,7 @@ import {
   choicesMax,
   choicesMin,
   displayNameLengthMax,
-  fileWordsLengthMax,
+  captionLengthMax,
   homeNodesMax,
   pollDaysMax,
   questionLengthMax,
@@ -15,7 +15,7 @@ export const inputLimits = {
   /** The length of a text message. */
   textLengthMax,
   /** The length of the text that accompanies a file. */
-  fileWordsLengthMax,
+  fileWordsLengthMax: captionLengthMax,
   displayNameLengthMax,
   /** The number of home nodes of a name. */
   homeNodesMax,

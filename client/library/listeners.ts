@@ -1,5 +1,5 @@
 /** Passes the events of a Rookery to its listeners, and records those that belong in a problem report. */
-import { noteProblem } from './report/problems.js'
+import { recordProblem } from './report/problems.js'
 import type { RookeryEvent } from './rookery.js'
 
 type Listener = (event: RookeryEvent) => void
@@ -11,7 +11,7 @@ export interface Listeners {
 }
 
 /** The kinds of events that are recorded for problem reports. */
-const troubles: readonly RookeryEvent['kind'][] = [
+const problemEventKinds: readonly RookeryEvent['kind'][] = [
   'warning',
   'next-node',
   'misbehaviour',
@@ -19,7 +19,7 @@ const troubles: readonly RookeryEvent['kind'][] = [
   'not-taken',
 ]
 
-export function createListeners(first: Listener | undefined): Listeners {
+export function createListeners(initialListener: Listener | undefined): Listeners {
   const listeners = new Set<{ readonly listener: Listener }>()
   const add = (listener: Listener) => {
     const entry = { listener }
@@ -28,11 +28,11 @@ export function createListeners(first: Listener | undefined): Listeners {
       listeners.delete(entry)
     }
   }
-  if (first !== undefined) add(first)
+  if (initialListener !== undefined) add(initialListener)
   return {
     add,
     tell(event) {
-      if (troubles.includes(event.kind)) noteProblem(event.kind, event)
+      if (problemEventKinds.includes(event.kind)) recordProblem(event.kind, event)
       for (const { listener } of [...listeners]) {
         try {
           listener(event)

@@ -1,5 +1,5 @@
 /** The entry `rookery/polls`: checks passes and poll results in Node.js, without a home and without loading the messenger. */
-import { nativeChecks } from './polls/count-natively.js'
+import { loadNativeChecks } from './polls/count-natively.js'
 import type { PollCount } from './polls/polls.js'
 
 export { pollScheme } from '../../proto/invites/poll-link.js'
@@ -19,7 +19,7 @@ export interface MergedPoll {
 export async function mergePollFiles(files: readonly string[]): Promise<MergedPoll> {
   const { writePollResult } = await import('../../proto/polls/result-file.js')
   const { countResultFiles } = await import('../core/polls/count-result.js')
-  const { resultOf } = await import('./polls/result-of.js')
-  const counted = await countResultFiles(files, await nativeChecks())
+  const { toPollCount: resultOf } = await import('./polls/result-of.js')
+  const counted = await countResultFiles(files, await loadNativeChecks())
   return { count: resultOf(counted, undefined), fileText: () => writePollResult(counted.result) }
 }

@@ -13,13 +13,13 @@ import { HomeError } from '../store/errors.js'
 import { type Home, hasHome, openHome } from '../store/home.js'
 import type { PassphraseSource } from '../store/sealed-keys.js'
 import { nativeCipher } from '../store/sealing.js'
-import { takeOptions } from './checked-calls.js'
-import { givenInvite } from './homes/given-invite.js'
-import { storedMixnet, waysInto } from './homes/mixnet.js'
-import { inviteOf, openInPlace, readInvite } from './homes/open-in-place.js'
-import { forgetfulPlace, type Place } from './homes/storage-location.js'
-import { openingOptions } from './option-kinds.js'
-import { nativeChecks } from './polls/count-natively.js'
+import { validateOptions } from './checked-calls.js'
+import { parseEnteredInvite } from './homes/given-invite.js'
+import { parseStoredMixnet, createTransportFactories } from './homes/mixnet.js'
+import { resolveInvite, openInPlace, readInvite } from './homes/open-in-place.js'
+import { createInMemoryStorage, type HomeStorage } from './homes/storage-location.js'
+import { openOptionsSchema } from './option-kinds.js'
+import { loadNativeChecks } from './polls/count-natively.js'
 import type { CommonOptions, Rookery } from './rookery.js'
 
 /** The options of `openRookery` in Node.js: where it stores keys and messages, and how it connects to the mixnet. */
@@ -60,7 +60,7 @@ export interface RookeryOptions extends CommonOptions {
   readonly offline?: boolean
 }
 
-const optionKinds = openingOptions({ passphrase: textOrCallback, offline: yesOrNo })
+const optionKinds = openOptionsSchema({ passphrase: textOrCallback, offline: yesOrNo })
 
 /**
  * Opens a home, or in-memory storage, and connects to the federation.
@@ -69,24 +69,24 @@ const optionKinds = openingOptions({ passphrase: textOrCallback, offline: yesOrN
  * @throws HomeError `missing`, `locked` (another process has the home open), `passphrase`, `permissions`, `damaged`
  */
 export async function openRookery(given: RookeryOptions): Promise<Rookery> {
-  const options = takeOptions(optionKinds, given, 'openRookery()')
+  const options = validateOptions(optionKinds, given, 'openRookery()')
   const { passphrase, offline = false } = options
   checkOptions(options)
   const home = options.home === undefined ? undefined : openFolder(options.home, options)
-  const place: Place = home ?? forgetfulPlace(nativeCipher)
+  const storage: HomeStorage = home ?? createInMemoryStorage(nativeCipher)
   try {
-    const text = inviteOf(place, options.invite)
+    const text = resolveInvite(storage, options.invite)
     const given = options.invite === undefined ? undefined : readInvite(options.invite)
     const invite = { ...readInvite(text), code: given?.code }
     const mixnet = options.mixnet ?? mixnetOf(home)
     if (passphrase !== undefined && home) await unlessAborted(home.keys.unlock(), options.signal)
-    const { trafficControl, ...ways } = waysInto(mixnet, home, options.timeoutMs)
+    const { trafficControl, ...ways } = createTransportFactories(mixnet, home, options.timeoutMs)
     const connection = offline ? { ways: undefined } : { ways, trafficControl }
     const settings = options.invite && { invite: text, mixnet: JSON.stringify(mixnet) }
-    const parts = { place, invite, ...connection, options, settings: settings || {} }
-    return await openInPlace({ ...parts, countChecks: nativeChecks })
+    const parts = { place: storage, invite, ...connection, options, settings: settings || {} }
+    return await openInPlace({ ...parts, countChecks: loadNativeChecks })
   } catch (error) {
-    await place.close()
+    await storage.close()
     throw error
   }
 }
@@ -97,8 +97,8 @@ export async function openRookery(given: RookeryOptions): Promise<Rookery> {
  */
 function checkOptions({ home, memory = false, invite, mixnet, offline }: RookeryOptions): void {
   if ((home !== undefined) === memory) {
-    const sentence = 'Give openRookery either a home, which is a folder, or memory: true.'
-    throw new ClientError('invalid-input', sentence)
+    const errorMessage = 'Give openRookery either a home, which is a folder, or memory: true.'
+    throw new ClientError('invalid-input', errorMessage)
   }
   if (memory && offline) {
     throw new ClientError(
@@ -109,7 +109,7 @@ function checkOptions({ home, memory = false, invite, mixnet, offline }: Rookery
   if (memory && invite === undefined) {
     throw new ClientError('invalid-input', 'With memory: true openRookery needs an invite.')
   }
-  if (invite !== undefined) readInvite(invite, givenInvite)
+  if (invite !== undefined) readInvite(invite, parseEnteredInvite)
   try {
     if (mixnet !== undefined) checkCarrierConfiguration(mixnet)
   } catch (cause) {
@@ -128,8 +128,8 @@ function openFolder(
 ): Home {
   const create = invite !== undefined && !offline
   if (!create && !hasHome(folder)) {
-    const sentence = `There is no home in ${folder}. To create it, open it online with an invite.`
-    throw new HomeError('missing', sentence)
+    const errorMessage = `There is no home in ${folder}. To create it, open it online with an invite.`
+    throw new HomeError('missing', errorMessage)
   }
   return openHome({
     folder,
@@ -138,14 +138,14 @@ function openFolder(
     async passphrase(isNew) {
       if (typeof passphrase === 'function') return passphrase(isNew)
       if (passphrase !== undefined) return passphrase
-      const sentence =
+      const errorMessage =
         'Missing passphrase: pass it to openRookery to unlock the private keys of this home.'
-      throw new HomeError('passphrase', sentence)
+      throw new HomeError('passphrase', errorMessage)
     },
   })
 }
 
 function mixnetOf(home: Home | undefined): CarrierConfiguration {
   const stored = home?.setting('mixnet')
-  return stored === undefined ? { kind: 'nym' } : storedMixnet(stored)
+  return stored === undefined ? { kind: 'nym' } : parseStoredMixnet(stored)
 }

@@ -5,8 +5,8 @@ import {
   callback,
   count,
   InputError,
-  type InputKind,
-  type InputKinds,
+  type InputValidator,
+  type InputValidators,
   listOf,
   milliseconds,
   object,
@@ -22,7 +22,7 @@ import { assurances } from '../core/names/lookup.js'
 import { groupEntries } from '../messaging/content/group-door.js'
 import { memberRights } from '../messaging/mls/roles.js'
 import { trafficModes } from '../mixnet/traffic-modes.js'
-import { memoryOf, type ScryptCost } from '../store/cipher.js'
+import { scryptMemoryBytesOf, type ScryptCost } from '../store/cipher.js'
 
 const timed = { timeoutMs: milliseconds, signal }
 const sending = { ...timed, wait: oneOf(['written', 'stored', 'delivered']), replyTo: text }
@@ -42,7 +42,7 @@ const leaving = { ...changing, leaveSilent: callback }
 const rights = listOf(oneOf(memberRights))
 
 /** The options of the Rookery's methods, by the purpose of the call. */
-const ofCalls = {
+const optionsByCall = {
   timed,
   sending: { ...sending, id: text },
   sendingFile,
@@ -75,29 +75,29 @@ const ofCalls = {
   serving: { ...timed, days: count, ageDays: count },
   drawing: { ...timed, dayMs: count },
   voting: { ...timed, isNow: yesOrNo },
-} as const satisfies Readonly<Record<string, InputKinds>>
+} as const satisfies Readonly<Record<string, InputValidators>>
 
-const namesOfCalls = Object.values(ofCalls).flatMap((kinds) => Object.keys(kinds))
+const allCallOptionNames = Object.values(optionsByCall).flatMap((kinds) => Object.keys(kinds))
 
-export type OptionsOfCall = keyof typeof ofCalls
+export type OptionsOfCall = keyof typeof optionsByCall
 
-export function optionsOf(call: OptionsOfCall) {
-  return options(ofCalls[call], namesOfCalls)
+export function optionsSchemaOf(call: OptionsOfCall) {
+  return options(optionsByCall[call], allCallOptionNames)
 }
 
-const wholeCost = options({
+const scryptCostFields = options({
   costLog2: wholeNumber(1, 30),
   blockSize: wholeNumber(1, 255),
   parallelism: wholeNumber(1, 255),
 })
 const memoryMax = 2 ** 30
 
-const scryptCost: InputKind = {
+const scryptCost: InputValidator = {
   take(value, name) {
-    const cost = wholeCost.take(value, name) as ScryptCost | undefined
+    const cost = scryptCostFields.take(value, name) as ScryptCost | undefined
     // The memory is NaN if one of the three parameters is missing.
-    if (cost === undefined || memoryOf(cost) <= memoryMax) return cost
-    const fault = Number.isNaN(memoryOf(cost))
+    if (cost === undefined || scryptMemoryBytesOf(cost) <= memoryMax) return cost
+    const fault = Number.isNaN(scryptMemoryBytesOf(cost))
       ? 'has costLog2, blockSize and parallelism'
       : 'may take 1 GiB of memory, and this one takes more'
     throw new InputError(`${name} ${fault}.`)
@@ -108,7 +108,7 @@ const scryptCost: InputKind = {
  * The schema of the option `mixnet` in a browser. It also tolerates the transport options of Node.js, which are passed
  * on or have no effect.
  */
-export const pageMixnet = options(
+export const pageMixnetSchema = options(
   {
     kind: oneOf(['nym', 'local']),
     workerUrl: textOrUrl,
@@ -125,7 +125,7 @@ export const pageMixnet = options(
 )
 
 /** The options of `openRookery` that Node.js and browsers have in common. */
-const openingKinds = {
+const commonOpenOptions = {
   home: text,
   memory: yesOrNo,
   invite: text,
@@ -139,22 +139,22 @@ const openingKinds = {
   fetchesPictures: yesOrNo,
   onEvent: callback,
   signal,
-} as const satisfies InputKinds
+} as const satisfies InputValidators
 
 /**
  * The option names that all opening and restoring functions tolerate, so that a program can pass one object to all of
  * them.
  */
-const openingNames = [...Object.keys(openingKinds), 'passphrase', 'offline']
+const openOptionNames = [...Object.keys(commonOpenOptions), 'passphrase', 'offline']
 
-export function openingOptions(kinds: InputKinds): InputKind {
-  return options({ ...openingKinds, ...kinds }, openingNames)
+export function openOptionsSchema(kinds: InputValidators): InputValidator {
+  return options({ ...commonOpenOptions, ...kinds }, openOptionNames)
 }
 
 /**
  * Returns the schema of the options of `restoreHome`.
  * @param passphrase The schema of the new home's passphrase.
  */
-export function restoringOptions(passphrase: InputKind): InputKind {
-  return options({ home: text, passphrase, scryptCost }, openingNames)
+export function restoreOptionsSchema(passphrase: InputValidator): InputValidator {
+  return options({ home: text, passphrase, scryptCost }, openOptionNames)
 }

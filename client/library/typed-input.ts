@@ -1,13 +1,13 @@
 /** Reads invites, links and names that a user has typed or pasted, without asking a node. */
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { markOf } from '../../proto/invites/group-link.js'
+import { groupMarkOf } from '../../proto/invites/group-link.js'
 import type { Invite } from '../../proto/invites/invite.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { NameGrammar } from '../../proto/names/names.js'
 import type { Client } from '../core/connect.js'
-import { shownGroupLink } from '../messaging/content/shown-group-link.js'
-import { givenInvite } from './homes/given-invite.js'
+import { parseShowableGroupLink } from '../messaging/content/shown-group-link.js'
+import { parseEnteredInvite } from './homes/given-invite.js'
 import { readInvite } from './homes/open-in-place.js'
 
 /** Finds an invite in a text, which may have line breaks, quotes or other words around it. @throws ClientError `invalid-input` */
@@ -17,7 +17,7 @@ export function parseInvite(text: string): Invite {
 
 /** Reads an invite as `parseInvite` does, and also checks that it has only Nym addresses. @throws ClientError `invalid-input` */
 export function parseNewInvite(text: string): Invite {
-  return readInvite(text, givenInvite)
+  return readInvite(text, parseEnteredInvite)
 }
 
 /** The content of a group's link, for display before `groups.join`. The author of the link chose it, and nothing has verified it. */
@@ -38,8 +38,8 @@ export function previewGroupLink(
   link: string,
 ): GroupLinkPreview | undefined {
   try {
-    const { title, names, secret, mark } = shownGroupLink(federationId, link)
-    const leadsTo = (group: string): boolean => equalBytes(markOf(secret, hexToBytes(group)), mark)
+    const { title, names, secret, mark } = parseShowableGroupLink(federationId, link)
+    const leadsTo = (group: string): boolean => equalBytes(groupMarkOf(secret, hexToBytes(group)), mark)
     return { title, names, joiningKey: bytesToHex(mark), leadsTo }
   } catch (error) {
     if (error instanceof RefusedError) return undefined
@@ -49,5 +49,5 @@ export function previewGroupLink(
 
 /** Returns the rules that the federation currently has for new names. */
 export function nameGrammarOf(client: Client): NameGrammar {
-  return newestOf(client.manifests).manifest.policy.names
+  return newestManifestOf(client.manifests).manifest.policy.names
 }

@@ -4,19 +4,19 @@ export { formatInvite, type Invite } from '../../proto/invites/invite.js'
 export {
   defaultNameGrammar,
   findNameFault,
-  meantName,
+  cleanTypedName,
   type NameFault,
   type NameGrammar,
   widestNameGrammar,
 } from '../../proto/names/names.js'
-export { normalName } from '../core/names/lookup.js'
+export { normaliseName } from '../core/names/lookup.js'
 export {
-  alikeAmong,
+  findLookAlike,
   type DisplayNameFault,
   displayNameFault,
-  typedDisplayName,
+  normalizeDisplayName,
 } from '../messaging/contacts/display-names.js'
-export { type Acquaintances, lookAlikesOf } from '../messaging/contacts/look-alikes.js'
+export { type ContactLookup, lookAlikesOf } from '../messaging/contacts/look-alikes.js'
 export { groupEntries } from '../messaging/content/group-door.js'
 export {
   isWithinPixelLimit,

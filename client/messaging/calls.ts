@@ -4,46 +4,46 @@ import { ClientError } from '../core/errors.js'
 import {
   acceptContact,
   contactOf,
-  contactsIn,
-  followOwnDevices,
+  listVisibleContacts,
+  syncOwnDevices,
   safetyNumberWith,
 } from './contacts/contacts.js'
-import { ownProfile, type ProfileChange, setProfile } from './contacts/own-profile.js'
-import { profilesIn, shownPicture } from './contacts/shown-profiles.js'
+import { readOwnProfile, type ProfileChange, setProfile } from './contacts/own-profile.js'
+import { listVisibleProfiles, readVisiblePicture } from './contacts/shown-profiles.js'
 import type { AttachedFile } from './content/attached-file.js'
-import { expectTitle } from './content/sendable-text.js'
-import { archive, deleteConversation, mark } from './conversations/delete-conversation.js'
-import { beginAfterFile, isOver, noteShown, timeOfEndings } from './conversations/endings.js'
+import { validateGroupTitle } from './content/sendable-text.js'
+import { setArchived, deleteConversation, setConversationMarks } from './conversations/delete-conversation.js'
+import { startExpiryAfterUpload, hasExpired, startExpiryOnRead, expiryClock } from './conversations/endings.js'
 import { messageOf, putUpload } from './conversations/history.js'
-import { expectLifetime, setLifetime } from './conversations/set-lifetime.js'
+import { validateLifetime, setLifetime } from './conversations/set-lifetime.js'
 import { conversationOf } from './conversations/views.js'
 import type { ConversationMarks, Message } from './events.js'
 import * as grouping from './groups/change-group.js'
-import { isPairCurrent } from './groups/current-pair.js'
-import { changeLink, type LinkChange, linkOf } from './groups/join-links/group-link.js'
+import { hasCurrentDevices } from './groups/current-pair.js'
+import { changeLink, type LinkChange, readJoinLink } from './groups/join-links/group-link.js'
 import {
-  conversationBy,
+  findConversationByLink,
   forgetJoining,
   joiningOf,
-  knock,
-  readLink,
+  sendJoinRequest,
+  parseJoinLink,
 } from './groups/join-links/joining.js'
-import { letIn, turnAway } from './groups/join-links/knocks.js'
+import { approveJoinRequest, declineJoinRequest } from './groups/join-links/knocks.js'
 import { currentGroupOf } from './groups/membership.js'
 import { changeRoles, type RoleChange } from './groups/roles/role-changes.js'
-import { block, dismiss, openRequest, unblock } from './receive/strangers.js'
+import { blockName, dismissMessageRequest, acceptMessageRequest, unblockName } from './receive/strangers.js'
 import { historyPageMax } from './runtime/limits.js'
-import { callDeadline, type MessengerParts, pairKey, textKey } from './runtime/messenger-parts.js'
-import { stepAsking } from './runtime/step-asking.js'
+import { callDeadline, type MessengerDeps, directConversationKey, messageKeyOf } from './runtime/messenger-parts.js'
+import { stepWithLookups } from './runtime/step-asking.js'
 import { deleteForAll, edit, react } from './send/amend-text.js'
 import { checkDeliveries } from './send/outbox.js'
-import { hurryReactions } from './send/outgoing-amendments.js'
-import { hurryCopies } from './send/own-copies.js'
-import { retryText, type Written, writeGroup, writePair } from './send/send-text.js'
-import { askForCopies } from './send/wanted-copies.js'
+import { flushReactions } from './send/outgoing-amendments.js'
+import { flushCopies } from './send/own-copies.js'
+import { retryFailedMessage, type MessageInput, sendGroupMessage, sendDirectMessage } from './send/send-text.js'
+import { requestCopies } from './send/wanted-copies.js'
 import type { TextsOptions } from './store/bare-texts.js'
 import type { HistoryRow, Upload } from './store/message-store.js'
-import { expectEmoji, expectName, expectReason, expectText } from './user-input.js'
+import { expectEmoji, expectName, expectReason, expectMessageInput } from './user-input.js'
 
 /** Options for sending a message. */
 export interface WriteOptions {
@@ -71,49 +71,49 @@ export interface HistoryOptions {
   readonly limit?: number
 }
 
-export function writing(parts: MessengerParts, seekHomes: () => void) {
-  const writtenBefore = async (conversation: string, { id }: Written) => {
+export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => void) {
+  const findAlreadySent = async (conversation: string, { id }: MessageInput) => {
     if (id === undefined) return undefined
-    const key = textKey(conversation, parts.name, id)
-    return parts.transactions.step((transaction) => transaction.get('history', key))
+    const key = messageKeyOf(conversation, deps.name, id)
+    return deps.transactions.step((transaction) => transaction.get('history', key))
   }
   return {
     async send(to: string, text: string, options: WriteOptions = {}): Promise<Message> {
       const peer = expectName(to)
-      if (peer === parts.name) {
+      if (peer === deps.name) {
         throw new ClientError('invalid-input', { code: 'message-to-self' })
       }
-      const asked = expectText(text, options)
+      const input = expectMessageInput(text, options)
       const written =
-        (await writtenBefore(pairKey(peer), asked)) ?? (await writePair(parts, peer, asked))
-      seekHomes()
+        (await findAlreadySent(directConversationKey(peer), input)) ?? (await sendDirectMessage(deps, peer, input))
+      retryHomeNodes()
       return messageOf(written)
     },
     async sendGroup(conversation: string, text: string, options: WriteOptions = {}) {
-      const asked = expectText(text, options)
+      const input = expectMessageInput(text, options)
       const written =
-        (await writtenBefore(conversation, asked)) ?? (await writeGroup(parts, conversation, asked))
-      seekHomes()
+        (await findAlreadySent(conversation, input)) ?? (await sendGroupMessage(deps, conversation, input))
+      retryHomeNodes()
       return messageOf(written)
     },
-    retry: (key: string) => retryText(parts, key),
+    retry: (key: string) => retryFailedMessage(deps, key),
     noteUpload: (key: string, upload: Upload | undefined) =>
-      parts.transactions.step(async (transaction) => {
+      deps.transactions.step(async (transaction) => {
         await putUpload(transaction, key, upload)
-        await beginAfterFile(parts, transaction, key)
+        await startExpiryAfterUpload(deps, transaction, key)
       }),
-    isCurrentWith: async (name: string) => isPairCurrent(parts, expectName(name)),
-    attend: attending(parts),
-    hurry: (withinMs = parts.timings.spreadMs) =>
-      parts.transactions.step(async (transaction) => {
-        await hurryReactions(parts, transaction)
-        await hurryCopies(parts, transaction, withinMs)
+    isCurrentWith: async (name: string) => hasCurrentDevices(deps, expectName(name)),
+    attend: createAttend(deps),
+    hurry: (withinMs = deps.timings.spreadMs) =>
+      deps.transactions.step(async (transaction) => {
+        await flushReactions(deps, transaction)
+        await flushCopies(deps, transaction, withinMs)
       }),
-    edit: async (key: string, text: string) => messageOf(await edit(parts, key, text)),
-    deleteForAll: async (key: string) => messageOf(await deleteForAll(parts, key)),
+    edit: async (key: string, text: string) => messageOf(await edit(deps, key, text)),
+    deleteForAll: async (key: string) => messageOf(await deleteForAll(deps, key)),
     react: async (key: string, emoji: string) =>
-      messageOf(await react(parts, key, expectEmoji(emoji))),
-    checkDeliveries: (conversation: string) => checkDeliveries(parts, conversation),
+      messageOf(await react(deps, key, expectEmoji(emoji))),
+    checkDeliveries: (conversation: string) => checkDeliveries(deps, conversation),
   }
 }
 
@@ -121,18 +121,18 @@ export function writing(parts: MessengerParts, seekHomes: () => void) {
  * Returns history rows, newest first, and skips expired messages.
  * @param before Only rows before this position are returned.
  */
-async function shownRows(
-  parts: MessengerParts,
+async function readVisibleRows(
+  deps: MessengerDeps,
   conversation: string,
   before: number,
   limit: number,
 ): Promise<HistoryRow[]> {
   const shown: HistoryRow[] = []
-  const { nowMs } = timeOfEndings(parts)
+  const { nowMs } = expiryClock(deps)
   for (let from = before, isMore = true; isMore && shown.length < limit; ) {
     const wanted = limit - shown.length
-    const page = await parts.transactions.page(conversation, from, wanted)
-    shown.push(...page.filter((row) => !isOver(row, nowMs)))
+    const page = await deps.transactions.page(conversation, from, wanted)
+    shown.push(...page.filter((row) => !hasExpired(row, nowMs)))
     from = page.at(-1)?.place ?? 0
     isMore = page.length === wanted
   }
@@ -143,32 +143,32 @@ async function shownRows(
  * Creates the `attend` method. It asks our other devices for their messages at most once in `attendMs`, however often
  * it is called.
  */
-function attending(parts: MessengerParts): () => Promise<void> {
+function createAttend(deps: MessengerDeps): () => Promise<void> {
   let askedAtMs = Number.NEGATIVE_INFINITY
   return async () => {
-    const { clock, timings, transactions } = parts
+    const { clock, timings, transactions } = deps
     if (clock.elapsedMs() - askedAtMs < timings.attendMs) return
     askedAtMs = clock.elapsedMs()
-    await transactions.step((transaction) => askForCopies(parts, transaction))
+    await transactions.step((transaction) => requestCopies(deps, transaction))
   }
 }
 
-export function reading(parts: MessengerParts) {
-  const { transactions, name } = parts
+export function createReadMethods(deps: MessengerDeps) {
+  const { transactions, name } = deps
   return {
     async history(conversation: string, { before, limit = 50 }: HistoryOptions = {}) {
       const from = before ?? Number.MAX_SAFE_INTEGER
-      const rows = await shownRows(parts, conversation, from, Math.min(limit, historyPageMax))
+      const rows = await readVisibleRows(deps, conversation, from, Math.min(limit, historyPageMax))
       return rows.map(messageOf).reverse()
     },
     async texts(conversation: string, { before = Number.MAX_SAFE_INTEGER }: TextsOptions = {}) {
       const { texts, from } = await transactions.texts(conversation, before)
-      const { nowMs } = timeOfEndings(parts)
-      return { texts: texts.filter((text) => !isOver(text, nowMs)), from }
+      const { nowMs } = expiryClock(deps)
+      return { texts: texts.filter((text) => !hasExpired(text, nowMs)), from }
     },
     async message(key: string) {
       const row = await transactions.step((transaction) => transaction.get('history', key))
-      const isShown = row?.amends === undefined && row && !isOver(row, timeOfEndings(parts).nowMs)
+      const isShown = row?.amends === undefined && row && !hasExpired(row, expiryClock(deps).nowMs)
       return isShown ? messageOf(row) : undefined
     },
     conversations: () =>
@@ -180,81 +180,81 @@ export function reading(parts: MessengerParts) {
       const row = transactions.find('conversations', key)
       return row?.isDeleted ? undefined : row && conversationOf(transactions, row, name)
     },
-    contacts: () => contactsIn(transactions).filter((contact) => contact.name !== name),
+    contacts: () => listVisibleContacts(transactions).filter((contact) => contact.name !== name),
   }
 }
 
-export function people(parts: MessengerParts) {
+export function createContactMethods(deps: MessengerDeps) {
   return {
-    accept: (name: string) => acceptContact(parts, name),
-    safetyNumber: (name: string) => safetyNumberWith(parts, name),
+    accept: (name: string) => acceptContact(deps, name),
+    safetyNumber: (name: string) => safetyNumberWith(deps, name),
     async checkContact(typed: string) {
       const name = expectName(typed)
-      await parts.nameCache.ask(name, callDeadline(parts), { isFresh: true })
-      const row = parts.transactions.find('contacts', name)
+      await deps.nameCache.ask(name, callDeadline(deps), { isFresh: true })
+      const row = deps.transactions.find('contacts', name)
       return row && contactOf(row)
     },
-    acceptRequest: (conversation: string) => openRequest(parts, conversation),
-    dismissRequest: (conversation: string) => dismiss(parts, conversation),
+    acceptRequest: (conversation: string) => acceptMessageRequest(deps, conversation),
+    dismissRequest: (conversation: string) => dismissMessageRequest(deps, conversation),
     archive: (conversation: string, archived: 'until-text' | 'always' | undefined) =>
-      archive(parts, conversation, archived),
-    mark: (conversation: string, marks: ConversationMarks) => mark(parts, conversation, marks),
-    deleteConversation: (conversation: string) => deleteConversation(parts, conversation),
+      setArchived(deps, conversation, archived),
+    mark: (conversation: string, marks: ConversationMarks) => setConversationMarks(deps, conversation, marks),
+    deleteConversation: (conversation: string) => deleteConversation(deps, conversation),
     setLifetime: async (conversation: string, lifetimeMs: number) =>
-      setLifetime(parts, conversation, expectLifetime(lifetimeMs)),
-    noteShown: (keys: readonly string[]) => noteShown(parts, keys),
-    block: async (name: string) => block(parts, expectName(name)),
-    unblock: async (name: string) => unblock(parts, expectName(name)),
-    profiles: () => profilesIn(parts.transactions, parts.name),
+      setLifetime(deps, conversation, validateLifetime(lifetimeMs)),
+    noteShown: (keys: readonly string[]) => startExpiryOnRead(deps, keys),
+    block: async (name: string) => blockName(deps, expectName(name)),
+    unblock: async (name: string) => unblockName(deps, expectName(name)),
+    profiles: () => listVisibleProfiles(deps.transactions, deps.name),
     async profilePicture(typed: string) {
       const name = expectName(typed)
-      return parts.transactions.step((transaction) => shownPicture(parts, transaction, name))
+      return deps.transactions.step((transaction) => readVisiblePicture(deps, transaction, name))
     },
-    ownProfile: () => parts.transactions.step((transaction) => ownProfile(parts, transaction)),
-    setProfile: (change: ProfileChange) => setProfile(parts, change),
+    ownProfile: () => deps.transactions.step((transaction) => readOwnProfile(deps, transaction)),
+    setProfile: (change: ProfileChange) => setProfile(deps, change),
     async syncDevices() {
-      await parts.nameCache.ask(parts.name, callDeadline(parts), { isFresh: true })
-      await stepAsking(parts, async (transaction) => followOwnDevices(parts, transaction))
+      await deps.nameCache.ask(deps.name, callDeadline(deps), { isFresh: true })
+      await stepWithLookups(deps, async (transaction) => syncOwnDevices(deps, transaction))
     },
   }
 }
 
-export function groups(parts: MessengerParts) {
+export function createGroupMethods(deps: MessengerDeps) {
   return {
     createGroup: async (
       title: string,
       members: readonly string[],
       options?: grouping.GroupOptions,
-    ) => grouping.makeGroup(parts, expectTitle(title), members.map(expectName), options),
+    ) => grouping.createGroupConversation(deps, validateGroupTitle(title), members.map(expectName), options),
     changeRoles: async (conversation: string, change: RoleChange) =>
-      changeRoles(parts, conversation, {
+      changeRoles(deps, conversation, {
         ...change,
         promote: change.promote?.map(expectName),
         demote: change.demote?.map(expectName),
       }),
     invite: async (conversation: string, names: readonly string[]) =>
-      grouping.invite(parts, conversation, names.map(expectName)),
+      grouping.inviteMembers(deps, conversation, names.map(expectName)),
     remove: async (conversation: string, name: string) =>
-      grouping.removeMember(parts, conversation, expectName(name)),
-    leave: (conversation: string) => grouping.leave(parts, conversation),
+      grouping.removeMember(deps, conversation, expectName(name)),
+    leave: (conversation: string) => grouping.leave(deps, conversation),
     rename: async (conversation: string, title: string) =>
-      grouping.rename(parts, conversation, expectTitle(title)),
+      grouping.setGroupTitle(deps, conversation, validateGroupTitle(title)),
     recreate: async (conversation: string, reason: string) =>
-      grouping.recreate(parts, conversation, expectReason(reason)),
-    currentGroup: (conversation: string) => currentGroupOf(parts.transactions, conversation),
+      grouping.recreateConversation(deps, conversation, expectReason(reason)),
+    currentGroup: (conversation: string) => currentGroupOf(deps.transactions, conversation),
     changeLink: (conversation: string, change: LinkChange) =>
-      changeLink(parts, conversation, change),
-    link: (conversation: string) => linkOf(parts, conversation),
+      changeLink(deps, conversation, change),
+    link: (conversation: string) => readJoinLink(deps, conversation),
     async join(text: string) {
-      const link = readLink(parts, text)
-      return conversationBy(parts, link) ?? (await knock(parts, link))
+      const link = parseJoinLink(deps, text)
+      return findConversationByLink(deps, link) ?? (await sendJoinRequest(deps, link))
     },
-    joining: () => parts.transactions.list('joining').map(joiningOf),
+    joining: () => deps.transactions.list('joining').map(joiningOf),
     forgetJoining: (key: string) =>
-      parts.transactions.step(async (transaction) => forgetJoining(transaction, key)),
+      deps.transactions.step(async (transaction) => forgetJoining(transaction, key)),
     letIn: async (conversation: string, name: string) =>
-      letIn(parts, conversation, expectName(name)),
+      approveJoinRequest(deps, conversation, expectName(name)),
     turnAway: async (conversation: string, name: string) =>
-      turnAway(parts, conversation, expectName(name)),
+      declineJoinRequest(deps, conversation, expectName(name)),
   }
 }

@@ -7,19 +7,19 @@ import type { RingPlace } from '../../proto/requests/rings.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { Opener } from '../core/hpke.js'
 import type { Clock, RandomBytes } from '../core/ports.js'
-import { remainingMs, within } from '../core/waiting.js'
+import { remainingMs, raceTimeout } from '../core/waiting.js'
 import {
-  groups,
+  createGroupMethods,
   type HistoryOptions,
-  people,
-  reading,
+  createContactMethods,
+  createReadMethods,
   type WriteOptions,
-  writing,
+  createSendMethods,
 } from './calls.js'
-import { ownWords } from './contacts/contact-words.js'
+import { createOwnTokenStore } from './contacts/contact-words.js'
 import type { ProfileChange } from './contacts/own-profile.js'
-import { lookAtEndings } from './conversations/endings.js'
-import { type BringsMessages, transfersOf } from './conversations/history-transfers.js'
+import { recheckExpiries } from './conversations/endings.js'
+import { type HasTransfers, transfersOf } from './conversations/history-transfers.js'
 import type {
   Contact,
   Conversation,
@@ -33,19 +33,19 @@ import type {
 import type { GroupOptions } from './groups/change-group.js'
 import { scheduleLeafUpdates } from './groups/commits/leaf-updates.js'
 import type { LinkChange } from './groups/join-links/group-link.js'
-import { keySupply } from './groups/key-packages.js'
-import { noteRead, rememberLastRead } from './groups/resync/absence.js'
+import { createKeyPackageSupply } from './groups/key-packages.js'
+import { recordMailboxRead, initializeLastRead } from './groups/resync/absence.js'
 import type { RoleChange } from './groups/roles/role-changes.js'
-import { followAnswer } from './groups/unknown-members.js'
+import { handleLookupResult } from './groups/unknown-members.js'
 import type { HomeState, Mail, Mailbox, MailboxOptions } from './mail/mail.js'
 import { openEngine } from './mls/engine.js'
-import { takeEnvelope } from './receive/inbox.js'
-import { callDeadline, isOnline, type MessengerParts } from './runtime/messenger-parts.js'
+import { handleEnvelope } from './receive/inbox.js'
+import { callDeadline, isOnline, type MessengerDeps } from './runtime/messenger-parts.js'
 import { NameCache } from './runtime/name-cache.js'
 import { defaultTimings, type Timings } from './runtime/timings.js'
 import { retryNow } from './send/retry-now.js'
 import type { TextPage, TextsOptions } from './store/bare-texts.js'
-import type { MessageMemory, Upload } from './store/message-store.js'
+import type { MessageStore, Upload } from './store/message-store.js'
 import { type Transaction, Transactions } from './store/transactions.js'
 import { openWorkers } from './workers.js'
 
@@ -62,7 +62,7 @@ export interface MessengerOptions {
   /** Opens our mailbox. The messenger calls it once, and closes the result. */
   readonly openMailbox: (options: MailboxOptions) => Promise<Mailbox>
   /** The message store. It must belong to this name and device alone, and only one messenger may use it at a time. */
-  readonly memory: MessageMemory
+  readonly memory: MessageStore
   readonly signatures: Signatures
   readonly clock: Clock
   /**
@@ -94,7 +94,7 @@ export interface MessengerOptions {
  * ClientError `memory` (the store has failed) or `closed`. Calls that contact nodes may also throw the errors of node
  * requests.
  */
-export interface Messenger extends BringsMessages {
+export interface Messenger extends HasTransfers {
   readonly name: string
   /**
    * Sends a message to a name. The first message creates the conversation. The call does not wait for the network: if
@@ -336,49 +336,49 @@ export interface Messenger extends BringsMessages {
 export async function openMessenger(options: MessengerOptions): Promise<Messenger> {
   const listeners = new Set<(event: MessengerEvent) => void>()
   if (options.onEvent) listeners.add(options.onEvent)
-  const tell = (event: MessengerEvent) => {
+  const emit = (event: MessengerEvent) => {
     for (const listener of listeners) listener(event)
   }
   const closing = new AbortController()
-  let poke = () => {}
-  const transactions = await Transactions.open(options.memory, tell, () => poke())
+  let wakeWorkers = () => {}
+  const transactions = await Transactions.open(options.memory, emit, () => wakeWorkers())
   let mailbox: Mailbox | undefined
-  const parts = await openShared(options, transactions, closing.signal, () => mailbox?.homes ?? [])
-  const workers = openWorkers(parts, tell)
-  await rememberLastRead(parts)
+  const deps = await createMessengerDeps(options, transactions, closing.signal, () => mailbox?.homes ?? [])
+  const workers = openWorkers(deps, emit)
+  await initializeLastRead(deps)
   const opened = await options.openMailbox({
     name: options.name,
     device: options.device.signer,
-    take: (arrived) => takeEnvelope(parts, arrived),
-    keyPackages: keySupply(parts),
-    words: ownWords(parts),
-    onRead: (node, atMs) => noteRead(parts, node, atMs),
+    take: (arrived) => handleEnvelope(deps, arrived),
+    keyPackages: createKeyPackageSupply(deps),
+    words: createOwnTokenStore(deps),
+    onRead: (node, atMs) => recordMailboxRead(deps, node, atMs),
   })
   mailbox = opened
-  const homes = watchHomes(parts, opened, tell)
+  const homes = watchHomeNodes(deps, opened, emit)
   await transactions.step(async (transaction) => {
-    goOn(parts, transaction)
-    await scheduleLeafUpdates(parts, transaction)
+    resumePostponedWork(deps, transaction)
+    await scheduleLeafUpdates(deps, transaction)
   })
-  poke = () => workers.poke()
-  poke()
+  wakeWorkers = () => workers.wake()
+  wakeWorkers()
   return {
-    ...writing(parts, homes.seek),
-    ...reading(parts),
-    ...people(parts),
-    ...groups(parts),
-    transfers: transfersOf(parts),
+    ...createSendMethods(deps, homes.seek),
+    ...createReadMethods(deps),
+    ...createContactMethods(deps),
+    ...createGroupMethods(deps),
+    transfers: transfersOf(deps),
     name: options.name,
     get homes() {
       return opened.homes
     },
-    syncHomes: () => opened.follow(callDeadline(parts)),
+    syncHomes: () => opened.follow(callDeadline(deps)),
     ringAt: (place) => opened.ringAt(place),
     async fetch() {
-      const deadline = callDeadline(parts)
+      const deadline = callDeadline(deps)
       const taken = await opened.fetch(deadline)
       // Messages whose senders had to be looked up are processed in the background, so wait for those too.
-      await within(workers.caughtUp(), remainingMs(deadline), deadline)
+      await raceTimeout(workers.caughtUp(), remainingMs(deadline), deadline)
       return taken
     },
     onEvent(listener) {
@@ -400,31 +400,31 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
 }
 
 /** Makes postponed work due now, because it may have become possible. */
-function goOn(parts: MessengerParts, transaction: Transaction): void {
-  retryNow(parts, transaction)
-  lookAtEndings(transaction)
+function resumePostponedWork(deps: MessengerDeps, transaction: Transaction): void {
+  retryNow(deps, transaction)
+  recheckExpiries(transaction)
 }
 
 /**
  * Emits `home-state` events. When a home node becomes reachable again, it retries the work that failed for lack of a
  * connection.
  */
-function watchHomes(
-  parts: MessengerParts,
+function watchHomeNodes(
+  deps: MessengerDeps,
   mailbox: Mailbox,
-  tell: (event: MessengerEvent) => void,
+  emit: (event: MessengerEvent) => void,
 ) {
-  const { transactions } = parts
+  const { transactions } = deps
   const countLive = () => mailbox.homes.filter(({ state }) => state === 'live').length
   let live = countLive()
-  let isSeeking = false
+  let isRetrying = false
   const close = mailbox.onChange(() => {
-    tell({ kind: 'home-state', homes: mailbox.homes })
+    emit({ kind: 'home-state', homes: mailbox.homes })
     const before = live
     live = countLive()
     // A failure of the store is reported by the next operation that uses it.
     if (live > before)
-      transactions.step(async (transaction) => goOn(parts, transaction)).catch(() => {})
+      transactions.step(async (transaction) => resumePostponedWork(deps, transaction)).catch(() => {})
   })
   return {
     close,
@@ -433,27 +433,27 @@ function watchHomes(
      * a reply.
      */
     seek(): void {
-      if (isSeeking || !mailbox.homes.some(({ state }) => state === 'unreachable')) return
-      isSeeking = true
-      const over = () => {
-        isSeeking = false
+      if (isRetrying || !mailbox.homes.some(({ state }) => state === 'unreachable')) return
+      isRetrying = true
+      const onSettled = () => {
+        isRetrying = false
       }
-      mailbox.fetch(callDeadline(parts)).then(over, over)
+      mailbox.fetch(callDeadline(deps)).then(onSettled, onSettled)
     },
   }
 }
 
-async function openShared(
+async function createMessengerDeps(
   options: MessengerOptions,
   transactions: Transactions,
   signal: AbortSignal,
-  homes: MessengerParts['homes'],
-): Promise<MessengerParts> {
+  homes: MessengerDeps['homes'],
+): Promise<MessengerDeps> {
   const { name, federationId, device, mail, signatures, clock, random } = options
   const nameCache = new NameCache({
     mail,
     clock,
-    onAnswer: (addressee) => followAnswer(parts, addressee),
+    onAnswer: (addressee) => handleLookupResult(deps, addressee),
   })
   const engine = await openEngine({
     name,
@@ -463,7 +463,7 @@ async function openShared(
     isCertified: (certified, key) => nameCache.isListed(certified, key),
   })
   let isTimeKnown = false
-  const parts: MessengerParts = {
+  const deps: MessengerDeps = {
     name,
     federationId,
     engine,
@@ -484,5 +484,5 @@ async function openShared(
     isDirect: options.isDirect ?? false,
     signal,
   }
-  return parts
+  return deps
 }

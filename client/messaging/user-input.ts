@@ -1,16 +1,16 @@
 /** Validates the arguments of a messenger's methods before anything is done with them. */
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { messageIdBytes, noteLengthMax } from '../../proto/limits.js'
-import { typedName } from '../../proto/names/names.js'
+import { messageIdBytes, systemMessageLengthMax } from '../../proto/limits.js'
+import { parseTypedName } from '../../proto/names/names.js'
 import { ClientError } from '../core/errors.js'
 import type { AttachedFile } from './content/attached-file.js'
 import { encodeContent } from './content/content.js'
 import { isEmoji } from './content/emoji.js'
-import { harmlessFileName } from './content/harmless-name.js'
+import { sanitiseFileName } from './content/harmless-name.js'
 import { expectSendable } from './content/sendable-text.js'
 import { expectShowable } from './content/showable.js'
-import type { Written } from './send/send-text.js'
+import type { MessageInput } from './send/send-text.js'
 import type { Upload } from './store/message-store.js'
 
 /**
@@ -18,11 +18,11 @@ import type { Upload } from './store/message-store.js'
  * @throws ClientError `invalid-name`
  */
 export function expectName(name: string): string {
-  return asClientError('invalid-name', () => typedName(name))
+  return asClientError('invalid-name', () => parseTypedName(name))
 }
 
 /** The options of an outgoing message as callers pass them, with ids in hex. */
-interface TypedParts {
+interface MessageInputOptions {
   readonly replyTo?: string | undefined
   readonly id?: string | undefined
   readonly file?: AttachedFile | undefined
@@ -33,18 +33,18 @@ interface TypedParts {
  * Validates an outgoing message, and converts its ids to bytes.
  * @throws ClientError `invalid-input`
  */
-export function expectText(text: string, { replyTo, id, file, upload }: TypedParts): Written {
+export function expectMessageInput(text: string, { replyTo, id, file, upload }: MessageInputOptions): MessageInput {
   if (text !== '' || file === undefined) expectSendable(text)
   const bytesOf = (hex: string | undefined) =>
     hex === undefined ? undefined : asClientError('invalid-input', () => hexToBytes(hex))
-  const written: Written = { text, replyTo: bytesOf(replyTo), id: bytesOf(id), file, upload }
+  const written: MessageInput = { text, replyTo: bytesOf(replyTo), id: bytesOf(id), file, upload }
   const content = {
     kind: 'text',
     id: written.id ?? new Uint8Array(messageIdBytes),
     text,
     sentAtMs: 0,
     ...(written.replyTo && { replyTo: written.replyTo }),
-    ...(file && { file: { ...file, name: harmlessFileName(file.name) } }),
+    ...(file && { file: { ...file, name: sanitiseFileName(file.name) } }),
   } as const
   asClientError('invalid-input', () => encodeContent(content))
   return written
@@ -65,7 +65,7 @@ export function expectEmoji(emoji: string): string {
  */
 export function expectReason(reason: string): string {
   return asClientError('invalid-input', () =>
-    expectShowable(reason, noteLengthMax, 'line', 'Reason'),
+    expectShowable(reason, systemMessageLengthMax, 'line', 'Reason'),
   )
 }
 

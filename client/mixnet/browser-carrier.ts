@@ -1,12 +1,12 @@
 /** Implements the mixnet transport for browsers: Nym's SDK runs in web workers, and keeps its identity in IndexedDB. */
 import type { BrowserWorkerStart } from './browser-messages.js'
-import { type Asker, CarrierError, type CarrierEvents } from './carrier.js'
+import { type ClientTransport, CarrierError, type TransportEvents } from './carrier.js'
 import { openConnected } from './early-frames.js'
 import { bestGateway } from './gateway-choice.js'
 import type { StartThreads } from './nym-wasm-messages.js'
-import { SdkCarrier, type SdkCarrierOptions } from './sdk-carrier.js'
+import { SdkTransport, type SdkTransportOptions } from './sdk-carrier.js'
 
-export interface BrowserCarrierOptions extends SdkCarrierOptions {
+export interface BrowserCarrierOptions extends SdkTransportOptions {
   /** The URL of the bundled browser-worker.ts, relative to the page. */
   readonly workerUrl: string | URL
   /**
@@ -33,23 +33,23 @@ const failedGateways = new Set<string>()
  */
 export async function openBrowserCarrier(
   options: BrowserCarrierOptions,
-  events: CarrierEvents,
-): Promise<Asker> {
+  events: TransportEvents,
+): Promise<ClientTransport> {
   const { clientId = 'rookery', preferredGateway, workerUrl } = options
-  const onClosed = await takeIdentity(clientId)
+  const onClosed = await lockIdentity(clientId)
   const choice =
     preferredGateway === bestGateway ? { preferred: bestGateway } : { suggested: preferredGateway }
   const platform = {
     clientId,
     wish: { ...choice, mayMove: true },
-    startThreads: webWorkers(new URL(workerUrl, document.baseURI)),
+    startThreads: webWorkerStarter(new URL(workerUrl, document.baseURI)),
     failedGateways,
     onClosed,
   }
-  return openConnected(events, (held) => new SdkCarrier(options, platform, held))
+  return openConnected(events, (held) => new SdkTransport(options, platform, held))
 }
 
-function webWorkers(url: URL): StartThreads {
+function webWorkerStarter(url: URL): StartThreads {
   return (start, { onMessage, onEnd }) => {
     const startWorker = (first: BrowserWorkerStart): Worker => {
       const worker = new Worker(url)
@@ -80,7 +80,7 @@ export function identityLock(clientId: string): string {
  * Acquires the lock on an identity, and returns a function that releases it. Two pages with one identity would keep
  * disconnecting each other from the gateway.
  */
-function takeIdentity(clientId: string): Promise<() => void> {
+function lockIdentity(clientId: string): Promise<() => void> {
   if (navigator.locks === undefined) return Promise.resolve(() => {})
   return new Promise((resolve, reject) => {
     const held = navigator.locks.request(identityLock(clientId), { ifAvailable: true }, (lock) => {

@@ -10,7 +10,7 @@ import { runStreamWorker } from './stream/stream-worker.js'
 
 declare function importScripts(url: string): void
 
-const tell = (message: FromWorker): void => self.postMessage(message)
+const postToPage = (message: FromWorker): void => self.postMessage(message)
 const openSocket = (url: string): PlainSocket => new WebSocket(url) as unknown as PlainSocket
 
 /**
@@ -32,7 +32,7 @@ function compileSdk(): Promise<WebAssembly.Module> {
 /** Reports a WASM trap as a crash, because the instance is unusable afterwards. */
 function onTrap(problem: unknown): void {
   if (problem instanceof WebAssembly.RuntimeError)
-    tell({ kind: 'crashed', problem: problem.message })
+    postToPage({ kind: 'crashed', problem: problem.message })
 }
 
 self.addEventListener('unhandledrejection', (event) => onTrap(event.reason))
@@ -43,7 +43,7 @@ self.onmessage = ({ data: { start, pacerPort } }: MessageEvent<BrowserWorkerStar
     indexedDB,
     compileSdk,
     pacer: pacerPort ?? openSocket,
-    tell,
+    tell: postToPage,
     listen(listener) {
       self.onmessage = ({ data }: MessageEvent<ToWorker>) => listener(data)
     },

@@ -3,22 +3,22 @@
  * tags for each lane.
  */
 import {
-  type Answerer,
+  type ServerTransport,
   CarrierError,
-  type CarrierEvents,
-  type CarrierState,
+  type TransportEvents,
+  type TransportState,
   type SenderTag,
   type SendOptions,
 } from './carrier.js'
-import { checkSend, checkSize, unknownTag } from './checks.js'
+import { checkSend, checkSize, unknownTagError } from './checks.js'
 import { KnownTags } from './known-tags.js'
-import type { LaneNews, ToWorker } from './nym-wasm-messages.js'
+import type { LaneEvent, ToWorker } from './nym-wasm-messages.js'
 import { Outbox } from './outbox.js'
 import type { LaneJob } from './stream/lane.js'
 
-export interface CarrierLaneParts {
+export interface TransportLaneParts {
   readonly id: number
-  readonly events: CarrierEvents
+  readonly events: TransportEvents
   readonly post: (message: ToWorker) => void
   readonly waitMsMax: number
   readonly messageBytesMax: number
@@ -30,16 +30,16 @@ export interface CarrierLaneParts {
  */
 const windowMax = 32
 
-export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
-  readonly #parts: CarrierLaneParts
+export class TransportLane implements Pick<ServerTransport, 'state' | 'send' | 'reply'> {
+  readonly #deps: TransportLaneParts
   readonly #tags = new KnownTags()
   readonly #outbox: Outbox<LaneJob>
-  #state: CarrierState = 'connecting'
+  #state: TransportState = 'connecting'
   #reason: string | undefined
 
-  constructor(parts: CarrierLaneParts) {
-    const { id: lane, post, waitMsMax } = parts
-    this.#parts = parts
+  constructor(deps: TransportLaneParts) {
+    const { id: lane, post, waitMsMax } = deps
+    this.#deps = deps
     this.#outbox = new Outbox(
       {
         windowMax,
@@ -53,7 +53,7 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
     )
   }
 
-  get state(): CarrierState {
+  get state(): TransportState {
     return this.#state
   }
 
@@ -72,23 +72,23 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
     replySurbs: number,
     options: SendOptions = {},
   ): Promise<void> {
-    checkSend(address, bytes, replySurbs, this.#parts.messageBytesMax)
+    checkSend(address, bytes, replySurbs, this.#deps.messageBytesMax)
     const { isBulk = false, signal } = options
     await this.#outbox.submit({ kind: 'send', address, bytes, replySurbs, isBulk }, signal)
   }
 
   async reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
-    checkSize(bytes, this.#parts.messageBytesMax)
-    if (!this.#tags.has(senderTag) && !this.isOver) throw unknownTag()
+    checkSize(bytes, this.#deps.messageBytesMax)
+    if (!this.#tags.has(senderTag) && !this.isOver) throw unknownTagError()
     await this.#outbox.submit({ kind: 'reply', senderTag, bytes })
   }
 
-  receive(news: LaneNews): void {
-    if (news.kind === 'accepted') this.#outbox.accepted(news.id)
-    else if (news.kind === 'refused') this.#outbox.refused(news.id, refusal(news.reason))
+  receive(event: LaneEvent): void {
+    if (event.kind === 'accepted') this.#outbox.accepted(event.id)
+    else if (event.kind === 'refused') this.#outbox.refused(event.id, toSendError(event.reason))
     else if (!this.isOver) {
-      const { bytes, senderTag } = news
-      this.#parts.events.onFrame(
+      const { bytes, senderTag } = event
+      this.#deps.events.onFrame(
         senderTag === undefined ? { bytes } : { bytes, senderTag: this.#tags.remember(senderTag) },
       )
     }
@@ -98,12 +98,12 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
    * Updates the connection state. With `closed` or `failed`, pass the `error` with which all pending and later sends
    * are rejected.
    */
-  setState(state: CarrierState, reason?: string, error?: CarrierError): void {
+  setState(state: TransportState, reason?: string, error?: CarrierError): void {
     if (this.#state === 'closed') return
     if (this.#state !== state || (reason !== undefined && this.#reason !== reason)) {
       this.#state = state
       this.#reason = reason
-      this.#parts.events.onState?.(state, reason)
+      this.#deps.events.onState?.(state, reason)
     }
     if (error !== undefined) this.#outbox.end(error)
     else if (state === 'connected') this.#outbox.openGate()
@@ -114,10 +114,10 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
    * Handles the loss of the worker thread. Messages that it had not accepted go to the next thread. Replies are
    * rejected, because a new client has no reply blocks for them.
    */
-  forgetThread(): void {
+  handleThreadLoss(): void {
     this.#tags.clear()
-    this.#outbox.takeBack()
-    this.#outbox.refuseWaiting(({ kind }) => kind === 'reply', unknownTag())
+    this.#outbox.requeueInFlight()
+    this.#outbox.refuseWaiting(({ kind }) => kind === 'reply', unknownTagError())
   }
 }
 
@@ -125,7 +125,7 @@ export class CarrierLane implements Pick<Answerer, 'state' | 'send' | 'reply'> {
  * Converts the Nym client's refusal of a message into an error. The format of the address was checked earlier, so an
  * address is refused here only if its keys are not curve points.
  */
-function refusal(reason: string): CarrierError {
+function toSendError(reason: string): CarrierError {
   if (/recipient|address/i.test(reason)) {
     return new CarrierError('invalid-address', `the Nym client refuses this address: ${reason}`)
   }

@@ -3,7 +3,7 @@
  * reply blocks (SURBs) and sender tags cross it, so the layers above know nothing about Nym. See docs/protocol/nym.md,
  * "Nym's client programs".
  */
-import { briefSentence } from '../../proto/basics/brief.js'
+import { truncateErrorMessage } from '../../proto/basics/brief.js'
 
 /**
  * An opaque handle for the sender of an anonymous message. It is stable for a pair of sender and recipient while the
@@ -25,19 +25,19 @@ export interface Frame {
  * - `failed`: the transport has given up, and can only be closed.
  * - `closed`: the transport was closed.
  */
-export type CarrierState = 'connecting' | 'connected' | 'reconnecting' | 'failed' | 'closed'
+export type TransportState = 'connecting' | 'connected' | 'reconnecting' | 'failed' | 'closed'
 
 /**
  * The callbacks of a transport. They are passed when it is opened, so that no early frame is lost. Frames are delivered
  * only after the opening has resolved; state changes may come earlier.
  */
-export interface CarrierEvents {
+export interface TransportEvents {
   onFrame(frame: Frame): void
   /**
    * Called when the connection state or its reason changes.
    * @param reason A readable explanation of why the transport is not connected. It is never given for `connected`.
    */
-  onState?(state: CarrierState, reason?: string): void
+  onState?(state: TransportState, reason?: string): void
   /**
    * Reports whether nym-api currently lists our gateway, which newly started clients need in order to reach us. Called
    * repeatedly, by the transports that know this.
@@ -51,7 +51,7 @@ export interface CarrierEvents {
  * The bytes exchanged with the gateway (as websocket frames) and downloaded from nym-api since the transport was
  * opened.
  */
-export interface CarrierTraffic {
+export interface TransportTraffic {
   readonly sentBytes: number
   readonly receivedBytes: number
 }
@@ -68,10 +68,10 @@ export interface SendOptions {
  * The client side of a transport. It sends messages with reply blocks, and receives the replies as frames without a
  * sender tag.
  */
-export interface Asker {
+export interface ClientTransport {
   /** The mixnet address at which others can reach this transport. */
   readonly address: string
-  readonly state: CarrierState
+  readonly state: TransportState
   /**
    * Hands one message to the mixnet. Resolves when the message is accepted, which does not mean delivered: an address
    * that is no longer in use is accepted too. A paced transport accepts a message once its packets have left. The
@@ -90,7 +90,7 @@ export interface Asker {
 }
 
 /** A transport that can also reply to frames that have a sender tag, as a node does. */
-export interface Answerer extends Asker {
+export interface ServerTransport extends ClientTransport {
   /**
    * Replies through the sender's reply blocks. Like `send`, it resolves on acceptance. Sender tags are kept in memory
    * only, so tags from an earlier run, or from before a restart of the Nym client, are unknown.
@@ -103,7 +103,7 @@ export interface Answerer extends Asker {
    */
   readonly replyBlocksEndMs?: number | undefined
   /** The traffic counters. Absent if the transport cannot measure its traffic. */
-  readonly traffic?: CarrierTraffic | undefined
+  readonly traffic?: TransportTraffic | undefined
   /**
    * Replaces the running Nym client with a new one at the same address. Use it when nothing arrives although the
    * gateway responds. Earlier sender tags become unknown.
@@ -139,7 +139,7 @@ export class CarrierError extends Error {
     message: string,
     options?: ErrorOptions,
   ) {
-    super(briefSentence(message), options)
+    super(truncateErrorMessage(message), options)
   }
 }
 

@@ -30,13 +30,13 @@ export function checkSize(bytes: Uint8Array, bytesMax: number): void {
   }
 }
 
-export function unknownTag(): CarrierError {
+export function unknownTagError(): CarrierError {
   const text =
     'no message came with this sender tag, or it is of an earlier run: it has no reply SURBs'
   return new CarrierError('unknown-tag', text)
 }
 
-export function corruptIdentity(detail: string): CarrierError {
+export function corruptIdentityError(detail: string): CarrierError {
   const text = `the stored mixnet identity is corrupt: ${detail}; restore a backup, or remove it to get a new address`
   return new CarrierError('identity', text)
 }

@@ -25,8 +25,8 @@ export type ClientOverride = Record<string, Record<string, number | boolean>>
  * Nym's client refreshes its topology twelve times in an epoch of one hour. We keep that ratio for test networks, whose
  * epochs are shorter.
  */
-const looksPerEpoch = 12
-const lookMsMin = 500
+const refreshesPerEpoch = 12
+const refreshMsMin = 500
 
 /**
  * Adds the topology settings. Gateways with poor performance stay in the topology, since the client routes through a
@@ -36,12 +36,12 @@ export function withTopology(
   override: ClientOverride,
   rotations: KeyRotations | undefined,
 ): ClientOverride {
-  const looks = rotations && Math.round(rotations.epochMs / looksPerEpoch)
+  const refreshMs = rotations && Math.round(rotations.epochMs / refreshesPerEpoch)
   return {
     ...override,
     topology: {
       minimumGatewayPerformance: 0,
-      ...(looks !== undefined && { topologyRefreshRateMs: Math.max(lookMsMin, looks) }),
+      ...(refreshMs !== undefined && { topologyRefreshRateMs: Math.max(refreshMsMin, refreshMs) }),
     },
   }
 }
@@ -50,7 +50,7 @@ export function withTopology(
  * The maximum number of retransmissions of a packet by a user's client, so that packets for a dead node do not occupy
  * the stream.
  */
-const repeatsMax = 4
+const retransmissionsMax = 4
 
 /**
  * Returns our overrides of the Nym client's configuration. The SDK sends no dummy packets and writes its packets at
@@ -61,17 +61,17 @@ export function clientOverride(
   { isUser }: { readonly isUser: boolean },
 ): ClientOverride {
   const delayMs = tuning.averageHopDelayMs
-  const patienceMs = tuning.ackPatienceMs
+  const ackWaitMs = tuning.ackPatienceMs
   return {
     traffic: {
       ...(delayMs !== undefined && { averagePacketDelayMs: delayMs }),
-      ...(isUser && { maximumNumberOfRetransmissions: repeatsMax }),
+      ...(isUser && { maximumNumberOfRetransmissions: retransmissionsMax }),
       disableMainPoissonPacketDistribution: true,
       messageSendingAverageDelayMs: 1,
     },
     acknowledgements: {
       ...(delayMs !== undefined && { averageAckDelayMs: delayMs }),
-      ...(patienceMs !== undefined && { ackWaitAdditionMs: patienceMs }),
+      ...(ackWaitMs !== undefined && { ackWaitAdditionMs: ackWaitMs }),
     },
     coverTraffic: { disableLoopCoverTrafficStream: true },
     replySurbs: {

@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { CarrierError, type IdentityStore } from './carrier.js'
-import { corruptIdentity } from './checks.js'
+import { corruptIdentityError } from './checks.js'
 
 /** Only the file's owner may read it, because anyone with the identity can receive our messages. */
 const privateMode = 0o600
@@ -25,7 +25,7 @@ const fileBytesMax = 64 * 1024
 export function fileIdentityStore(path: string): IdentityStore {
   return {
     async load() {
-      const content = await readIfThere(path)
+      const content = await readIfExists(path)
       if (content === undefined) return undefined
       const identity = unframe(path, content)
       // A file copied from elsewhere may be world-readable, and must not stay so.
@@ -35,14 +35,14 @@ export function fileIdentityStore(path: string): IdentityStore {
     async save(identity) {
       const content = frame(identity)
       if (content.length > fileBytesMax)
-        throw unusable(path, `${content.length} bytes are too many`)
+        throw unusableFileError(path, `${content.length} bytes are too many`)
       await mkdir(dirname(path), { recursive: true, mode: privateFolderMode })
-      await replace(path, content)
+      await replaceAtomically(path, content)
     },
   }
 }
 
-async function readIfThere(path: string): Promise<Uint8Array | undefined> {
+async function readIfExists(path: string): Promise<Uint8Array | undefined> {
   try {
     return new Uint8Array(await readFile(path))
   } catch (error) {
@@ -57,24 +57,24 @@ function frame(identity: Uint8Array): Uint8Array {
 }
 
 function unframe(path: string, content: Uint8Array): Uint8Array {
-  if (content.length > fileBytesMax) throw unusable(path, `${content.length} bytes are too many`)
+  if (content.length > fileBytesMax) throw unusableFileError(path, `${content.length} bytes are too many`)
   const head = new TextDecoder().decode(content.subarray(0, headBytes))
   if (!head.startsWith(`${header}\n`)) {
-    throw unusable(path, 'it does not begin as an identity does')
+    throw unusableFileError(path, 'it does not begin as an identity does')
   }
   const identity = content.slice(headBytes)
   if (head !== `${header}\n${bytesToHex(sha256(identity))}\n`) {
-    throw unusable(path, 'its checksum is wrong')
+    throw unusableFileError(path, 'its checksum is wrong')
   }
   return identity
 }
 
-function unusable(path: string, detail: string): CarrierError {
-  const cause = corruptIdentity(detail)
+function unusableFileError(path: string, detail: string): CarrierError {
+  const cause = corruptIdentityError(detail)
   return new CarrierError('identity', `${path}: ${cause.message}`, { cause })
 }
 
-async function replace(path: string, content: Uint8Array): Promise<void> {
+async function replaceAtomically(path: string, content: Uint8Array): Promise<void> {
   const temporary = `${path}.${randomBytes(6).toString('hex')}.tmp`
   try {
     await writeDurably(temporary, content)
@@ -83,7 +83,7 @@ async function replace(path: string, content: Uint8Array): Promise<void> {
     await rm(temporary, { force: true })
     throw error
   }
-  await synced(await open(dirname(path), 'r'))
+  await syncAndClose(await open(dirname(path), 'r'))
 }
 
 async function writeDurably(path: string, content: Uint8Array): Promise<void> {
@@ -94,10 +94,10 @@ async function writeDurably(path: string, content: Uint8Array): Promise<void> {
     await file.close()
     throw error
   }
-  await synced(file)
+  await syncAndClose(file)
 }
 
-async function synced(file: FileHandle): Promise<void> {
+async function syncAndClose(file: FileHandle): Promise<void> {
   try {
     await file.sync()
   } finally {

@@ -38,7 +38,7 @@ export function authenticationFrame(
 const headBytes = 2 + nonceBytes
 
 /** Returns the plaintext of a binary frame (docs/protocol/nym.md, "Packets"), or undefined if it does not decrypt. */
-export function openFrame(frame: Uint8Array, key: Uint8Array): Uint8Array | undefined {
+export function decryptFrame(frame: Uint8Array, key: Uint8Array): Uint8Array | undefined {
   try {
     return gcmsiv(key, frame.subarray(2, headBytes)).decrypt(frame.subarray(headBytes))
   } catch {
@@ -47,8 +47,8 @@ export function openFrame(frame: Uint8Array, key: Uint8Array): Uint8Array | unde
 }
 
 /** Re-encrypts a binary frame with another key. A frame that does not decrypt is returned unchanged. */
-export function resealed(frame: Uint8Array, from: Uint8Array, to: Uint8Array): Uint8Array {
-  const plaintext = openFrame(frame, from)
+export function reencryptFrame(frame: Uint8Array, from: Uint8Array, to: Uint8Array): Uint8Array {
+  const plaintext = decryptFrame(frame, from)
   if (plaintext === undefined) return frame
   const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes))
   const sealed = new Uint8Array(frame.length)

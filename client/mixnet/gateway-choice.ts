@@ -3,7 +3,7 @@ import { CarrierError } from './carrier.js'
 import type { ListedGateway, NetworkDirectory } from './network-directory.js'
 
 /** The criteria by which a client chooses its gateway. */
-export interface GatewayWish {
+export interface GatewayCriteria {
   /** The base58 key of the gateway at which the identity is registered. */
   readonly registered?: string | undefined
   /**
@@ -41,7 +41,7 @@ export class SilentGatewayError extends CarrierError {
  */
 const reliablePerformance = 0.95
 /** The number of attempts at its own gateway after which a client that may move chooses another. */
-export const ownAttempts = 2
+export const ownGatewayAttempts = 2
 
 /**
  * Returns the number of the next connection attempt. A client that may move skips its remaining attempts at an
@@ -53,15 +53,15 @@ export function nextAttempt(
   { mayMove }: { readonly mayMove: boolean },
 ): number {
   const leaves = mayMove && error instanceof SilentGatewayError
-  return leaves ? Math.max(attempt + 1, ownAttempts) : attempt + 1
+  return leaves ? Math.max(attempt + 1, ownGatewayAttempts) : attempt + 1
 }
 
-const lookDelays = { firstMs: 250, longestMs: 60_000 }
+const pollDelays = { firstMs: 250, longestMs: 60_000 }
 /**
  * The number of polls without backoff while nym-api lists no gateway at all, which means that the network is just
  * starting.
  */
-const earlyLooks = 60
+const earlyPolls = 60
 
 /**
  * Polls nym-api until it responds and lists a suitable gateway, without a time limit. A gateway that nym-api could not
@@ -72,25 +72,25 @@ const earlyLooks = 60
  */
 export async function awaitGateway(
   directory: NetworkDirectory,
-  wish: GatewayWish,
+  criteria: GatewayCriteria,
   attempt: number,
   onWaiting: (reason: string) => void,
   signal?: AbortSignal,
 ): Promise<ListedGateway> {
   let reported = ''
-  for (let looks = 0; ; looks++) {
+  for (let polls = 0; ; polls++) {
     const reason = await directory.refresh().then(
       () => undefined,
       (error: Error) => error.message,
     )
-    const found = reason ?? chosen(directory, wish, attempt)
+    const found = reason ?? chooseGateway(directory, criteria, attempt)
     if (typeof found !== 'string') return found
     const waitsFor = found
     if (waitsFor !== reported) onWaiting(waitsFor)
     reported = waitsFor
-    const isComingUp = reason === undefined && directory.gateways().length === 0
-    const doublings = isComingUp ? Math.max(0, looks - earlyLooks) : looks
-    await new Promise((resolve) => setTimeout(resolve, retryDelayMs(doublings, lookDelays)))
+    const isNetworkStarting = reason === undefined && directory.gateways().length === 0
+    const doublings = isNetworkStarting ? Math.max(0, polls - earlyPolls) : polls
+    await new Promise((resolve) => setTimeout(resolve, retryDelayMs(doublings, pollDelays)))
     signal?.throwIfAborted()
   }
 }
@@ -99,40 +99,40 @@ export async function awaitGateway(
  * Returns the gateway to use or, if none is available now, the reason for waiting.
  * @throws GatewayChoiceError
  */
-function chosen(
+function chooseGateway(
   directory: NetworkDirectory,
-  wish: GatewayWish,
+  criteria: GatewayCriteria,
   attempt: number,
 ): ListedGateway | string {
-  const { registered, mayMove = false, preferred, suggested, tried = [], tls } = wish
+  const { registered, mayMove = false, preferred, suggested, tried = [], tls } = criteria
   const usable = (key: string | undefined) => {
     const gateway = key === undefined ? undefined : directory.gateway(key)
     return tls && gateway?.tlsUrl === undefined ? undefined : gateway
   }
   const own = usable(registered)
-  if (registered !== undefined && !mayMove) return own ?? absence(directory, registered)
-  if (own !== undefined && attempt < ownAttempts) return own
+  if (registered !== undefined && !mayMove) return own ?? describeMissingGateway(directory, registered)
+  if (own !== undefined && attempt < ownGatewayAttempts) return own
   // An empty list means that the network is just starting.
   if (directory.gateways().length === 0) return 'nym-api lists no gateway at the moment'
   const isBest = preferred === bestGateway
   if (registered === undefined && preferred !== undefined && !isBest) {
-    return usable(preferred) ?? refuse(directory, preferred)
+    return usable(preferred) ?? throwUnusableGateway(directory, preferred)
   }
   const named = [preferred, suggested].filter(
     (key) => key !== registered && !tried.includes(key ?? ''),
   )
   const any = (offered: { readonly tls: boolean }) =>
-    anyReliable(directory, { ...offered, registered, tried })
+    pickReliableGateway(directory, { ...offered, registered, tried })
   const another = named.map(usable).find((one) => one !== undefined)
   const found = another ?? (isBest ? any({ tls: true }) : undefined) ?? any({ tls }) ?? own
   if (found !== undefined) return found
   // The identity has used a gateway before, so wait for that one to return.
-  if (registered !== undefined) return absence(directory, registered)
+  if (registered !== undefined) return describeMissingGateway(directory, registered)
   throw new GatewayChoiceError('no gateway in this network offers wss: connect without TLS')
 }
 
 /** Throws the GatewayChoiceError that explains why the preferred gateway cannot be used. */
-function refuse(directory: NetworkDirectory, preferred: string): never {
+function throwUnusableGateway(directory: NetworkDirectory, preferred: string): never {
   const isThere = directory.gateway(preferred) !== undefined
   throw new GatewayChoiceError(
     isThere
@@ -141,7 +141,7 @@ function refuse(directory: NetworkDirectory, preferred: string): never {
   )
 }
 
-function absence(directory: NetworkDirectory, gateway: string): string {
+function describeMissingGateway(directory: NetworkDirectory, gateway: string): string {
   if (directory.gateway(gateway) !== undefined) {
     return `the gateway ${gateway} does not offer wss at the moment, and this client takes nothing else`
   }
@@ -152,7 +152,7 @@ function absence(directory: NetworkDirectory, gateway: string): string {
 }
 
 /** Picks one of the reliable gateways at random, so that clients do not all gather at the best one. */
-function anyReliable(
+function pickReliableGateway(
   directory: NetworkDirectory,
   {
     tls,

@@ -10,7 +10,7 @@ import type { NetworkDirectory } from './network-directory.js'
  */
 export const outageMsMax = 30_000
 
-export interface OutageParts {
+export interface OutageDeps {
   readonly directory: Pick<NetworkDirectory, 'refresh'>
   readonly msMax?: number | undefined
   /** Called when the gateway has been unreachable for `msMax` although nym-api responds. */
@@ -22,23 +22,23 @@ export function watchOutage({
   directory,
   msMax = outageMsMax,
   onOver,
-}: OutageParts): (isUp: boolean) => void {
+}: OutageDeps): (isUp: boolean) => void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  const look = async () => {
-    const looking = timer
-    const isNetworkThere = await directory.refresh().then(
+  const check = async () => {
+    const timerAtStart = timer
+    const isApiReachable = await directory.refresh().then(
       () => true,
       () => false,
     )
     // The link came back while we were waiting for nym-api.
-    if (timer !== looking) return
+    if (timer !== timerAtStart) return
     // If nym-api is unreachable too, our own connection is at fault, and another gateway would not help.
-    if (isNetworkThere) onOver()
-    else timer = setTimeout(look, msMax)
+    if (isApiReachable) onOver()
+    else timer = setTimeout(check, msMax)
   }
   return (isUp) => {
     if (!isUp) {
-      timer ??= setTimeout(look, msMax)
+      timer ??= setTimeout(check, msMax)
       return
     }
     clearTimeout(timer)

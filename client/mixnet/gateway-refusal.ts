@@ -1,13 +1,13 @@
 /** Translates the error messages of gateways into explanations that tell the user what to do. */
 
-export interface Refusal {
+export interface GatewayRefusal {
   /** True if the gateway does not know our identity. Registering again with the same keys keeps the address. */
   readonly isForgotten: boolean
   /** A readable explanation, without a full stop. */
   readonly reason: string
 }
 
-const explained: readonly (readonly [pattern: RegExp, reason: string])[] = [
+const explanations: readonly (readonly [pattern: RegExp, reason: string])[] = [
   [
     /skewed/i,
     'the clock of this machine differs from that of the gateway by more than two minutes: correct it',
@@ -27,11 +27,11 @@ const explained: readonly (readonly [pattern: RegExp, reason: string])[] = [
  * Explains an error from the gateway.
  * @param message The message as the gateway sent it, before or after the login.
  */
-export function explainRefusal(message: string): Refusal {
+export function explainRefusal(message: string): GatewayRefusal {
   // The second pattern means that the gateway has a later registration, whose shared key we did not save.
   const isForgotten = /client is not registered|verify provided address ciphertext/i.test(message)
-  const known = explained.find(([pattern]) => pattern.test(message))?.[1]
-  const quoted = `the gateway says "${plain(message)}"`
+  const known = explanations.find(([pattern]) => pattern.test(message))?.[1]
+  const quoted = `the gateway says "${sanitise(message)}"`
   return { isForgotten, reason: known === undefined ? quoted : `${known} (${quoted})` }
 }
 
@@ -39,18 +39,18 @@ export function explainRefusal(message: string): Refusal {
  * Explains why the Nym client did not start.
  * @param message The client's error message, which may quote the gateway.
  */
-export function explainStart(message: string): Refusal {
+export function explainStartFailure(message: string): GatewayRefusal {
   const quoted = /gateway returned an error response: (.*)/is.exec(message)?.[1]
   if (quoted !== undefined) return explainRefusal(quoted)
   const isUnreachable = /network error|connection (was|is|has)|timed? ?out/i.test(message)
   const reason = isUnreachable
     ? 'the gateway cannot be reached'
-    : `the Nym client could not connect: ${plain(message)}`
+    : `the Nym client could not connect: ${sanitise(message)}`
   return { isForgotten: false, reason }
 }
 
 /** Reduces a message to one short line of printable ASCII, because it goes to logs and terminals. */
-function plain(message: string): string {
+function sanitise(message: string): string {
   const printable = message.replace(/[^\x20-\x7e]+/g, ' ').trim()
   return printable.length > 200 ? `${printable.slice(0, 200)}…` : printable
 }

@@ -14,7 +14,7 @@ const sealedSignatureBytes = 64 + 16
 const handshakeVersion = 3
 
 /** The client side of the registration handshake with a gateway. `greeting` is its first message. */
-export interface Registration {
+export interface GatewayHandshake {
   readonly greeting: string
   /**
    * Verifies the gateway's response. Returns our next message and the new shared key.
@@ -27,7 +27,7 @@ export interface Registration {
  * Starts a handshake that registers a client again at a gateway that has lost its database. It uses the client's
  * existing keys, so the address stays the same (docs/protocol/nym.md, "Registration").
  */
-export function createRegistration({ identitySeed, gateway }: GatewayKeys): Registration {
+export function createGatewayHandshake({ identitySeed, gateway }: GatewayKeys): GatewayHandshake {
   const identity = ed25519.getPublicKey(identitySeed)
   const { secretKey, publicKey: ours } = x25519.keygen()
   const salt = crypto.getRandomValues(new Uint8Array(saltBytes))

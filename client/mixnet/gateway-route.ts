@@ -4,18 +4,18 @@ import type { ListedGateway, NetworkDirectory } from './network-directory.js'
  * Returns the gateway URL to try next.
  * @param failures The number of failed connections since the last successful one.
  */
-export type GatewayRoute = (failures: number) => string
+export type GatewayUrlResolver = (failures: number) => string
 
 /**
  * Returns a function that gives a gateway's current URL. The gateway may have moved since the client stored its URL, so
  * a failed connection triggers a refresh from nym-api. The refresh runs in the background, because the gateway may just
  * as well be back at its old URL.
  */
-export function gatewayRoute(
+export function createGatewayUrlResolver(
   directory: NetworkDirectory,
   gateway: ListedGateway,
   { wish, attempt }: { readonly wish: { readonly tls: boolean }; readonly attempt: number },
-): GatewayRoute {
+): GatewayUrlResolver {
   return (failures) => {
     if (failures > 0) directory.refreshSoon()
     const { url, tlsUrl } = directory.gateway(gateway.identity) ?? gateway

@@ -1,7 +1,7 @@
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
-import { authenticationFrame, type GatewayKeys, openFrame } from './gateway-authentication.js'
+import { authenticationFrame, type GatewayKeys, decryptFrame } from './gateway-authentication.js'
 import { explainRefusal } from './gateway-refusal.js'
-import { createRegistration, type Registration } from './gateway-registration.js'
+import { createGatewayHandshake, type GatewayHandshake } from './gateway-registration.js'
 import {
   bandwidthLeft,
   type GatewayText,
@@ -63,7 +63,7 @@ type Listener = (event: unknown) => void
 /** The delay before the first reconnection, and the limit up to which it doubles. */
 const retryDelays = { firstMs: 100, longestMs: 15_000 }
 /** The time that a gateway has to accept our connection or to answer our login, before the attempt is abandoned. */
-const answerMsMax = 10_000
+const responseTimeoutMs = 10_000
 /**
  * The time without any frame after a sent packet after which the gateway counts as gone. A gateway answers every
  * packet.
@@ -71,7 +71,7 @@ const answerMsMax = 10_000
 const silenceMsMax = 30_000
 /** The remaining bandwidth, in bytes, below which we claim more. */
 const bandwidthMin = 1_000_000
-const claimText = JSON.stringify({ type: 'claimFreeTestnetBandwidth' })
+const claimBandwidthFrame = JSON.stringify({ type: 'claimFreeTestnetBandwidth' })
 
 /**
  * A replacement for the websocket of the Nym client, which itself never notices that its gateway is gone
@@ -100,18 +100,18 @@ export class GatewayWebSocket {
   #gatewayKey: Uint8Array | undefined
   /** True if the gateway no longer knows our identity, so that the next connection must register again. */
   #isForgotten = false
-  #registration: Registration | undefined
+  #handshake: GatewayHandshake | undefined
   /**
    * The unanswered text request to the gateway, from this socket or from the Nym client. It is resent on the next
    * connection.
    */
-  #question: { readonly text: string; readonly isByClient: boolean } | undefined
+  #pendingRequest: { readonly text: string; readonly isByClient: boolean } | undefined
   /** The number of failed connections since the last successful one. */
   #failures = 0
-  #reconnection: ReturnType<typeof setTimeout> | undefined
+  #timer: ReturnType<typeof setTimeout> | undefined
   /** The time at which the oldest unanswered packet was sent. */
   #unansweredSinceMs: number | undefined
-  #silence: ReturnType<typeof setInterval> | undefined
+  #silenceTimer: ReturnType<typeof setInterval> | undefined
 
   constructor(url: string, hooks: GatewayHooks) {
     this.url = url
@@ -166,35 +166,35 @@ export class GatewayWebSocket {
   close(): void {
     if (this.readyState >= 2) return
     this.readyState = 2
-    clearTimeout(this.#reconnection)
-    clearInterval(this.#silence)
+    clearTimeout(this.#timer)
+    clearInterval(this.#silenceTimer)
     this.#socket.close()
   }
 
   #sendText(text: string): void {
     if (!this.#isLoggedIn) {
-      this.#noticeLogin(text)
-      this.#expectAnswer(this.#socket)
+      this.#recordLogin(text)
+      this.#startResponseTimeout(this.#socket)
       this.#socket.send(text)
       return
     }
-    this.#ask(text, true)
+    this.#sendRequest(text, true)
   }
 
-  #ask(text: string, isByClient: boolean): void {
-    this.#question = { text, isByClient }
+  #sendRequest(text: string, isByClient: boolean): void {
+    this.#pendingRequest = { text, isByClient }
     if (this.#isUp) this.#socket.send(text)
   }
 
   #claimIfLow(bytesLeft: number): void {
-    if (bytesLeft < bandwidthMin && this.#question === undefined) this.#ask(claimText, false)
+    if (bytesLeft < bandwidthMin && this.#pendingRequest === undefined) this.#sendRequest(claimBandwidthFrame, false)
   }
 
   #open(): PlainSocket {
     const socket = this.#hooks.openSocket(this.#hooks.gatewayUrl(this.#failures))
     this.#socket = socket
     socket.binaryType = 'arraybuffer'
-    this.#expectAnswer(socket)
+    this.#startResponseTimeout(socket)
     // At start-up, the Nym client would wait for ever for a failed connection unless it gets an error event.
     socket.onerror = () => {
       if (this.#socket === socket && !this.#isLoggedIn) this.#emit('error', { type: 'error' })
@@ -202,7 +202,7 @@ export class GatewayWebSocket {
     socket.onopen = () => {
       if (this.#isLoggedIn) void this.#logInAgain(socket)
       else {
-        clearTimeout(this.#reconnection)
+        clearTimeout(this.#timer)
         this.readyState = 1
         this.#emit('open', { type: 'open' })
       }
@@ -211,12 +211,12 @@ export class GatewayWebSocket {
       if (this.#socket === socket) this.#receive(event.data)
     }
     socket.onclose = (event: { code?: number; reason?: string }) => {
-      if (this.#socket === socket) this.#closed(event)
+      if (this.#socket === socket) this.#handleClose(event)
     }
     return socket
   }
 
-  #noticeLogin(text: string): void {
+  #recordLogin(text: string): void {
     const request = parseGatewayText(text)
     if (request?.type !== 'authenticateV2') return
     this.#protocolVersion = Number(request.protocolVersion ?? 4)
@@ -226,7 +226,7 @@ export class GatewayWebSocket {
   #receive(data: string | ArrayBuffer): void {
     this.#unansweredSinceMs = undefined
     this.#hooks.onReceived(typeof data === 'string' ? data.length : data.byteLength)
-    if (typeof data !== 'string') this.#receivePush(data)
+    if (typeof data !== 'string') this.#receiveBinary(data)
     else if (!this.#isLoggedIn) this.#receiveAtStart(data)
     else if (this.#isUp) this.#receiveText(data)
     else this.#receiveAnswerToLogin(data)
@@ -234,18 +234,18 @@ export class GatewayWebSocket {
 
   /** Handles a text frame before the first login. The Nym client receives all of these. */
   #receiveAtStart(data: string): void {
-    clearTimeout(this.#reconnection)
+    clearTimeout(this.#timer)
     const text = parseGatewayText(data)
     if (text?.type === 'error') this.#hooks.onRefusal(explainRefusal(String(text.message)).reason)
-    if (text?.type === 'authenticate' && text.status === true) void this.#loggedIn()
+    if (text?.type === 'authenticate' && text.status === true) void this.#handleFirstLogin()
     this.#emit('message', { type: 'message', data })
   }
 
-  async #loggedIn(): Promise<void> {
+  async #handleFirstLogin(): Promise<void> {
     this.#isLoggedIn = true
     this.#isUp = true
     this.#socket.watch?.()
-    this.#silence = setInterval(() => this.#checkSilence(), silenceMsMax / 2)
+    this.#silenceTimer = setInterval(() => this.#checkSilence(), silenceMsMax / 2)
     try {
       this.#gatewayKey = (await this.#hooks.loadKeys()).gatewayKey
     } catch {
@@ -257,14 +257,14 @@ export class GatewayWebSocket {
     const text = parseGatewayText(data)
     const bytesLeft = bandwidthLeft(text)
     if (bytesLeft !== undefined) this.#claimIfLow(bytesLeft)
-    const question = this.#question
-    if (bytesLeft !== undefined || question === undefined) return
-    this.#question = undefined
+    const request = this.#pendingRequest
+    if (bytesLeft !== undefined || request === undefined) return
+    this.#pendingRequest = undefined
     const answer =
       text?.type === 'bandwidth'
         ? JSON.stringify({ ...text, available_total: unlimitedBandwidth })
         : data
-    if (question.isByClient) this.#emit('message', { type: 'message', data: answer })
+    if (request.isByClient) this.#emit('message', { type: 'message', data: answer })
     if (text?.type === 'error') {
       this.#hooks.onUseless(explainRefusal(String(text.message)).reason)
     }
@@ -274,22 +274,22 @@ export class GatewayWebSocket {
    * Handles a binary frame. One that does not decrypt would stop the Nym client's listener, so we drop the connection
    * instead.
    */
-  #receivePush(data: ArrayBuffer): void {
+  #receiveBinary(data: ArrayBuffer): void {
     const frame = new Uint8Array(data)
-    const plaintext = this.#gatewayKey && openFrame(frame, this.#gatewayKey)
-    if (this.#gatewayKey !== undefined && plaintext === undefined) this.#lost(this.#socket)
+    const plaintext = this.#gatewayKey && decryptFrame(frame, this.#gatewayKey)
+    if (this.#gatewayKey !== undefined && plaintext === undefined) this.#abandon(this.#socket)
     else this.#hooks.onPush(frame, plaintext)
   }
 
   async #logInAgain(socket: PlainSocket): Promise<void> {
-    this.#expectAnswer(socket)
+    this.#startResponseTimeout(socket)
     try {
       const keys = await this.#hooks.loadKeys()
-      if (!this.#isForgotten) await this.#nextLoginSecond()
+      if (!this.#isForgotten) await this.#waitForNextLoginSecond()
       if (this.#socket !== socket || socket.readyState !== 1) return
       if (this.#isForgotten) {
-        this.#registration = createRegistration(keys)
-        socket.send(this.#registration.greeting)
+        this.#handshake = createGatewayHandshake(keys)
+        socket.send(this.#handshake.greeting)
         return
       }
       this.#gatewayKey = keys.gatewayKey
@@ -297,7 +297,7 @@ export class GatewayWebSocket {
       const nonce = crypto.getRandomValues(new Uint8Array(12))
       socket.send(authenticationFrame(keys, this.#protocolVersion, this.#loginSecond, nonce))
     } catch {
-      this.#lost(socket)
+      this.#abandon(socket)
     }
   }
 
@@ -305,19 +305,19 @@ export class GatewayWebSocket {
    * Starts the timeout for the gateway's response. On expiry we do not wait for the socket to close, since an
    * unresponsive gateway would delay that by another 30 s.
    */
-  #expectAnswer(socket: PlainSocket): void {
-    clearTimeout(this.#reconnection)
-    this.#reconnection = setTimeout(() => {
-      if (this.#isLoggedIn) this.#lost(socket)
+  #startResponseTimeout(socket: PlainSocket): void {
+    clearTimeout(this.#timer)
+    this.#timer = setTimeout(() => {
+      if (this.#isLoggedIn) this.#abandon(socket)
       else this.#hooks.onSilence()
-    }, answerMsMax)
+    }, responseTimeoutMs)
   }
 
   /**
    * Waits until the second of the last login is over, because the gateway refuses two logins with the same timestamp.
    * Does not wait if the clock was set back, since that would not help.
    */
-  async #nextLoginSecond(): Promise<void> {
+  async #waitForNextLoginSecond(): Promise<void> {
     const waitMs = (this.#loginSecond + 1) * 1_000 - Date.now()
     if (waitMs > 0 && waitMs <= 1_000) await new Promise((resolve) => setTimeout(resolve, waitMs))
   }
@@ -325,51 +325,51 @@ export class GatewayWebSocket {
   #receiveAnswerToLogin(data: string): void {
     const text = parseGatewayText(data)
     if (text?.type === 'authenticate' && text.status === true) {
-      this.#linkUp(text.bandwidth_remaining)
+      this.#handleLinkUp(text.bandwidth_remaining)
     } else if (text?.type === 'register' && text.status === true) {
-      void this.#registered()
+      void this.#handleRegistered()
     } else if (text?.type === 'handshakePayload') {
-      this.#followRegistration(text)
+      this.#continueHandshake(text)
     } else if (text?.type === 'error' || text?.type === 'handshakeError') {
       const { isForgotten, reason } = explainRefusal(String(text.message))
       this.#isForgotten ||= isForgotten
       this.#hooks.onLink({ isUp: false, reason })
       // Drop the connection now, because the gateway would send the same error a second time.
-      this.#lost(this.#socket)
+      this.#abandon(this.#socket)
     }
   }
 
-  #followRegistration(text: GatewayText): void {
-    const registration = this.#registration
+  #continueHandshake(text: GatewayText): void {
+    const handshake = this.#handshake
     // The gateway's second handshake message only confirms success.
-    if (registration === undefined) return
-    this.#registration = undefined
+    if (handshake === undefined) return
+    this.#handshake = undefined
     try {
-      const { text: proof, gatewayKey } = registration.follow(text)
+      const { text: proof, gatewayKey } = handshake.follow(text)
       // Queued messages arrive encrypted with the new key before the gateway confirms the registration.
       this.#gatewayKey = gatewayKey
       this.#socket.send(proof)
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error)
       this.#hooks.onLink({ isUp: false, reason })
-      this.#lost(this.#socket)
+      this.#abandon(this.#socket)
     }
   }
 
-  async #registered(): Promise<void> {
+  async #handleRegistered(): Promise<void> {
     this.#isForgotten = false
     const [socket, key] = [this.#socket, this.#gatewayKey]
     // If saving fails, the key is unknown after a restart, and the client simply registers again.
     if (key !== undefined) await this.#hooks.saveGatewayKey(key).catch(() => {})
-    if (this.#socket === socket && socket.readyState === 1) this.#linkUp(0)
+    if (this.#socket === socket && socket.readyState === 1) this.#handleLinkUp(0)
   }
 
-  #linkUp(bandwidth: unknown): void {
-    clearTimeout(this.#reconnection)
+  #handleLinkUp(bandwidth: unknown): void {
+    clearTimeout(this.#timer)
     this.#isUp = true
     this.#failures = 0
     this.#socket.watch?.()
-    if (this.#question !== undefined) this.#socket.send(this.#question.text)
+    if (this.#pendingRequest !== undefined) this.#socket.send(this.#pendingRequest.text)
     this.#claimIfLow(Number(bandwidth))
     this.#hooks.onLink({ isUp: true })
   }
@@ -381,23 +381,23 @@ export class GatewayWebSocket {
   #checkSilence(): void {
     const since = this.#unansweredSinceMs
     if (this.#isUp && since !== undefined && performance.now() - since > silenceMsMax) {
-      this.#lost(this.#socket)
+      this.#abandon(this.#socket)
     }
   }
 
-  #lost(socket: PlainSocket): void {
+  #abandon(socket: PlainSocket): void {
     if (this.#socket !== socket) return
-    this.#closed({})
+    this.#handleClose({})
     socket.onclose = null
     socket.onmessage = null
     socket.close()
   }
 
-  #closed(event: { code?: number; reason?: string }): void {
-    clearTimeout(this.#reconnection)
+  #handleClose(event: { code?: number; reason?: string }): void {
+    clearTimeout(this.#timer)
     if (this.readyState >= 2 || !this.#isLoggedIn) {
       this.readyState = 3
-      clearInterval(this.#silence)
+      clearInterval(this.#silenceTimer)
       const { code = 1006, reason = '' } = event
       this.#emit('close', { type: 'close', code, reason, wasClean: code === 1000 || code === 1005 })
       return
@@ -408,7 +408,7 @@ export class GatewayWebSocket {
     this.#unansweredSinceMs = undefined
     const delayMs = retryDelayMs(this.#failures, retryDelays)
     const jitter = 0.5 + Math.random() / 2
-    this.#reconnection = setTimeout(() => this.#open(), delayMs * jitter)
+    this.#timer = setTimeout(() => this.#open(), delayMs * jitter)
   }
 
   /**

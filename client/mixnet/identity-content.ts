@@ -1,5 +1,5 @@
 import { base58 } from '@scure/base'
-import { corruptIdentity } from './checks.js'
+import { corruptIdentityError } from './checks.js'
 
 /** The content of an IndexedDB object store without a key path, as pairs of key and value. */
 export interface StoreContent {
@@ -15,7 +15,7 @@ export interface DatabaseContent {
 }
 
 /** The keys from the database that are needed to log in again or to restart. */
-export interface IdentityFacts {
+export interface IdentityKeys {
   /** The client's secret Ed25519 seed, 32 bytes. */
   readonly identitySeed: Uint8Array
   /** The gateway's Ed25519 key in base58. */
@@ -40,9 +40,9 @@ export function encodeIdentity(content: DatabaseContent): Uint8Array {
 export function decodeIdentity(identity: Uint8Array): DatabaseContent {
   const parsed = parseJson(new TextDecoder().decode(identity))
   if (!isDatabaseContent(parsed)) {
-    throw corruptIdentity('it is not a client database')
+    throw corruptIdentityError('it is not a client database')
   }
-  identityFacts(parsed)
+  identityKeysOf(parsed)
   return parsed
 }
 
@@ -51,14 +51,14 @@ export const registrationStores = ['active_gateway', 'gateway_registrations']
 
 /** Returns a copy of the identity with a new key shared with its gateway. */
 export function withGatewayKey(content: DatabaseContent, key: Uint8Array): DatabaseContent {
-  const { gateway } = identityFacts(content)
+  const { gateway } = identityKeysOf(content)
   const stores = content.stores.map(({ name, rows }) => {
     if (name !== 'gateway_registrations') return { name, rows }
     const renewed = rows.map(([id, registration]) => {
-      const isIt = id === gateway && isRecord(registration)
+      const isActiveGateway = id === gateway && isRecord(registration)
       return [
         id,
-        isIt ? { ...registration, derived_aes256_gcm_siv_key: [...key] } : registration,
+        isActiveGateway ? { ...registration, derived_aes256_gcm_siv_key: [...key] } : registration,
       ] as const
     })
     return { name, rows: renewed }
@@ -69,7 +69,7 @@ export function withGatewayKey(content: DatabaseContent, key: Uint8Array): Datab
 /** Returns the key of the gateway at which the identity is registered, if any. */
 export function registeredGateway(content: DatabaseContent | undefined): string | undefined {
   const active = content?.stores.find(({ name }) => name === 'active_gateway')
-  return content && active?.rows.length ? identityFacts(content).gateway : undefined
+  return content && active?.rows.length ? identityKeysOf(content).gateway : undefined
 }
 
 /** Returns the secret X25519 key to which others encrypt their messages. @throws CarrierError `identity` */
@@ -94,12 +94,12 @@ function parseJson(text: string): unknown {
  * Extracts the keys for the gateway login from the database content.
  * @throws CarrierError `identity` if a key is missing or has the wrong length
  */
-export function identityFacts(content: DatabaseContent): IdentityFacts {
+export function identityKeysOf(content: DatabaseContent): IdentityKeys {
   const pair = lookUp(content, 'keys', 'ed25519_identity_keypair')
   const active = lookUp(content, 'active_gateway', 'active_gateway')
   const gateway = active.active_gateway_id_bs58
   if (typeof gateway !== 'string' || !isKeyText(gateway))
-    throw corruptIdentity('it names no gateway')
+    throw corruptIdentityError('it names no gateway')
   const registration = lookUp(content, 'gateway_registrations', gateway)
   return {
     identitySeed: keyBytes(pair.private_key, 'identity key'),
@@ -111,13 +111,13 @@ export function identityFacts(content: DatabaseContent): IdentityFacts {
 function lookUp(content: DatabaseContent, store: string, key: string): Record<string, unknown> {
   const rows = content.stores.find(({ name }) => name === store)?.rows
   const value = rows?.find(([rowKey]) => rowKey === key)?.[1]
-  if (!isRecord(value)) throw corruptIdentity(`${store}/${key} is missing`)
+  if (!isRecord(value)) throw corruptIdentityError(`${store}/${key} is missing`)
   return value
 }
 
 function keyBytes(value: unknown, what: string): Uint8Array {
   const bytes = value instanceof Uint8Array ? value : Uint8Array.from(isNumbers(value) ? value : [])
-  if (bytes.length !== 32) throw corruptIdentity(`its ${what} does not have 32 bytes`)
+  if (bytes.length !== 32) throw corruptIdentityError(`its ${what} does not have 32 bytes`)
   return bytes
 }
 

@@ -7,14 +7,14 @@ export async function readDatabase(
 ): Promise<DatabaseContent | undefined> {
   const known = (await factory.databases()).find((info) => info.name === name)
   if (known === undefined) return undefined
-  const database = await settled(factory.open(name))
+  const database = await awaitRequest(factory.open(name))
   try {
     const stores: StoreContent[] = []
     for (const storeName of database.objectStoreNames) {
       const store = database.transaction(storeName).objectStore(storeName)
       const [keys, values] = await Promise.all([
-        settled(store.getAllKeys()),
-        settled<unknown[]>(store.getAll()),
+        awaitRequest(store.getAllKeys()),
+        awaitRequest<unknown[]>(store.getAll()),
       ])
       stores.push({
         name: storeName,
@@ -36,18 +36,18 @@ export async function writeDatabase(factory: IDBFactory, content: DatabaseConten
       for (const [key, value] of rows) store.put(value, key)
     }
   }
-  const database = await settled(request)
+  const database = await awaitRequest(request)
   database.close()
 }
 
 /** Writes all rows of this content into an existing database that has the same object stores. */
 export async function putRows(factory: IDBFactory, content: DatabaseContent): Promise<void> {
-  const database = await settled(factory.open(content.name))
+  const database = await awaitRequest(factory.open(content.name))
   try {
     const names = content.stores.map(({ name }) => name)
     const transaction = database.transaction(names, 'readwrite')
     const writing = content.stores.flatMap(({ name, rows }) =>
-      rows.map(([key, value]) => settled(transaction.objectStore(name).put(value, key))),
+      rows.map(([key, value]) => awaitRequest(transaction.objectStore(name).put(value, key))),
     )
     await Promise.all(writing)
   } finally {
@@ -57,11 +57,11 @@ export async function putRows(factory: IDBFactory, content: DatabaseContent): Pr
 
 /** Deletes the gateway registration from a client's database. The next client keeps the keys, and registers again. */
 export async function forgetRegistration(factory: IDBFactory, name: string): Promise<void> {
-  const database = await settled(factory.open(name))
+  const database = await awaitRequest(factory.open(name))
   try {
     const transaction = database.transaction(registrationStores, 'readwrite')
     await Promise.all(
-      registrationStores.map((one) => settled(transaction.objectStore(one).clear())),
+      registrationStores.map((one) => awaitRequest(transaction.objectStore(one).clear())),
     )
   } finally {
     database.close()
@@ -70,10 +70,10 @@ export async function forgetRegistration(factory: IDBFactory, name: string): Pro
 
 /** Deletes a database if it exists. Waits until all connections to it are closed. */
 export async function removeDatabase(factory: IDBFactory, name: string): Promise<void> {
-  await settled(factory.deleteDatabase(name))
+  await awaitRequest(factory.deleteDatabase(name))
 }
 
-function settled<T>(request: IDBRequest<T>): Promise<T> {
+function awaitRequest<T>(request: IDBRequest<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result)
     request.onerror = () => reject(request.error)

@@ -1,17 +1,17 @@
 import { formatAddress, senderTagFromBytes } from './address.js'
 import {
-  type Answerer,
+  type ServerTransport,
   CarrierError,
-  type CarrierEvents,
-  type CarrierState,
-  type CarrierTraffic,
+  type TransportEvents,
+  type TransportState,
+  type TransportTraffic,
   type IdentityStore,
   type SenderTag,
 } from './carrier.js'
-import { checkSend, checkSize, closedError, unknownTag } from './checks.js'
+import { checkSend, checkSize, closedError, unknownTagError } from './checks.js'
 import { KnownTags } from './known-tags.js'
 import { Outbox } from './outbox.js'
-import { type RandomBytes, seededRandom } from './seeded-random.js'
+import { type SeededRandom, seededRandom } from './seeded-random.js'
 import { messageBytesMaxDefault, replySurbsMax, waitMsMaxDefault } from './settings.js'
 
 export interface MemoryNetworkOptions {
@@ -52,7 +52,7 @@ export interface MemoryNetwork {
    * Opens a transport on this network. The identity store keeps its address across restarts.
    * @param pace Limits the transport's speed. Without it, messages are accepted immediately.
    */
-  open(events: CarrierEvents, identityStore?: IdentityStore, pace?: MemoryPace): Promise<Answerer>
+  open(events: TransportEvents, identityStore?: IdentityStore, pace?: MemoryPace): Promise<ServerTransport>
   /**
    * Makes the network unreachable for all transports. Messages that are already in flight are delivered after
    * `restore`.
@@ -74,7 +74,7 @@ const inboxMessagesMax = 10_000
 
 /** The gateway's state for one address, which outlives the transport. */
 interface Mailbox {
-  carrier: MemoryCarrier | undefined
+  carrier: MemoryTransport | undefined
   readonly inbox: Delivery[]
 }
 
@@ -96,12 +96,12 @@ export function createMemoryNetwork(options: MemoryNetworkOptions = {}): MemoryN
 
 class Network implements MemoryNetwork {
   readonly options: MemoryNetworkOptions
-  readonly random: RandomBytes
+  readonly random: SeededRandom
   readonly counts = { delivered: 0, lost: 0, repeated: 0 }
   reachable = true
   readonly #mailboxes = new Map<string, Mailbox>()
-  #onTheWay: Delivery[] = []
-  #held: Delivery[] = []
+  #inFlight: Delivery[] = []
+  #delayed: Delivery[] = []
   #scheduled = false
   #lives = 0
 
@@ -111,10 +111,10 @@ class Network implements MemoryNetwork {
   }
 
   async open(
-    events: CarrierEvents,
+    events: TransportEvents,
     identityStore?: IdentityStore,
     pace?: MemoryPace,
-  ): Promise<Answerer> {
+  ): Promise<ServerTransport> {
     const stored = await identityStore?.load()
     const address = stored === undefined ? this.#newAddress() : new TextDecoder().decode(stored)
     if (stored !== undefined) this.#checkStored(address)
@@ -127,7 +127,7 @@ class Network implements MemoryNetwork {
         'the network serves another connection under this address',
       )
     }
-    const carrier = new MemoryCarrier(this, address, events, pace)
+    const carrier = new MemoryTransport(this, address, events, pace)
     mailbox.carrier = carrier
     for (const delivery of mailbox.inbox.splice(0)) this.dispatch(delivery)
     carrier.start()
@@ -149,12 +149,12 @@ class Network implements MemoryNetwork {
     return this.#lives
   }
 
-  closed(address: string, carrier: MemoryCarrier): void {
+  closed(address: string, carrier: MemoryTransport): void {
     const mailbox = this.#mailboxes.get(address)
     if (mailbox?.carrier === carrier) mailbox.carrier = undefined
   }
 
-  carrierAt(address: string): MemoryCarrier | undefined {
+  carrierAt(address: string): MemoryTransport | undefined {
     return this.#mailboxes.get(address)?.carrier
   }
 
@@ -168,7 +168,7 @@ class Network implements MemoryNetwork {
     const copies = this.random.chance(duplication) ? 2 : 1
     this.counts.repeated += copies - 1
     for (let copy = 0; copy < copies; copy++) {
-      const queue = this.random.chance(reordering) ? this.#held : this.#onTheWay
+      const queue = this.random.chance(reordering) ? this.#delayed : this.#inFlight
       queue.push(delivery)
     }
     this.#schedule()
@@ -184,10 +184,10 @@ class Network implements MemoryNetwork {
   /** Runs one round of deliveries. Messages that were delayed for reordering arrive in the next round, shuffled. */
   #deliverAll(): void {
     this.#scheduled = false
-    const due = this.#onTheWay
-    this.#onTheWay = this.random.shuffled(this.#held)
-    this.#held = []
-    if (this.#onTheWay.length > 0) this.#schedule()
+    const due = this.#inFlight
+    this.#inFlight = this.random.shuffled(this.#delayed)
+    this.#delayed = []
+    if (this.#inFlight.length > 0) this.#schedule()
     for (const delivery of due) this.#deliver(delivery)
   }
 
@@ -242,19 +242,19 @@ interface ReplyRoute {
   readonly waiting: Uint8Array[]
 }
 
-class MemoryCarrier implements Answerer {
+class MemoryTransport implements ServerTransport {
   readonly address: string
-  readonly traffic = { sentBytes: 0, receivedBytes: 0 } satisfies CarrierTraffic
+  readonly traffic = { sentBytes: 0, receivedBytes: 0 } satisfies TransportTraffic
   readonly #network: Network
-  readonly #events: CarrierEvents
+  readonly #events: TransportEvents
   readonly #tags = new KnownTags()
   readonly #routes = new Map<string, ReplyRoute>()
   readonly #tagByRecipient = new Map<string, SenderTag>()
   readonly #outbox: Outbox<Job>
   #life: number
-  #state: CarrierState = 'connecting'
+  #state: TransportState = 'connecting'
 
-  constructor(network: Network, address: string, events: CarrierEvents, pace?: MemoryPace) {
+  constructor(network: Network, address: string, events: TransportEvents, pace?: MemoryPace) {
     this.address = address
     this.#life = network.newLife()
     this.#network = network
@@ -274,7 +274,7 @@ class MemoryCarrier implements Answerer {
     return this.#life
   }
 
-  get state(): CarrierState {
+  get state(): TransportState {
     return this.#state
   }
 
@@ -306,7 +306,7 @@ class MemoryCarrier implements Answerer {
 
   async reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
     checkSize(bytes, this.#messageBytesMax)
-    if (this.#state !== 'closed' && !this.#tags.has(senderTag)) throw unknownTag()
+    if (this.#state !== 'closed' && !this.#tags.has(senderTag)) throw unknownTagError()
     await this.#outbox.submit({ kind: 'reply', senderTag, bytes })
   }
 
@@ -322,7 +322,7 @@ class MemoryCarrier implements Answerer {
     this.#tags.clear()
     this.#routes.clear()
     this.#tagByRecipient.clear()
-    this.#outbox.refuseWaiting(({ kind }) => kind === 'reply', unknownTag())
+    this.#outbox.refuseWaiting(({ kind }) => kind === 'reply', unknownTagError())
     setTimeout(() => this.follow(), 0)
   }
 
@@ -349,7 +349,7 @@ class MemoryCarrier implements Answerer {
     const route = this.#routes.get(senderTag) ?? { to, life, surbs: 0, waiting: [] }
     this.#routes.set(senderTag, route)
     route.surbs = Math.min(replySurbsMax, route.surbs + surbs)
-    for (const bytes of route.waiting.splice(0)) this.#answer(route, bytes)
+    for (const bytes of route.waiting.splice(0)) this.#sendReply(route, bytes)
   }
 
   get #messageBytesMax(): number {
@@ -361,7 +361,7 @@ class MemoryCarrier implements Answerer {
     this.traffic.sentBytes += bytes.length
     if (job.kind === 'reply') {
       const route = this.#routes.get(job.senderTag)
-      if (route !== undefined) this.#answer(route, bytes)
+      if (route !== undefined) this.#sendReply(route, bytes)
       return
     }
     if (job.replySurbs === 0) {
@@ -369,12 +369,12 @@ class MemoryCarrier implements Answerer {
       return
     }
     const senderTag = this.#tagFor(job.address)
-    const answerer = this.#network.carrierAt(job.address)
-    answerer?.creditSurbs(senderTag, this.address, this.#life, job.replySurbs)
+    const recipient = this.#network.carrierAt(job.address)
+    recipient?.creditSurbs(senderTag, this.address, this.#life, job.replySurbs)
     this.#network.dispatch({ to: job.address, bytes, senderTag })
   }
 
-  #answer(route: ReplyRoute, bytes: Uint8Array): void {
+  #sendReply(route: ReplyRoute, bytes: Uint8Array): void {
     const needed = Math.max(1, Math.ceil(bytes.length / surbBytes))
     const replenishes = this.#network.options.replenishSurbs !== false
     if (route.surbs < needed && !replenishes) {
@@ -393,7 +393,7 @@ class MemoryCarrier implements Answerer {
     return tag
   }
 
-  #setState(state: CarrierState, reason?: string): void {
+  #setState(state: TransportState, reason?: string): void {
     if (this.#state === state) return
     this.#state = state
     this.#events.onState?.(state, reason)

@@ -2,9 +2,9 @@
  * Downloads the network's topology from the first nym-api that responds. It does so on a timer, once for all Nym
  * clients of a stream: a download for each new client would reveal to nym-api when we send to a contact.
  */
-import { fetchReason } from './fetch-reason.js'
+import { describeFetchError } from './fetch-reason.js'
 
-export interface NetworkDirectoryParts {
+export interface NetworkDirectoryDeps {
   /** The base URLs of nym-api, tried in this order. */
   readonly apiUrls: readonly string[]
   readonly fetch: typeof globalThis.fetch
@@ -86,7 +86,7 @@ const downloadsPerEpoch = { node: 12, user: 4 }
 const checkMsMax = 30_000
 const downloadMsMin = 500
 /** The age above which `refreshSoon` downloads the documents again. */
-const askedAgainMs = 1_000
+const refreshSoonAgeMs = 1_000
 
 /** No nym-api URL returned usable documents. The message lists the failure of each URL. */
 export class DirectoryError extends Error {
@@ -94,17 +94,17 @@ export class DirectoryError extends Error {
 }
 
 export class NetworkDirectory {
-  readonly #parts: NetworkDirectoryParts
+  readonly #deps: NetworkDirectoryDeps
   /** The keys of the gateways in the newest download. */
   #listed: ReadonlySet<string> = new Set()
-  #known: Documents | undefined
-  #knownAtMs = Number.NEGATIVE_INFINITY
+  #documents: Documents | undefined
+  #downloadedAtMs = Number.NEGATIVE_INFINITY
   #loading: Promise<Documents> | undefined
   #receivedBytes = 0
   #periodMs = Number.POSITIVE_INFINITY
 
-  constructor(parts: NetworkDirectoryParts) {
-    this.#parts = parts
+  constructor(deps: NetworkDirectoryDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -135,7 +135,7 @@ export class NetworkDirectory {
 
   /** Starts a download in the background, unless one has just finished. */
   refreshSoon(): void {
-    if (this.#ageMs > askedAgainMs) this.#load().catch(() => {})
+    if (this.#ageMs > refreshSoonAgeMs) this.#load().catch(() => {})
   }
 
   /** Returns a gateway as it was last listed. Undefined if it is unknown, or before the first download. */
@@ -144,7 +144,7 @@ export class NetworkDirectory {
   }
 
   gateways(): readonly ListedGateway[] {
-    return (this.#known?.gateways.nodes.data ?? []).flatMap((node) => listedGateway(node) ?? [])
+    return (this.#documents?.gateways.nodes.data ?? []).flatMap((node) => listedGateway(node) ?? [])
   }
 
   /**
@@ -156,7 +156,7 @@ export class NetworkDirectory {
   }
 
   get rotations(): KeyRotations | undefined {
-    return this.#known && keyRotations(this.#known.rotation)
+    return this.#documents && keyRotations(this.#documents.rotation)
   }
 
   /**
@@ -166,7 +166,7 @@ export class NetworkDirectory {
   readonly fetch = async (input: RequestInfo | URL, init?: RequestInit): Promise<Response> => {
     const url = input instanceof Request ? input.url : String(input)
     const name = documentNames.find((one) => new URL(url).pathname.endsWith(`/${paths[one]}`))
-    if (name === undefined) return this.#parts.fetch(input, init)
+    if (name === undefined) return this.#deps.fetch(input, init)
     const documents = await this.#current()
     const response = new Response(JSON.stringify(documents[name]), {
       headers: { 'content-type': 'application/json' },
@@ -180,56 +180,56 @@ export class NetworkDirectory {
    * @throws DirectoryError if no download has ever succeeded
    */
   async #current(): Promise<Documents> {
-    const known = this.#known
+    const known = this.#documents
     if (known === undefined) return this.#load()
     return this.#ageMs < 2 * this.#periodMs ? known : this.#load().catch(() => known)
   }
 
   /** The age of the documents by the wall clock, which keeps running while the machine sleeps. */
   get #ageMs(): number {
-    return Math.abs(Date.now() - this.#knownAtMs)
+    return Math.abs(Date.now() - this.#downloadedAtMs)
   }
 
   #load(): Promise<Documents> {
-    this.#loading ??= this.#ask().finally(() => {
+    this.#loading ??= this.#download().finally(() => {
       this.#loading = undefined
     })
     return this.#loading
   }
 
-  async #ask(): Promise<Documents> {
+  async #download(): Promise<Documents> {
     const problems: string[] = []
-    for (const apiUrl of this.#parts.apiUrls) {
+    for (const apiUrl of this.#deps.apiUrls) {
       try {
-        const documents = await this.#askOne(apiUrl)
+        const documents = await this.#downloadFrom(apiUrl)
         this.#listed = new Set(
           documents.gateways.nodes.data.map((node) => node.ed25519_identity_pubkey),
         )
-        this.#known = withAbsentGateways(documents, this.#known)
-        this.#knownAtMs = Date.now()
-        this.#parts.onRefreshed?.(this)
-        return this.#known
+        this.#documents = withAbsentGateways(documents, this.#documents)
+        this.#downloadedAtMs = Date.now()
+        this.#deps.onRefreshed?.(this)
+        return this.#documents
       } catch (error) {
-        problems.push(`${apiUrl}: ${fetchReason(error)}`)
+        problems.push(`${apiUrl}: ${describeFetchError(error)}`)
       }
     }
     throw new DirectoryError(`nym-api does not answer (${problems.join('; ')})`)
   }
 
-  async #askOne(apiUrl: string): Promise<Documents> {
-    const signal = AbortSignal.timeout(this.#parts.answerMsMax ?? answerMsMaxDefault)
+  async #downloadFrom(apiUrl: string): Promise<Documents> {
+    const signal = AbortSignal.timeout(this.#deps.answerMsMax ?? answerMsMaxDefault)
     const base = apiUrl.replace(/\/*$/, '/')
     const entries = await Promise.all(
       documentNames.map(async (name) => {
         // Bypass the caches of browsers and proxies, which could return an outdated list of gateways.
-        const asked = { signal, cache: 'no-store' } as const
-        const response = await this.#parts.fetch(`${base}${paths[name]}`, asked)
+        const requestOptions = { signal, cache: 'no-store' } as const
+        const response = await this.#deps.fetch(`${base}${paths[name]}`, requestOptions)
         if (!response.ok) {
-          throw new Error(`${paths[name]} gives status ${response.status}${adviceFor(base)}`)
+          throw new Error(`${paths[name]} gives status ${response.status}${urlHint(base)}`)
         }
         const text = await response.text()
         this.#receivedBytes += Number(response.headers.get('content-length')) || text.length
-        return [name, jsonOf(text, base)] as const
+        return [name, parseJsonResponse(text, base)] as const
       }),
     )
     const documents = Object.fromEntries(entries) as unknown as Documents
@@ -295,15 +295,15 @@ function keyRotations(rotation: Documents['rotation']): KeyRotations {
 }
 
 /** Parses a response as JSON. A web site that is not a nym-api may answer every path with an HTML page. */
-function jsonOf(text: string, base: string): unknown {
+function parseJsonResponse(text: string, base: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    throw new Error(`its answer is not that of a nym-api${adviceFor(base)}`)
+    throw new Error(`its answer is not that of a nym-api${urlHint(base)}`)
   }
 }
 
 /** Returns a hint for the most common mistake in a base URL: the missing `/api` at its end. */
-function adviceFor(base: string): string {
+function urlHint(base: string): string {
   return new URL(base).pathname.endsWith('/api/') ? '' : '; such an address mostly ends with /api'
 }

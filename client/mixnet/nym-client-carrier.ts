@@ -1,13 +1,13 @@
 import WebSocket from 'ws'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import {
-  type Answerer,
+  type ServerTransport,
   CarrierError,
-  type CarrierEvents,
-  type CarrierState,
+  type TransportEvents,
+  type TransportState,
   type SenderTag,
 } from './carrier.js'
-import { checkSend, checkSize, closedError, unknownTag } from './checks.js'
+import { checkSend, checkSize, closedError, unknownTagError } from './checks.js'
 import { openConnected } from './early-frames.js'
 import { watchHeartbeat } from './heartbeat.js'
 import { KnownTags } from './known-tags.js'
@@ -25,7 +25,7 @@ import {
   waitMsMaxDefault,
 } from './settings.js'
 
-export interface NymClientCarrierOptions {
+export interface NymClientTransportOptions {
   /** The URL of the nym-client's websocket, for example ws://127.0.0.1:1977. */
   readonly url: string
   readonly connectTimeoutMs?: number
@@ -70,20 +70,20 @@ const incomingBytesMax = 64 * 1024 * 1024
  * application at a time. This transport only reconnects to it.
  * @throws CarrierError `disconnected` (the connection timed out), `configuration`
  */
-export async function openNymClientCarrier(
-  options: NymClientCarrierOptions,
-  events: CarrierEvents,
-): Promise<Answerer> {
-  return openConnected(events, (held) => new NymClientCarrier(options, held))
+export async function openNymClientTransport(
+  options: NymClientTransportOptions,
+  events: TransportEvents,
+): Promise<ServerTransport> {
+  return openConnected(events, (held) => new NymClientTransport(options, held))
 }
 
-class NymClientCarrier implements Answerer {
-  readonly #options: NymClientCarrierOptions
-  readonly #events: CarrierEvents
+class NymClientTransport implements ServerTransport {
+  readonly #options: NymClientTransportOptions
+  readonly #events: TransportEvents
   readonly #tags = new KnownTags()
   readonly #outbox: Outbox<Job>
   #address = ''
-  #state: CarrierState = 'connecting'
+  #state: TransportState = 'connecting'
   #socket: WebSocket | undefined
   /** The messages on this connection whose acceptance is not confirmed yet, oldest first. */
   #unconfirmed: { id: number; error: CarrierError | undefined }[] = []
@@ -94,7 +94,7 @@ class NymClientCarrier implements Answerer {
   #connectTimer: ReturnType<typeof setTimeout> | undefined
   #lastProblem = 'no answer'
 
-  constructor(options: NymClientCarrierOptions, events: CarrierEvents) {
+  constructor(options: NymClientTransportOptions, events: TransportEvents) {
     this.#options = options
     this.#events = events
     const waitMsMax = options.waitMsMax ?? waitMsMaxDefault
@@ -107,7 +107,7 @@ class NymClientCarrier implements Answerer {
     return this.#address
   }
 
-  get state(): CarrierState {
+  get state(): TransportState {
     return this.#state
   }
 
@@ -138,8 +138,8 @@ class NymClientCarrier implements Answerer {
 
   async reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void> {
     checkSize(bytes, this.#messageBytesMax)
-    const over = this.#state === 'closed' || this.#state === 'failed'
-    if (!over && !this.#tags.has(senderTag)) throw unknownTag()
+    const isEnded = this.#state === 'closed' || this.#state === 'failed'
+    if (!isEnded && !this.#tags.has(senderTag)) throw unknownTagError()
     const message = new Uint8Array(bytes)
     await this.#outbox.submit({ request: { kind: 'reply', senderTag, message }, bytes: message })
   }
@@ -187,13 +187,13 @@ class NymClientCarrier implements Answerer {
     watchHeartbeat(socket, heartbeatMs)
     socket.on('open', () => {
       socket.send(encodeRequest({ kind: 'selfAddress' }))
-      this.#awaitAnswer(socket)
+      this.#startResponseTimeout(socket)
     })
     socket.on('message', (data: Buffer, isBinary) => {
       if (this.#socket === socket && isBinary) this.#receive(data)
     })
     socket.on('close', () => {
-      if (this.#socket === socket) this.#dropped()
+      if (this.#socket === socket) this.#handleDisconnect()
     })
   }
 
@@ -201,7 +201,7 @@ class NymClientCarrier implements Answerer {
    * Starts the timeout for the nym-client's next response. A hung nym-client keeps its connection open and may even
    * answer pings, so only this timeout detects it.
    */
-  #awaitAnswer(socket: WebSocket): void {
+  #startResponseTimeout(socket: WebSocket): void {
     const answerMsMax = this.#options.answerMsMax ?? answerMsMaxDefault
     clearTimeout(this.#answerTimer)
     this.#answerTimer = setTimeout(() => {
@@ -218,7 +218,7 @@ class NymClientCarrier implements Answerer {
     const socket = this.#socket
     if (socket === undefined) return
     this.#unconfirmed.push({ id, error: undefined })
-    if (this.#unconfirmed.length === 1) this.#awaitAnswer(socket)
+    if (this.#unconfirmed.length === 1) this.#startResponseTimeout(socket)
     socket.send(encodeRequest(request))
     socket.send(encodeRequest({ kind: 'selfAddress' }))
   }
@@ -234,18 +234,18 @@ class NymClientCarrier implements Answerer {
     }
     if (response.kind === 'selfAddress') this.#confirm(response.address)
     else if (response.kind === 'received') this.#deliver(response.message, response.senderTag)
-    else if (response.kind === 'error') this.#blame(response.message)
+    else if (response.kind === 'error') this.#recordError(response.message)
   }
 
   #confirm(address: string): void {
     if (this.#state !== 'connected') {
-      this.#greeted(address)
+      this.#handleFirstAddress(address)
       return
     }
     const oldest = this.#unconfirmed.shift()
     if (oldest === undefined) return
     clearTimeout(this.#answerTimer)
-    if (this.#unconfirmed.length > 0 && this.#socket) this.#awaitAnswer(this.#socket)
+    if (this.#unconfirmed.length > 0 && this.#socket) this.#startResponseTimeout(this.#socket)
     if (oldest.error === undefined) this.#outbox.accepted(oldest.id)
     else this.#outbox.refused(oldest.id, oldest.error)
   }
@@ -254,7 +254,7 @@ class NymClientCarrier implements Answerer {
    * Handles the first `selfAddress` response of a connection. A changed address is fatal: it means another identity, so
    * messages to our known address would never arrive.
    */
-  #greeted(address: string): void {
+  #handleFirstAddress(address: string): void {
     if (this.#address !== '' && this.#address !== address) {
       this.#fail('the nym-client came back with another address')
       return
@@ -267,7 +267,7 @@ class NymClientCarrier implements Answerer {
     this.#onConnected?.()
   }
 
-  #blame(message: string): void {
+  #recordError(message: string): void {
     const oldest = this.#unconfirmed[0]
     if (oldest === undefined) return
     const code = /recipient|address/i.test(message) ? 'invalid-address' : 'failed'
@@ -279,12 +279,12 @@ class NymClientCarrier implements Answerer {
     this.#events.onFrame(frame)
   }
 
-  #dropped(): void {
+  #handleDisconnect(): void {
     if (this.#state === 'connected') this.#setState('reconnecting')
     clearTimeout(this.#answerTimer)
     this.#unconfirmed = []
     this.#outbox.shutGate()
-    this.#outbox.takeBack()
+    this.#outbox.requeueInFlight()
     const delayMs = retryDelayMs(this.#retries, retryDelays) * (0.5 + Math.random() / 2)
     this.#retryTimer = setTimeout(() => this.#open(), delayMs)
     this.#retries += 1
@@ -301,7 +301,7 @@ class NymClientCarrier implements Answerer {
     socket?.terminate()
   }
 
-  #setState(state: CarrierState): void {
+  #setState(state: TransportState): void {
     if (this.#state === state || this.#state === 'closed') return
     this.#state = state
     this.#events.onState?.(state)

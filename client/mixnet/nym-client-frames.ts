@@ -75,20 +75,20 @@ const addressBytes = 96
 export function encodeRequest(request: NymClientRequest): Uint8Array {
   switch (request.kind) {
     case 'send':
-      return joined(0, addressToBytes(request.recipient), u64(request.connectionId), sized(request))
+      return buildFrame(0, addressToBytes(request.recipient), u64(request.connectionId), lengthPrefixed(request))
     case 'sendAnonymous': {
       const surbs = u32(request.replySurbs)
       const recipient = addressToBytes(request.recipient)
-      return joined(1, surbs, recipient, u64(request.connectionId), sized(request))
+      return buildFrame(1, surbs, recipient, u64(request.connectionId), lengthPrefixed(request))
     }
     case 'reply':
-      return joined(2, tagToBytes(request.senderTag), u64(request.connectionId), sized(request))
+      return buildFrame(2, tagToBytes(request.senderTag), u64(request.connectionId), lengthPrefixed(request))
     case 'selfAddress':
       return Uint8Array.of(3)
     case 'closedConnection':
-      return joined(4, u64(request.connectionId))
+      return buildFrame(4, u64(request.connectionId))
     case 'laneQueueLength':
-      return joined(5, u64(request.connectionId))
+      return buildFrame(5, u64(request.connectionId))
   }
 }
 
@@ -168,18 +168,18 @@ export function encodeResponse(response: NymClientResponse): Uint8Array {
   switch (response.kind) {
     case 'error': {
       const message = new TextEncoder().encode(response.message)
-      return joined(0, Uint8Array.of(response.code), sized({ message }))
+      return buildFrame(0, Uint8Array.of(response.code), lengthPrefixed({ message }))
     }
     case 'received': {
       const { senderTag } = response
       const tag =
         senderTag === undefined ? Uint8Array.of(0) : Uint8Array.of(1, ...tagToBytes(senderTag))
-      return joined(1, tag, sized(response))
+      return buildFrame(1, tag, lengthPrefixed(response))
     }
     case 'selfAddress':
-      return joined(2, addressToBytes(response.address))
+      return buildFrame(2, addressToBytes(response.address))
     case 'laneQueueLength':
-      return joined(3, u64(response.lane), u64(response.queueLength))
+      return buildFrame(3, u64(response.lane), u64(response.queueLength))
   }
 }
 
@@ -309,7 +309,7 @@ class FrameReader {
   }
 }
 
-function joined(tag: number, ...parts: Uint8Array[]): Uint8Array {
+function buildFrame(tag: number, ...parts: Uint8Array[]): Uint8Array {
   const frame = new Uint8Array(parts.reduce((length, part) => length + part.length, 1))
   frame[0] = tag
   let offset = 1
@@ -320,7 +320,7 @@ function joined(tag: number, ...parts: Uint8Array[]): Uint8Array {
   return frame
 }
 
-function sized({ message }: { message: Uint8Array }): Uint8Array {
+function lengthPrefixed({ message }: { message: Uint8Array }): Uint8Array {
   const part = new Uint8Array(8 + message.length)
   part.set(u64(BigInt(message.length)))
   part.set(message, 8)

@@ -2,13 +2,13 @@
  * Implements the mixnet transport for Node.js: Nym's SDK runs in worker threads, and the caller's store keeps its
  * identity.
  */
-import type { Answerer, CarrierEvents, IdentityStore } from './carrier.js'
+import type { ServerTransport, TransportEvents, IdentityStore } from './carrier.js'
 import { startNodeThreads } from './client-thread.js'
 import { openConnected } from './early-frames.js'
 import { decodeIdentity } from './identity-content.js'
-import { SdkCarrier, type SdkCarrierOptions } from './sdk-carrier.js'
+import { SdkTransport, type SdkTransportOptions } from './sdk-carrier.js'
 
-export interface NymWasmCarrierOptions extends SdkCarrierOptions {
+export interface NymWasmTransportOptions extends SdkTransportOptions {
   /** Keeps the address across restarts. Without a store, each opening creates a new address. */
   readonly identityStore?: IdentityStore
   /** For a new identity: the base58 key of its gateway, or `best`. */
@@ -23,10 +23,10 @@ export interface NymWasmCarrierOptions extends SdkCarrierOptions {
  * Starts the Nym WASM client in a worker thread, and resolves once it is connected.
  * @throws CarrierError `identity`, `configuration`, `disconnected` (the connection timed out)
  */
-export async function openNymWasmCarrier(
-  options: NymWasmCarrierOptions,
-  events: CarrierEvents,
-): Promise<Answerer> {
+export async function openNymWasmTransport(
+  options: NymWasmTransportOptions,
+  events: TransportEvents,
+): Promise<ServerTransport> {
   const {
     identityStore,
     preferredGateway: preferred,
@@ -42,5 +42,5 @@ export async function openNymWasmCarrier(
     startThreads: startNodeThreads,
     identity: { stored: identity, save: async (bytes: Uint8Array) => identityStore?.save(bytes) },
   }
-  return openConnected(events, (held) => new SdkCarrier(options, platform, held))
+  return openConnected(events, (held) => new SdkTransport(options, platform, held))
 }

@@ -1,5 +1,5 @@
 import type { ClientOverride } from './client-override.js'
-import type { GatewayWish } from './gateway-choice.js'
+import type { GatewayCriteria } from './gateway-choice.js'
 import type { KeyRotations } from './network-directory.js'
 import type { LaneJob } from './stream/lane.js'
 import type { Pace } from './traffic-modes.js'
@@ -17,7 +17,7 @@ export interface WorkerStart {
   readonly clientId: string
   /** The base URLs of nym-api, tried in this order. */
   readonly apiUrls: readonly string[]
-  readonly wish: Omit<GatewayWish, 'registered'>
+  readonly wish: Omit<GatewayCriteria, 'registered'>
   /**
    * Gateways that failed earlier. If the identity is registered at one of them, the client moves to another at once.
    */
@@ -63,13 +63,13 @@ export type ToWorker =
   | { readonly kind: 'activity' }
   | { readonly kind: 'close'; graceMs: number }
 
-export type LaneNews =
+export type LaneEvent =
   | { readonly kind: 'accepted'; lane: number; id: number }
   | { readonly kind: 'refused'; lane: number; id: number; reason: string }
   | { readonly kind: 'frame'; lane: number; bytes: Uint8Array; senderTag?: string }
 
 export type FromWorker =
-  | LaneNews
+  | LaneEvent
   /** The worker is waiting for nym-api or for a gateway before it can start the client. */
   | { readonly kind: 'waiting'; reason: string }
   /** A gateway has been chosen, and the client is starting. */

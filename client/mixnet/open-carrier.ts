@@ -1,12 +1,12 @@
 import { base58 } from '@scure/base'
-import { brief, quoted } from '../../proto/basics/brief.js'
+import { truncateMiddle, quoted } from '../../proto/basics/brief.js'
 import { gatewayOf } from './address.js'
-import { type Answerer, CarrierError, type CarrierEvents, type IdentityStore } from './carrier.js'
+import { type ServerTransport, CarrierError, type TransportEvents, type IdentityStore } from './carrier.js'
 import { bestGateway } from './gateway-choice.js'
-import { type NymWasmCarrierOptions, openNymWasmCarrier } from './nym-wasm-carrier.js'
+import { type NymWasmTransportOptions, openNymWasmTransport } from './nym-wasm-carrier.js'
 import { openLaneAt } from './sdk-carrier.js'
 import {
-  ackPatienceLocalMs,
+  localAckWaitMs,
   messageBytesMaxDefault,
   nymApiUrls,
   replySurbsMax,
@@ -108,21 +108,21 @@ const optionsOf: Record<CarrierConfiguration['kind'], readonly string[]> = {
  */
 export async function openCarrier(
   configuration: CarrierConfiguration,
-  events: CarrierEvents,
+  events: TransportEvents,
   identityStore?: IdentityStore,
   trafficControl?: TrafficControl,
-): Promise<Answerer> {
+): Promise<ServerTransport> {
   checkCarrierConfiguration(configuration)
   if (configuration.kind === 'nym-client') {
     // This is loaded on demand, so that commands start without the WebSocket library.
-    const { openNymClientCarrier } = await import('./nym-client-carrier.js')
+    const { openNymClientTransport: openNymClientCarrier } = await import('./nym-client-carrier.js')
     return openNymClientCarrier(
       { ...configuration, url: configuration.url ?? nymClientUrlDefault },
       events,
     )
   }
   const options = wasmOptionsOf(configuration, identityStore)
-  return openNymWasmCarrier({ ...options, ...(trafficControl && { trafficControl }) }, events)
+  return openNymWasmTransport({ ...options, ...(trafficControl && { trafficControl }) }, events)
 }
 
 /**
@@ -142,7 +142,7 @@ export function configuredTrafficMode(
  */
 export function openSeparateCarrier(
   configuration: CarrierConfiguration,
-): ((events: CarrierEvents, ownAddress: string) => Promise<Answerer>) | undefined {
+): ((events: TransportEvents, ownAddress: string) => Promise<ServerTransport>) | undefined {
   if (configuration.kind === 'nym-client') return undefined
   const { preferredGateway: _chosen, ...others } = configuration
   const separate = { ...others, mayMove: true, trafficMode: 'save-data' } as const
@@ -151,7 +151,7 @@ export function openSeparateCarrier(
     const lane = openLaneAt(ownAddress, events)
     if (lane !== undefined) return lane
     const suggestedGateway = gatewayOf(ownAddress)
-    return openNymWasmCarrier({ ...wasmOptionsOf(separate, undefined), suggestedGateway }, events)
+    return openNymWasmTransport({ ...wasmOptionsOf(separate, undefined), suggestedGateway }, events)
   }
 }
 
@@ -160,16 +160,16 @@ export function checkCarrierConfiguration(
   configuration: unknown,
 ): asserts configuration is CarrierConfiguration {
   if (typeof configuration !== 'object' || configuration === null) {
-    throw wrong('a carrier configuration is an object')
+    throw configurationError('a carrier configuration is an object')
   }
   const options = configuration as Record<string, unknown>
   const { kind } = options
   if (kind !== 'nym' && kind !== 'local' && kind !== 'nym-client') {
-    throw wrong(`kind must be nym, local or nym-client, not ${quoted(kind)}`)
+    throw configurationError(`kind must be nym, local or nym-client, not ${quoted(kind)}`)
   }
   for (const name of Object.keys(options)) {
     if (!optionsOf[kind].includes(name))
-      throw wrong(`the kind ${kind} has no option ${brief(name)}`)
+      throw configurationError(`the kind ${kind} has no option ${truncateMiddle(name)}`)
   }
   checkNumber(options, 'connectTimeoutMs', 1, timerMsMax)
   checkNumber(options, 'waitMsMax', 0, timerMsMax)
@@ -181,7 +181,7 @@ export function checkCarrierConfiguration(
   checkBoolean(options, 'coverTraffic')
   checkBoolean(options, 'mayMove')
   if (options.trafficMode !== undefined && !isTrafficMode(options.trafficMode)) {
-    throw wrong(
+    throw configurationError(
       `trafficMode must be one of ${trafficModes.join(', ')}, not ${quoted(options.trafficMode)}`,
     )
   }
@@ -195,7 +195,7 @@ export function checkCarrierConfiguration(
 function wasmOptionsOf(
   configuration: Exclude<CarrierConfiguration, { kind: 'nym-client' }>,
   identityStore: IdentityStore | undefined,
-): NymWasmCarrierOptions {
+): NymWasmTransportOptions {
   const { kind, ...options } = configuration
   const shared = {
     ...options,
@@ -208,7 +208,7 @@ function wasmOptionsOf(
     apiUrl: configuration.apiUrl,
     trafficMode: trafficModeOf(configuration, 'save-data'),
     averageHopDelayMs: configuration.averageHopDelayMs ?? 0,
-    ackPatienceMs: configuration.ackPatienceMs ?? ackPatienceLocalMs,
+    ackPatienceMs: configuration.ackPatienceMs ?? localAckWaitMs,
   }
 }
 
@@ -221,13 +221,13 @@ function checkNumber(
   const value = options[name]
   if (value === undefined) return
   if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return
-  throw wrong(`${name} must be an integer from ${min} to ${max}, not ${quoted(value)}`)
+  throw configurationError(`${name} must be an integer from ${min} to ${max}, not ${quoted(value)}`)
 }
 
 function checkBoolean(options: Record<string, unknown>, name: string): void {
   const value = options[name]
   if (value === undefined || typeof value === 'boolean') return
-  throw wrong(`${name} must be true or false, not ${quoted(value)}`)
+  throw configurationError(`${name} must be true or false, not ${quoted(value)}`)
 }
 
 /** Checks that an option is a URL or a non-empty list of URLs. */
@@ -238,8 +238,8 @@ function checkUrls(
   { isRequired }: { readonly isRequired: boolean },
 ): void {
   const value = options[name]
-  const several = Array.isArray(value) && value.length > 0 ? value : [value]
-  for (const one of several) checkUrl({ [name]: one }, name, protocols, { isRequired })
+  const urls = Array.isArray(value) && value.length > 0 ? value : [value]
+  for (const one of urls) checkUrl({ [name]: one }, name, protocols, { isRequired })
 }
 
 function checkUrl(
@@ -253,7 +253,7 @@ function checkUrl(
   const url = typeof value === 'string' && URL.canParse(value) ? new URL(value) : undefined
   if (url !== undefined && protocols.includes(url.protocol)) return
   const forms = protocols.map((protocol) => `${protocol}//…`).join(' or ')
-  throw wrong(`${name} must be a URL ${forms}, not ${quoted(value)}`)
+  throw configurationError(`${name} must be a URL ${forms}, not ${quoted(value)}`)
 }
 
 /** Whether a value can select a gateway: `best`, or a gateway's key in base58. */
@@ -265,9 +265,9 @@ export function isGatewayName(value: unknown): boolean {
 
 function checkGateway(value: unknown): void {
   if (value === undefined || isGatewayName(value)) return
-  throw wrong(`preferredGateway must be ${bestGateway} or base58 of 32 bytes, not ${quoted(value)}`)
+  throw configurationError(`preferredGateway must be ${bestGateway} or base58 of 32 bytes, not ${quoted(value)}`)
 }
 
-function wrong(text: string): CarrierError {
+function configurationError(text: string): CarrierError {
   return new CarrierError('configuration', text)
 }

@@ -50,7 +50,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
    * @throws CarrierError as `ClientTransport.send`
    */
   submit(job: Job, signal?: AbortSignal): Promise<void> {
-    if (signal?.aborted) return Promise.reject(withdrawn())
+    if (signal?.aborted) return Promise.reject(withdrawnError())
     if (this.#ended !== undefined) return Promise.reject(this.#ended)
     const count = this.#waiting.length + this.#inFlight.size
     if (count >= queueMessagesMax || this.#bytes + job.bytes.length > queueBytesMax) {
@@ -72,11 +72,11 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
   #withdraw(id: number): void {
     if (this.#inFlight.has(id)) {
       this.#options.onWithdrawn?.(id)
-      this.refused(id, withdrawn())
+      this.refused(id, withdrawnError())
       return
     }
     const job = this.#waiting.find((entry) => entry.id === id)?.job
-    this.refuseWaiting((one) => one === job, withdrawn())
+    this.refuseWaiting((one) => one === job, withdrawnError())
   }
 
   openGate(): void {
@@ -93,46 +93,46 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
   shutGate(reason?: string): void {
     this.#shutSince ??= performance.now()
     this.#reason = reason
-    this.#watchHead()
+    this.#scheduleExpiry()
   }
 
   accepted(id: number): void {
-    this.#take(id)?.resolve()
+    this.#removeInFlight(id)?.resolve()
     this.#pump()
   }
 
   refused(id: number, error: CarrierError): void {
-    this.#take(id)?.reject(error)
+    this.#removeInFlight(id)?.reject(error)
     this.#pump()
   }
 
   /** Requeues the jobs that a lost consumer had not accepted. Jobs that have reached `attemptsMax` are rejected. */
-  takeBack(): void {
-    const back = [...this.#inFlight.values()]
+  requeueInFlight(): void {
+    const unaccepted = [...this.#inFlight.values()]
     this.#inFlight.clear()
-    const again: Entry<Job>[] = []
-    for (const entry of back) {
-      if (entry.attempts < this.#options.attemptsMax) again.push(entry)
+    const requeued: Entry<Job>[] = []
+    for (const entry of unaccepted) {
+      if (entry.attempts < this.#options.attemptsMax) requeued.push(entry)
       else {
         this.#bytes -= entry.job.bytes.length
         entry.reject(new CarrierError('failed', 'the mixnet client broke down over this message'))
       }
     }
-    this.#waiting = [...again, ...this.#waiting]
+    this.#waiting = [...requeued, ...this.#waiting]
     this.#pump()
   }
 
   /** Rejects the jobs that match the predicate and have not been handed over. */
-  refuseWaiting(fits: (job: Job) => boolean, error: CarrierError): void {
-    const stays: Entry<Job>[] = []
+  refuseWaiting(matches: (job: Job) => boolean, error: CarrierError): void {
+    const remaining: Entry<Job>[] = []
     for (const entry of this.#waiting) {
-      if (!fits(entry.job)) stays.push(entry)
+      if (!matches(entry.job)) remaining.push(entry)
       else {
         this.#bytes -= entry.job.bytes.length
         entry.reject(error)
       }
     }
-    this.#waiting = stays
+    this.#waiting = remaining
   }
 
   /** Rejects all pending and future jobs with this error. */
@@ -155,10 +155,10 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
       this.#inFlight.set(entry.id, entry)
       this.#handOver(entry.id, entry.job)
     }
-    this.#watchHead()
+    this.#scheduleExpiry()
   }
 
-  #take(id: number): Entry<Job> | undefined {
+  #removeInFlight(id: number): Entry<Job> | undefined {
     const entry = this.#inFlight.get(id)
     if (entry === undefined) return undefined
     this.#inFlight.delete(id)
@@ -170,7 +170,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
    * Starts the timeout of the oldest job. One timer is enough, because jobs are in order of submission and so expire in
    * that order.
    */
-  #watchHead(): void {
+  #scheduleExpiry(): void {
     const [head = this.#waiting[0]] = this.#withdrawable()
     if (this.#ended !== undefined || this.#timer !== undefined) return
     if (this.#shutSince === undefined || head === undefined) return
@@ -194,7 +194,7 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
       if (Math.max(shutSince, waitingSince) + waitMsMax > now) break
       this.#options.onWithdrawn?.(id)
       const text = `the mixnet has been out of reach for ${waitMsMax} ms; the message has not left`
-      this.#take(id)?.reject(new CarrierError('disconnected', text + because))
+      this.#removeInFlight(id)?.reject(new CarrierError('disconnected', text + because))
     }
     while (this.#waiting[0] !== undefined) {
       const entry = this.#waiting[0]
@@ -204,10 +204,10 @@ export class Outbox<Job extends { readonly bytes: Uint8Array }> {
       const text = `the mixnet has been out of reach for ${waitMsMax} ms; the message was not sent`
       entry.reject(new CarrierError('disconnected', text + because))
     }
-    this.#watchHead()
+    this.#scheduleExpiry()
   }
 }
 
-function withdrawn(): CarrierError {
+function withdrawnError(): CarrierError {
   return new CarrierError('closed', 'the message was withdrawn')
 }

@@ -5,7 +5,7 @@ const quietMs = 60
  * about 1.5 s.
  */
 const idleMs = 4_000
-const lookMs = 10
+const pollIntervalMs = 10
 
 /** Counts a client's outgoing packets and incoming acks, to determine when the client can be stopped. */
 export class PacketTraffic {
@@ -39,7 +39,7 @@ export class PacketTraffic {
     while (performance.now() < since + graceMs) {
       const quietFor = performance.now() - Math.max(this.#lastSentAt, since)
       if (quietFor >= quietMs && this.#acks >= this.#sent) return
-      await new Promise((resolve) => setTimeout(resolve, lookMs))
+      await new Promise((resolve) => setTimeout(resolve, pollIntervalMs))
     }
   }
 }

@@ -2,21 +2,21 @@
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { gatewayOf } from './address.js'
 import {
-  type Answerer,
-  type Asker,
+  type ServerTransport,
+  type ClientTransport,
   CarrierError,
-  type CarrierEvents,
-  type CarrierState,
-  type CarrierTraffic,
+  type TransportEvents,
+  type TransportState,
+  type TransportTraffic,
   type SenderTag,
   type SendOptions,
 } from './carrier.js'
-import { CarrierLane } from './carrier-lane.js'
+import { TransportLane } from './carrier-lane.js'
 import { closedError } from './checks.js'
 import { clientOverride, type NymClientTuning } from './client-override.js'
-import { type GatewayWish, nextAttempt, ownAttempts, SilentGatewayError } from './gateway-choice.js'
+import { type GatewayCriteria, nextAttempt, ownGatewayAttempts, SilentGatewayError } from './gateway-choice.js'
 import { outageMsMax } from './gateway-outage.js'
-import { explainStart } from './gateway-refusal.js'
+import { explainStartFailure } from './gateway-refusal.js'
 import type { KeyRotations } from './network-directory.js'
 import {
   type FromWorker,
@@ -41,7 +41,7 @@ import {
   trafficModeOf,
 } from './traffic-modes.js'
 
-export interface SdkCarrierOptions extends NymClientTuning, TrafficChoice {
+export interface SdkTransportOptions extends NymClientTuning, TrafficChoice {
   /** The base URL of nym-api, for example http://127.0.0.1:8000/api. Several URLs are tried in order. */
   readonly apiUrl: string | readonly string[]
   /**
@@ -63,10 +63,10 @@ export interface SdkCarrierOptions extends NymClientTuning, TrafficChoice {
 }
 
 /** The parts that differ between Node.js and browsers. */
-export interface CarrierPlatform {
+export interface TransportPlatform {
   /** The id from which the name of the SDK's database is derived. */
   readonly clientId: string
-  readonly wish: Pick<GatewayWish, 'preferred' | 'suggested'> & { readonly mayMove: boolean }
+  readonly wish: Pick<GatewayCriteria, 'preferred' | 'suggested'> & { readonly mayMove: boolean }
   readonly startThreads: StartThreads
   /** External storage for the identity. It is needed in Node.js, where the database is lost when the thread ends. */
   readonly identity?: {
@@ -93,26 +93,26 @@ const replyBlockMsMax = 24 * 3_600_000
 const restartsMax = 5
 const restartWindowMs = 60_000
 /** The minimum interval between reports of user activity to the pacer. */
-const activityMs = 1_000
+const activityIntervalMs = 1_000
 
-const openCarriers = new Set<SdkCarrier>()
+const openTransports = new Set<SdkTransport>()
 
 /**
  * Opens an additional lane of the transport that has this address. Returns undefined if this program has no such
  * transport.
  */
-export function openLaneAt(address: string, events: CarrierEvents): Answerer | undefined {
-  return [...openCarriers].find((carrier) => carrier.address === address)?.openLane(events)
+export function openLaneAt(address: string, events: TransportEvents): ServerTransport | undefined {
+  return [...openTransports].find((transport) => transport.address === address)?.openLane(events)
 }
 
-export class SdkCarrier implements Answerer {
-  readonly #options: SdkCarrierOptions
-  readonly #platform: CarrierPlatform
-  readonly #events: CarrierEvents
+export class SdkTransport implements ServerTransport {
+  readonly #options: SdkTransportOptions
+  readonly #platform: TransportPlatform
+  readonly #events: TransportEvents
   readonly #control: TrafficControl
   readonly #unsubscribe: () => void
-  readonly #lanes = new Map<number, CarrierLane>()
-  readonly #main: CarrierLane
+  readonly #lanes = new Map<number, TransportLane>()
+  readonly #main: TransportLane
   readonly #aborted = new AbortController()
   readonly #failedBefore: readonly string[]
   #nextLane = mainLane
@@ -124,11 +124,11 @@ export class SdkCarrier implements Answerer {
    * The last reported reason why the starting client cannot connect. It is more informative than the client's own
    * error.
    */
-  #refusal: string | undefined
+  #startProblem: string | undefined
   #connectedAtMs = 0
   #activityAtMs = Number.NEGATIVE_INFINITY
   #rotations: KeyRotations | undefined
-  #traffic: CarrierTraffic = { sentBytes: 0, receivedBytes: 0 }
+  #traffic: TransportTraffic = { sentBytes: 0, receivedBytes: 0 }
   #threads: Threads | undefined
   /** True while the client in `#threads` is connected and accepts messages. */
   #isServing = false
@@ -145,14 +145,14 @@ export class SdkCarrier implements Answerer {
   #panic = ''
   #closing: Promise<void> | undefined
 
-  constructor(options: SdkCarrierOptions, platform: CarrierPlatform, events: CarrierEvents) {
+  constructor(options: SdkTransportOptions, platform: TransportPlatform, events: TransportEvents) {
     this.#options = options
     this.#platform = platform
     this.#events = events
     this.#identity = platform.identity?.stored
     this.#failedBefore = [...(platform.failedGateways ?? [])]
     this.#control = options.trafficControl ?? new TrafficControl(trafficModeOf(options, 'balanced'))
-    this.#unsubscribe = this.#control.subscribe((change) => this.#follow(change))
+    this.#unsubscribe = this.#control.subscribe((change) => this.#handleTrafficChange(change))
     this.#main = this.#addLane(events).lane
   }
 
@@ -160,11 +160,11 @@ export class SdkCarrier implements Answerer {
     return this.#address
   }
 
-  get state(): CarrierState {
+  get state(): TransportState {
     return this.#main.state
   }
 
-  get traffic(): CarrierTraffic {
+  get traffic(): TransportTraffic {
     return this.#traffic
   }
 
@@ -179,12 +179,12 @@ export class SdkCarrier implements Answerer {
   async connect(): Promise<void> {
     const deadline = performance.now() + (this.#options.connectTimeoutMs ?? connectTimeoutMsDefault)
     await this.#startUntil(deadline, 0)
-    if (!this.#main.isOver) openCarriers.add(this)
-    this.#connected()
+    if (!this.#main.isOver) openTransports.add(this)
+    this.#handleConnected()
   }
 
   renew(): void {
-    this.#replace('nothing came back through the mixnet')
+    this.#restartClient('nothing came back through the mixnet')
   }
 
   send(
@@ -204,9 +204,9 @@ export class SdkCarrier implements Answerer {
    * Returns a transport with the same address and connection, but different sender tags. It receives only the replies
    * to its own messages.
    */
-  openLane(events: CarrierEvents): Answerer {
+  openLane(events: TransportEvents): ServerTransport {
     const { id, lane } = this.#addLane(events)
-    const main: Asker = this
+    const main: ClientTransport = this
     lane.setState(this.state, this.#main.reason)
     return {
       get address() {
@@ -248,7 +248,7 @@ export class SdkCarrier implements Answerer {
     return this.#options.closeGraceMs ?? closeGraceMsDefault
   }
 
-  #addLane(events: CarrierEvents): { readonly id: number; readonly lane: CarrierLane } {
+  #addLane(events: TransportEvents): { readonly id: number; readonly lane: TransportLane } {
     const {
       waitMsMax = waitMsMaxDefault,
       messageBytesMax = messageBytesMaxDefault,
@@ -259,7 +259,7 @@ export class SdkCarrier implements Answerer {
       if (message.kind === 'job' && trafficControl === undefined) this.#control.noteActivity()
       this.#post(message)
     }
-    const lane = new CarrierLane({ id, events, post, waitMsMax, messageBytesMax })
+    const lane = new TransportLane({ id, events, post, waitMsMax, messageBytesMax })
     this.#lanes.set(id, lane)
     return { id, lane }
   }
@@ -268,9 +268,9 @@ export class SdkCarrier implements Answerer {
     if (this.#isServing) this.#threads?.post(message)
   }
 
-  #follow(change: TrafficChange): void {
+  #handleTrafficChange(change: TrafficChange): void {
     if (change === 'pace') this.#post({ kind: 'pace', pace: this.#pace() })
-    if (change !== 'activity' || performance.now() - this.#activityAtMs < activityMs) return
+    if (change !== 'activity' || performance.now() - this.#activityAtMs < activityIntervalMs) return
     this.#activityAtMs = performance.now()
     this.#post({ kind: 'activity' })
   }
@@ -289,13 +289,13 @@ export class SdkCarrier implements Answerer {
     for (let attempt = firstAttempt; ; ) {
       const delayMs = retryDelayMs(attempt, retryDelays)
       try {
-        await this.#keep(await this.#start(attempt, deadline, timeoutMs))
+        await this.#adoptIdentity(await this.#start(attempt, deadline, timeoutMs))
         return
       } catch (error) {
         if (!(error instanceof CarrierError) || error.code !== 'disconnected') throw error
         for (const gateway of this.#tried) this.#platform.failedGateways?.add(gateway)
         if (deadline - performance.now() < delayMs) throw error
-        this.#explain(error.message)
+        this.#reportReason(error.message)
         attempt = nextAttempt(attempt, error, this.#platform.wish)
       }
       await this.#pause(delayMs)
@@ -326,7 +326,7 @@ export class SdkCarrier implements Answerer {
   /**
    * Adopts the identity of a started client. A new or newly registered identity is saved before its address is exposed.
    */
-  async #keep({ identity, address, isNew }: Ready): Promise<void> {
+  async #adoptIdentity({ identity, address, isNew }: Ready): Promise<void> {
     if (isNew) await this.#platform.identity?.save(identity)
     this.#identity = identity
     this.#isForgotten = false
@@ -346,7 +346,7 @@ export class SdkCarrier implements Answerer {
       const limit = (ms: number): void => {
         clearTimeout(timer)
         const leftMs = Math.min(ms, deadline - performance.now())
-        if (leftMs < timerMsMax) timer = setTimeout(() => abandon(this.#tooLate()), leftMs)
+        if (leftMs < timerMsMax) timer = setTimeout(() => abandon(this.#startTimeoutError()), leftMs)
       }
       const settle = (): void => {
         clearTimeout(timer)
@@ -360,13 +360,13 @@ export class SdkCarrier implements Answerer {
       const onAbort = (): void => abandon(closedError())
       const onEnd = (problem: string): void => {
         if (this.#threads !== threads) return
-        if (this.#isServing) this.#broke(problem)
-        else abandon(disconnected(`the Nym client crashed: ${problem}${this.#panic}`))
+        if (this.#isServing) this.#handleCrash(problem)
+        else abandon(disconnectedError(`the Nym client crashed: ${problem}${this.#panic}`))
       }
       const onMessage = (message: FromWorker): void => {
         if (this.#threads !== threads) return
         if (message.kind === 'starting') {
-          this.#refusal = undefined
+          this.#startProblem = undefined
           this.#tried.add(message.gateway)
           limit(timeoutMs)
         } else if (message.kind === 'unready') abandon(this.#startError(message))
@@ -377,7 +377,7 @@ export class SdkCarrier implements Answerer {
           settle()
           this.#isServing = true
           // The traffic mode may have changed during the start.
-          if (JSON.stringify(this.#pace()) !== JSON.stringify(start.pace)) this.#follow('pace')
+          if (JSON.stringify(this.#pace()) !== JSON.stringify(start.pace)) this.#handleTrafficChange('pace')
           resolve(message)
         }
       }
@@ -413,15 +413,15 @@ export class SdkCarrier implements Answerer {
     }
   }
 
-  #tooLate(): CarrierError {
-    return disconnected(this.#refusal ?? this.#main.reason ?? 'the gateway does not answer')
+  #startTimeoutError(): CarrierError {
+    return disconnectedError(this.#startProblem ?? this.#main.reason ?? 'the gateway does not answer')
   }
 
   #startError({ reason, isFinal }: Extract<FromWorker, { kind: 'unready' }>): CarrierError {
     if (isFinal) return new CarrierError('configuration', reason)
-    const { isForgotten, reason: explained } = explainStart(reason)
+    const { isForgotten, reason: explained } = explainStartFailure(reason)
     this.#isForgotten ||= isForgotten
-    return disconnected(this.#refusal ?? explained)
+    return disconnectedError(this.#startProblem ?? explained)
   }
 
   async #terminate(): Promise<void> {
@@ -432,11 +432,11 @@ export class SdkCarrier implements Answerer {
     await this.#ended
   }
 
-  #broke(problem: string): void {
+  #handleCrash(problem: string): void {
     this.#onClosed?.()
     const now = performance.now()
     this.#restarts = [...this.#restarts.filter((at) => now - at < restartWindowMs), now]
-    if (this.#restarts.length <= restartsMax) this.#replace(`the Nym client crashed: ${problem}`)
+    if (this.#restarts.length <= restartsMax) this.#restartClient(`the Nym client crashed: ${problem}`)
     else
       this.#fail(
         `the Nym client crashed ${restartsMax} times within a minute: ${problem}${this.#panic}`,
@@ -444,18 +444,18 @@ export class SdkCarrier implements Answerer {
   }
 
   /** Terminates a running client that has become unusable, and starts another with the same identity. */
-  #replace(reason: string | undefined, firstAttempt = 0): void {
+  #restartClient(reason: string | undefined, firstAttempt = 0): void {
     if (this.#main.isOver || !this.#isServing) return
     void this.#terminate()
     this.#setState('reconnecting', reason)
-    for (const lane of this.#lanes.values()) lane.forgetThread()
+    for (const lane of this.#lanes.values()) lane.handleThreadLoss()
     this.#startUntil(Number.POSITIVE_INFINITY, firstAttempt).then(
-      () => this.#connected(),
+      () => this.#handleConnected(),
       (error: unknown) => this.#fail(error instanceof Error ? error.message : String(error)),
     )
   }
 
-  #connected(): void {
+  #handleConnected(): void {
     if (!this.#isServing) return
     this.#connectedAtMs = Date.now()
     this.#tried.clear()
@@ -470,13 +470,13 @@ export class SdkCarrier implements Answerer {
         this.#lanes.get(message.lane)?.receive(message)
         break
       case 'link':
-        if (message.isUp) this.#connected()
+        if (message.isUp) this.#handleConnected()
         else this.#setState('reconnecting', message.reason)
         break
       case 'waiting':
       case 'refusal':
-        this.#refusal = message.reason
-        this.#explain(message.reason)
+        this.#startProblem = message.reason
+        this.#reportReason(message.reason)
         break
       case 'identity':
         this.#identity = message.identity
@@ -484,10 +484,10 @@ export class SdkCarrier implements Answerer {
         this.#platform.identity?.save(message.identity).catch(() => {})
         break
       case 'useless':
-        this.#replace(message.reason)
+        this.#restartClient(message.reason)
         break
       case 'gateway-gone':
-        this.#replace(undefined, ownAttempts)
+        this.#restartClient(undefined, ownGatewayAttempts)
         break
       case 'listing':
         this.#events.onListing?.(message.isListed)
@@ -512,7 +512,7 @@ export class SdkCarrier implements Answerer {
   }
 
   /** Reports a new reason why the transport is not connected, without changing its state. */
-  #explain(reason: string): void {
+  #reportReason(reason: string): void {
     if (this.state !== 'connected') this.#setState(this.state, reason)
   }
 
@@ -527,18 +527,18 @@ export class SdkCarrier implements Answerer {
   }
 
   #end(state: 'closed' | 'failed', reason: string | undefined, error: CarrierError): void {
-    openCarriers.delete(this)
+    openTransports.delete(this)
     this.#unsubscribe()
     for (const lane of this.#lanes.values()) lane.setState(state, reason, error)
     this.#aborted.abort()
   }
 
-  #setState(state: CarrierState, reason?: string): void {
+  #setState(state: TransportState, reason?: string): void {
     if (this.#main.isOver) return
     for (const lane of this.#lanes.values()) lane.setState(state, reason)
   }
 }
 
-function disconnected(text: string): CarrierError {
+function disconnectedError(text: string): CarrierError {
   return new CarrierError('disconnected', text)
 }

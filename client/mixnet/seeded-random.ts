@@ -1,5 +1,5 @@
 /** A reproducible random source for tests and simulations. Never use it for secrets. */
-export interface RandomBytes {
+export interface SeededRandom {
   bytes(length: number): Uint8Array
   /**
    * Returns true with the given probability. A probability of 0 consumes no random number, so a disabled fault does not
@@ -10,7 +10,7 @@ export interface RandomBytes {
 }
 
 /** Creates a Mulberry32 generator, which is small, fast and gives the same results on every platform. */
-export function seededRandom(seed: number): RandomBytes {
+export function seededRandom(seed: number): SeededRandom {
   let state = seed >>> 0
   const next = (): number => {
     state = (state + 0x6d2b79f5) >>> 0

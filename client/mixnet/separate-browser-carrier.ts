@@ -6,7 +6,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { gatewayOf } from './address.js'
 import { type BrowserCarrierOptions, identityLock, openBrowserCarrier } from './browser-carrier.js'
 import { databaseName } from './browser-messages.js'
-import type { Asker, CarrierEvents } from './carrier.js'
+import type { ClientTransport, TransportEvents } from './carrier.js'
 import { removeDatabase } from './indexed-db-content.js'
 import { openLaneAt } from './sdk-carrier.js'
 
@@ -19,7 +19,7 @@ const idPrefix = 'rookery-separate-'
  */
 export function openSeparateBrowserCarrier(
   options: Omit<BrowserCarrierOptions, 'clientId'>,
-): (events: CarrierEvents, ownAddress: string) => Promise<Asker> {
+): (events: TransportEvents, ownAddress: string) => Promise<ClientTransport> {
   const { trafficControl: _, ...others } = options
   return async (events, ownAddress) => {
     const separate = { trafficMode: 'save-data', preferredGateway: gatewayOf(ownAddress) } as const
@@ -33,28 +33,28 @@ export function openSeparateBrowserCarrier(
 /** Opens a transport with a new temporary identity, which is deleted when the transport is closed. */
 export async function openPassingBrowserCarrier(
   options: Omit<BrowserCarrierOptions, 'clientId'>,
-  events: CarrierEvents,
-): Promise<Asker> {
+  events: TransportEvents,
+): Promise<ClientTransport> {
   await removeLeftovers()
   const clientId = idPrefix + bytesToHex(crypto.getRandomValues(new Uint8Array(16)))
-  const forget = () => removeDatabase(indexedDB, databaseName(clientId))
+  const deleteIdentity = () => removeDatabase(indexedDB, databaseName(clientId))
   try {
-    const asker = await openBrowserCarrier({ ...options, clientId }, events)
+    const transport = await openBrowserCarrier({ ...options, clientId }, events)
     return {
       get address() {
-        return asker.address
+        return transport.address
       },
       get state() {
-        return asker.state
+        return transport.state
       },
-      send: (...message) => asker.send(...message),
+      send: (...message) => transport.send(...message),
       async close() {
-        await asker.close()
-        await forget()
+        await transport.close()
+        await deleteIdentity()
       },
     }
   } catch (error) {
-    await forget()
+    await deleteIdentity()
     throw error
   }
 }

@@ -56,7 +56,7 @@ export const senderTagsMax = 200_000
  * How long a client on a local network waits for an ack beyond the expected time. Such a network shares its cores with
  * its clients, so a late packet is seldom lost, and retransmitting it would delay everything further.
  */
-export const ackPatienceLocalMs = 5_000
+export const localAckWaitMs = 5_000
 
 /** The longest delay that `setTimeout` supports. */
 export const timerMsMax = 2 ** 31 - 1

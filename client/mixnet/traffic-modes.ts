@@ -2,7 +2,7 @@
  * The traffic modes, which set how much cover traffic a client sends. docs/who-can-see-what.md says what each mode
  * hides and costs.
  */
-import type { CarrierTraffic } from './carrier.js'
+import type { TransportTraffic } from './carrier.js'
 
 /** All values of `TrafficMode`. */
 export const trafficModes = ['balanced', 'save-data', 'maximum'] as const
@@ -69,7 +69,7 @@ export type TrafficChange = 'pace' | 'activity' | 'bytes'
 export class TrafficControl {
   #mode: TrafficMode
   #isHidden = false
-  #bytes: CarrierTraffic = { sentBytes: 0, receivedBytes: 0 }
+  #bytes: TransportTraffic = { sentBytes: 0, receivedBytes: 0 }
   readonly #listeners = new Set<(change: TrafficChange) => void>()
 
   constructor(mode: TrafficMode) {
@@ -81,7 +81,7 @@ export class TrafficControl {
   }
 
   /** The bytes exchanged with gateways and nym-api, without the headers of TCP and TLS. They are updated every few seconds. */
-  get bytes(): CarrierTraffic {
+  get bytes(): TransportTraffic {
     return this.#bytes
   }
 
@@ -110,7 +110,7 @@ export class TrafficControl {
   }
 
   /** Adds to the traffic counters. Only transports call this. */
-  addBytes({ sentBytes, receivedBytes }: CarrierTraffic): void {
+  addBytes({ sentBytes, receivedBytes }: TransportTraffic): void {
     this.#bytes = {
       sentBytes: this.#bytes.sentBytes + sentBytes,
       receivedBytes: this.#bytes.receivedBytes + receivedBytes,

@@ -19,11 +19,11 @@ import { textOf } from '../../proto/nymchat/text.js'
 import { p256PrivateKey } from '../../proto/signatures/portable-signatures.js'
 import type { RandomBytes } from '../core/ports.js'
 import type { Frame } from '../mixnet/carrier.js'
-import { type Confirming, createConfirming } from './confirming.js'
+import { type DeliveryConfirmer, createDeliveryConfirmer } from './confirming.js'
 import { IncomingMessages } from './incoming.js'
-import { type NymchatClientParts, NymchatError } from './ports.js'
+import { type NymchatClientDeps, NymchatError } from './ports.js'
 import { createServerKey, type ServerKey } from './server-key.js'
-import { bytesOf, orNothing, replySurbs, ServerRequests } from './server-requests.js'
+import { encodeFrame, tryParse, replySurbs, ServerRequests } from './server-requests.js'
 
 export interface NymchatClient {
   /** Handles a frame from the transport. */
@@ -90,25 +90,25 @@ export function freshSecrets(random: RandomBytes): MessageSecrets {
   return { ephemeralPrivateKey: p256PrivateKey(random(48)), salt: random(16), iv: random(12) }
 }
 
-export function createNymchatClient(parts: NymchatClientParts): NymchatClient {
-  return new ServerClient(parts)
+export function createNymchatClient(deps: NymchatClientDeps): NymchatClient {
+  return new ServerClient(deps)
 }
 
 class ServerClient implements NymchatClient {
-  readonly #parts: NymchatClientParts
+  readonly #deps: NymchatClientDeps
   readonly #requests: ServerRequests
   readonly #serverKey: ServerKey
   readonly #incoming: IncomingMessages
-  readonly #confirming: Confirming
+  readonly #confirmer: DeliveryConfirmer
   /** Resolves when all messages received so far have been processed. */
-  #taken = Promise.resolve()
+  #processed = Promise.resolve()
 
-  constructor(parts: NymchatClientParts) {
-    this.#parts = parts
-    this.#requests = new ServerRequests(parts)
-    this.#serverKey = createServerKey(parts.serverKeys, parts.onServerKeys)
-    this.#incoming = new IncomingMessages(parts, (name) => this.lookUp(name))
-    this.#confirming = createConfirming(parts.clock, () => this.#requests.query(parts.name))
+  constructor(deps: NymchatClientDeps) {
+    this.#deps = deps
+    this.#requests = new ServerRequests(deps)
+    this.#serverKey = createServerKey(deps.serverKeys, deps.onServerKeys)
+    this.#incoming = new IncomingMessages(deps, (name) => this.lookUp(name))
+    this.#confirmer = createDeliveryConfirmer(deps.clock, () => this.#requests.query(deps.name))
   }
 
   register(): Promise<void> {
@@ -124,12 +124,12 @@ class ServerClient implements NymchatClient {
   }
 
   async lookUp(name: string): Promise<Uint8Array | undefined> {
-    const { contacts } = this.#parts
+    const { contacts } = this.#deps
     const found = await this.keyAtServer(name)
     if (found === undefined) return undefined
-    const remembered = await contacts.keyOf(name)
-    if (remembered === undefined) await contacts.pin(name, found)
-    else if (!equalBytes(remembered, found)) {
+    const pinned = await contacts.keyOf(name)
+    if (pinned === undefined) await contacts.pin(name, found)
+    else if (!equalBytes(pinned, found)) {
       throw new NymchatError(
         'key-changed',
         `The server gives a different key for '${name}' than before.`,
@@ -139,39 +139,39 @@ class ServerClient implements NymchatClient {
   }
 
   async accept(name: string): Promise<AcceptedKey> {
-    const { contacts } = this.#parts
+    const { contacts } = this.#deps
     const key = await this.keyAtServer(name)
-    if (key === undefined) throw unknownName(name)
+    if (key === undefined) throw unknownNameError(name)
     const former = await contacts.keyOf(name)
     if (former === undefined || !equalBytes(former, key)) await contacts.replace(name, key)
     return { key, former }
   }
 
   async send(recipient: string, message: MessageContent): Promise<void> {
-    const { content, signature } = await this.#written(recipient, message)
+    const { content, signature } = await this.#encryptAndSign(recipient, message)
     await this.#requests.send(content, signature)
-    if (message.kind === 'chat') await this.#parts.contacts.noteHistory(recipient)
+    if (message.kind === 'chat') await this.#deps.contacts.noteHistory(recipient)
   }
 
   greet(recipient: string): Promise<void> {
-    return this.send(recipient, { kind: 'handshake', address: this.#parts.asker.address })
+    return this.send(recipient, { kind: 'handshake', address: this.#deps.asker.address })
   }
 
   async sendDirect(recipient: string, message: MessageContent): Promise<void> {
-    const { contacts, asker } = this.#parts
+    const { contacts, asker } = this.#deps
     const address = await contacts.addressOf(recipient)
     if (address === undefined) {
       throw new NymchatError('no-address', `You have no direct address of '${recipient}'.`)
     }
-    const { content, signature } = await this.#written(recipient, message)
-    await asker.send(address, bytesOf(clientFrames.direct(content, signature)), replySurbs)
+    const { content, signature } = await this.#encryptAndSign(recipient, message)
+    await asker.send(address, encodeFrame(clientFrames.direct(content, signature)), replySurbs)
   }
 
   /** Encrypts and signs a message. */
-  async #written(recipient: string, message: MessageContent) {
-    const { name, signer, contacts, secrets } = this.#parts
+  async #encryptAndSign(recipient: string, message: MessageContent) {
+    const { name, signer, contacts, secrets } = this.#deps
     const key = (await contacts.keyOf(recipient)) ?? (await this.lookUp(recipient))
-    if (key === undefined) throw unknownName(recipient)
+    if (key === undefined) throw unknownNameError(recipient)
     const body = sealBody(message, signer, key, secrets())
     const isFirst = message.kind === 'chat' && !(await contacts.hasHistory(recipient))
     const senderPublicKey = isFirst ? pemOfKey(signer.publicKey) : undefined
@@ -184,7 +184,7 @@ class ServerClient implements NymchatClient {
    * which names its recipient, may come from anyone else.
    */
   hear({ bytes, senderTag }: Frame): void {
-    const reply = replyIn(bytes)
+    const reply = parseReplyFrame(bytes)
     if (reply === undefined) return
     const { action, context, content, signature } = reply
     const { replies } = this.#requests
@@ -192,45 +192,45 @@ class ServerClient implements NymchatClient {
     const isByServer = () =>
       senderTag === undefined && this.#serverKey.mayHaveSigned(content, signature)
     if (isMessage && (isDirect(content) || (this.#serverKey.isKnown && isByServer()))) {
-      this.#takeMessage(reply)
+      this.#handleMessage(reply)
     } else if (!isMessage && isByServer() && replies.isExpected(reply)) {
       this.#serverKey.learn(content, signature)
       replies.hear(reply)
-    } else this.#parts.onProblem({ code: 'foreign-reply' })
+    } else this.#deps.onProblem({ code: 'foreign-reply' })
   }
 
-  #takeMessage({ content, signature }: ReceivedReply): void {
-    this.#taken = this.#taken
+  #handleMessage({ content, signature }: ReceivedReply): void {
+    this.#processed = this.#processed
       .then(() => this.#incoming.take(content, signature))
-      .then((isKept) => {
-        if (isKept && !isDirect(content)) this.#confirming.came()
+      .then((isHandled) => {
+        if (isHandled && !isDirect(content)) this.#confirmer.recordArrival()
       })
-      .catch(this.#parts.onFault)
+      .catch(this.#deps.onFault)
   }
 
   settled(): Promise<void> {
-    return this.#taken
+    return this.#processed
   }
 
   confirmed(): Promise<boolean> {
-    return this.#taken.then(() => this.#confirming.settled())
+    return this.#processed.then(() => this.#confirmer.settled())
   }
 
   close(): void {
-    this.#confirming.close()
+    this.#confirmer.close()
     this.#requests.replies.close()
   }
 }
 
 function isDirect(content: string): boolean {
-  return orNothing(() => parseJsonObject(content).has('recipient')) ?? false
+  return tryParse(() => parseJsonObject(content).has('recipient')) ?? false
 }
 
-function replyIn(bytes: Uint8Array): ReceivedReply | undefined {
+function parseReplyFrame(bytes: Uint8Array): ReceivedReply | undefined {
   const text = textOf(bytes)
-  return text === undefined ? undefined : orNothing(() => parseReply(text))
+  return text === undefined ? undefined : tryParse(() => parseReply(text))
 }
 
-function unknownName(name: string): NymchatError {
+function unknownNameError(name: string): NymchatError {
   return new NymchatError('unknown-name', `'${name}' is not registered at this server.`)
 }

@@ -9,9 +9,9 @@ import type { Clock } from '../core/ports.js'
 /** While messages keep arriving, the confirmation is no longer postponed once this many are unconfirmed. */
 const unconfirmedMax = 256
 
-export interface Confirming {
+export interface DeliveryConfirmer {
   /** Records that a message from the server has arrived and is stored. */
-  came(): void
+  recordArrival(): void
   /**
    * Resolves when the pending confirmation has been sent or has failed.
    * @returns Whether all received messages were confirmed.
@@ -25,49 +25,49 @@ export interface Confirming {
  * @param contactServer Sends any request to the server, and resolves with its answer. If it throws, the messages count
  *   as unconfirmed.
  */
-export function createConfirming(
+export function createDeliveryConfirmer(
   clock: Pick<Clock, 'startTimer'>,
-  say: () => Promise<unknown>,
-): Confirming {
+  contactServer: () => Promise<unknown>,
+): DeliveryConfirmer {
   let unconfirmed = 0
   let cancel: (() => void) | undefined
-  let isSaying = false
-  let isTold = true
+  let isConfirming = false
+  let isConfirmed = true
   let isClosed = false
-  let waiting: ((told: boolean) => void)[] = []
+  let waiting: ((waiters: boolean) => void)[] = []
 
   function start(): void {
     cancel?.()
-    cancel = clock.startTimer(nymchatConfirmMs, () => void fire())
+    cancel = clock.startTimer(nymchatConfirmMs, () => void confirm())
   }
 
-  async function fire(): Promise<void> {
+  async function confirm(): Promise<void> {
     cancel = undefined
     unconfirmed = 0
-    isSaying = true
-    isTold = await say().then(
+    isConfirming = true
+    isConfirmed = await contactServer().then(
       () => true,
       () => false,
     )
-    isSaying = false
+    isConfirming = false
     if (unconfirmed > 0 && !isClosed) start()
     else settle()
   }
 
   function settle(): void {
-    const told = waiting
+    const waiters = waiting
     waiting = []
-    for (const tell of told) tell(isTold)
+    for (const resolveWaiter of waiters) resolveWaiter(isConfirmed)
   }
 
   return {
-    came() {
+    recordArrival() {
       unconfirmed += 1
-      if (isClosed || isSaying) return
+      if (isClosed || isConfirming) return
       if (cancel === undefined || unconfirmed < unconfirmedMax) start()
     },
     settled() {
-      if (cancel === undefined && !isSaying) return Promise.resolve(isTold)
+      if (cancel === undefined && !isConfirming) return Promise.resolve(isConfirmed)
       return new Promise((resolve) => waiting.push(resolve))
     },
     close() {
@@ -75,7 +75,7 @@ export function createConfirming(
       if (cancel === undefined) return
       cancel()
       cancel = undefined
-      isTold = false
+      isConfirmed = false
       settle()
     },
   }

@@ -18,9 +18,9 @@ import { keyOfPem } from '../../proto/nymchat/public-key.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
 import { utf8Of } from '../../proto/nymchat/text.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
-import { memorySeen } from './memory.js'
+import { createInMemorySeen } from './memory.js'
 import {
-  type NymchatClientParts,
+  type NymchatClientDeps,
   NymchatError,
   type NymchatProblem,
   type NymchatSeen,
@@ -32,14 +32,14 @@ interface SenderKey {
   readonly isVerified: boolean
 }
 
-class Problem extends Error {
+class MessageProblem extends Error {
   constructor(readonly code: NymchatProblem['code']) {
     super(code)
   }
 }
 
 type Parts = Pick<
-  NymchatClientParts,
+  NymchatClientDeps,
   | 'name'
   | 'privateKey'
   | 'contacts'
@@ -51,14 +51,14 @@ type Parts = Pick<
 >
 
 export class IncomingMessages {
-  readonly #parts: Parts
+  readonly #deps: Parts
   readonly #seen: NymchatSeen
   readonly #lookUp: (name: string) => Promise<Uint8Array | undefined>
 
   /** @param lookUp Returns the key that the server has for a name. It throws a NymchatError on failure. */
-  constructor(parts: Parts, lookUp: (name: string) => Promise<Uint8Array | undefined>) {
-    this.#parts = parts
-    this.#seen = parts.seen ?? memorySeen()
+  constructor(deps: Parts, lookUp: (name: string) => Promise<Uint8Array | undefined>) {
+    this.#deps = deps
+    this.#seen = deps.seen ?? createInMemorySeen()
     this.#lookUp = lookUp
   }
 
@@ -69,19 +69,19 @@ export class IncomingMessages {
    * @throws The errors of the contact store and of `onMessage`.
    */
   async take(content: string, signature: JsonValue | undefined): Promise<boolean> {
-    const { contacts, onMessage, onProblem } = this.#parts
+    const { contacts, onMessage, onProblem } = this.#deps
     let sender: string | undefined
     try {
       const fields = parseJsonObject(content)
-      const said = fields.get('sender')
-      sender = typeof said === 'string' ? said : undefined
-      const message = await this.#open(fields, content, signature)
-      const { saying, isDirect, isVerified } = message
-      if (saying.kind === 'handshake') {
-        if (isVerified) await this.#learnAddress(message.sender, saying)
+      const claimedSender = fields.get('sender')
+      sender = typeof claimedSender === 'string' ? claimedSender : undefined
+      const message = await this.#verifyAndDecrypt(fields, content, signature)
+      const { saying: plaintext, isDirect, isVerified } = message
+      if (plaintext.kind === 'handshake') {
+        if (isVerified) await this.#saveAddress(message.sender, plaintext)
       } else {
         await contacts.noteHistory(message.sender)
-        await onMessage({ sender: message.sender, text: saying.text, isDirect, isVerified })
+        await onMessage({ sender: message.sender, text: plaintext.text, isDirect, isVerified })
       }
       await this.#seen.add(message.id)
       return true
@@ -96,21 +96,21 @@ export class IncomingMessages {
    * Verifies and decrypts a message, and pins the key of a new sender.
    * @throws MessageProblem, RefusedError, NymchatError
    */
-  async #open(fields: JsonObject, content: string, signature: JsonValue | undefined) {
-    const { name, privateKey, contacts, signatures } = this.#parts
+  async #verifyAndDecrypt(fields: JsonObject, content: string, signature: JsonValue | undefined) {
+    const { name, privateKey, contacts, signatures } = this.#deps
     const [sender, body] = [fields.get('sender'), fields.get('body')]
-    if (typeof sender !== 'string' || !isJsonObject(body)) throw new Problem('bad-message')
+    if (typeof sender !== 'string' || !isJsonObject(body)) throw new MessageProblem('bad-message')
     const isDirect = fields.has('recipient')
-    if (isDirect && fields.get('recipient') !== name) throw new Problem('bad-message')
-    const from = await this.#keyOf(sender, fields.get('senderPublicKey'))
-    if (isDirect && !isSignedText(signatures, from.key, content, signature)) {
-      throw new Problem('bad-message')
+    if (isDirect && fields.get('recipient') !== name) throw new MessageProblem('bad-message')
+    const senderKey = await this.#keyOf(sender, fields.get('senderPublicKey'))
+    if (isDirect && !isSignedText(signatures, senderKey.key, content, signature)) {
+      throw new MessageProblem('bad-message')
     }
-    const saying = openBody(body, from.key, privateKey, signatures)
+    const plaintext = openBody(body, senderKey.key, privateKey, signatures)
     const id = idOf(body.get('encryptedPayload') ?? null)
-    if (await this.#seen.has(id)) throw new Problem('repeated')
-    if (!from.isRemembered && from.isVerified) await contacts.pin(sender, from.key)
-    return { id, sender, saying, isDirect, isVerified: from.isVerified }
+    if (await this.#seen.has(id)) throw new MessageProblem('repeated')
+    if (!senderKey.isRemembered && senderKey.isVerified) await contacts.pin(sender, senderKey.key)
+    return { id, sender, saying: plaintext, isDirect, isVerified: senderKey.isVerified }
   }
 
   /**
@@ -119,34 +119,34 @@ export class IncomingMessages {
    * @throws MessageProblem
    */
   async #keyOf(sender: string, attached: JsonValue | undefined): Promise<SenderKey> {
-    const { contacts, firstContact } = this.#parts
-    const remembered = await contacts.keyOf(sender)
-    if (remembered !== undefined) {
-      return { key: remembered, isRemembered: true, isVerified: true }
+    const { contacts, firstContact } = this.#deps
+    const pinned = await contacts.keyOf(sender)
+    if (pinned !== undefined) {
+      return { key: pinned, isRemembered: true, isVerified: true }
     }
-    const own = typeof attached === 'string' ? keyOfPem(attached) : undefined
+    const attachedKey = typeof attached === 'string' ? keyOfPem(attached) : undefined
     if (firstContact === 'look-up') {
-      const found = await this.#keyAtServer(sender, own)
+      const found = await this.#keyAtServer(sender, attachedKey)
       if (found !== undefined) {
-        if (own !== undefined && !equalBytes(own, found)) throw new Problem('key-changed')
+        if (attachedKey !== undefined && !equalBytes(attachedKey, found)) throw new MessageProblem('key-changed')
         return { key: found, isRemembered: false, isVerified: true }
       }
     }
-    if (own === undefined) throw new Problem('unknown-sender')
-    return { key: own, isRemembered: false, isVerified: firstContact === 'trust' }
+    if (attachedKey === undefined) throw new MessageProblem('unknown-sender')
+    return { key: attachedKey, isRemembered: false, isVerified: firstContact === 'trust' }
   }
 
   /**
    * Asks the server for a sender's key. Returns undefined if the server cannot be asked and the message has a key
    * attached, which is used unverified in the meantime.
    */
-  async #keyAtServer(sender: string, own: Uint8Array | undefined): Promise<Uint8Array | undefined> {
+  async #keyAtServer(sender: string, attachedKey: Uint8Array | undefined): Promise<Uint8Array | undefined> {
     try {
       const found = await this.#lookUp(sender)
-      if (found === undefined) throw new Problem('unknown-sender')
+      if (found === undefined) throw new MessageProblem('unknown-sender')
       return found
     } catch (error) {
-      if (!(error instanceof NymchatError) || own === undefined) throw error
+      if (!(error instanceof NymchatError) || attachedKey === undefined) throw error
       return undefined
     }
   }
@@ -155,13 +155,13 @@ export class IncomingMessages {
    * Stores the mixnet address from a handshake message.
    * @throws MessageProblem if the address is malformed
    */
-  async #learnAddress(
+  async #saveAddress(
     name: string,
     { address }: Extract<MessageContent, { kind: 'handshake' }>,
   ): Promise<void> {
     const isAddress = address.length <= mixnetAddressLengthMax && /^[\x21-\x7e]+$/.test(address)
-    if (!isAddress) throw new Problem('bad-message')
-    await this.#parts.contacts.noteAddress(name, address)
+    if (!isAddress) throw new MessageProblem('bad-message')
+    await this.#deps.contacts.noteAddress(name, address)
   }
 }
 
@@ -178,7 +178,7 @@ function idOf(payload: JsonValue): string {
  * @throws The error itself, if it concerns neither the message nor the server.
  */
 function codeOf(error: unknown): NymchatProblem['code'] {
-  if (error instanceof Problem) return error.code
+  if (error instanceof MessageProblem) return error.code
   if (error instanceof RefusedError) return 'bad-message'
   if (error instanceof NymchatError) {
     return error.code === 'key-changed' ? 'key-changed' : 'unknown-sender'

@@ -4,7 +4,7 @@ import type { NymchatContacts, NymchatSeen } from './ports.js'
 /** The most message ids that are kept to detect duplicates. */
 const seenMax = 4_096
 
-export function memorySeen(): NymchatSeen {
+export function createInMemorySeen(): NymchatSeen {
   const seen = new Set<string>()
   return {
     has: async (id) => seen.has(id),
@@ -16,9 +16,9 @@ export function memorySeen(): NymchatSeen {
   }
 }
 
-export function memoryContacts(): NymchatContacts {
+export function createInMemoryContacts(): NymchatContacts {
   const keys = new Map<string, Uint8Array>()
-  const met = new Set<string>()
+  const namesWithHistory = new Set<string>()
   const addresses = new Map<string, string>()
   return {
     keyOf: async (name) => keys.get(name),
@@ -29,9 +29,9 @@ export function memoryContacts(): NymchatContacts {
       keys.set(name, key)
       addresses.delete(name)
     },
-    hasHistory: async (name) => met.has(name),
+    hasHistory: async (name) => namesWithHistory.has(name),
     async noteHistory(name) {
-      met.add(name)
+      namesWithHistory.add(name)
     },
     addressOf: async (name) => addresses.get(name),
     async noteAddress(name, address) {

@@ -1,9 +1,9 @@
 /** The dependencies, callbacks and errors of a nymCHAT client. */
-import { briefSentence } from '../../proto/basics/brief.js'
+import { truncateErrorMessage } from '../../proto/basics/brief.js'
 import type { MessageSecrets } from '../../proto/nymchat/encryption.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { Clock } from '../core/ports.js'
-import type { Asker } from '../mixnet/carrier.js'
+import type { ClientTransport } from '../mixnet/carrier.js'
 
 /** The store of contacts: the key that was first verified for each, and whether messages were exchanged with them. */
 export interface NymchatContacts {
@@ -77,14 +77,14 @@ export class NymchatError extends Error {
     readonly code: NymchatErrorCode,
     message: string,
   ) {
-    super(briefSentence(message))
+    super(truncateErrorMessage(message))
   }
 }
 
-export interface NymchatClientParts {
+export interface NymchatClientDeps {
   /** The server's mixnet address. */
   readonly server: string
-  readonly asker: Pick<Asker, 'send' | 'address'>
+  readonly asker: Pick<ClientTransport, 'send' | 'address'>
   readonly name: string
   readonly signer: Signer
   /** The private key of `signer`, 32 bytes. It is needed for decryption. */

@@ -7,23 +7,23 @@ import type { Clock } from '../core/ports.js'
 import { NymchatError } from './ports.js'
 
 /** Whether a reply answers a request: `surely`, `maybe` (the reply does not identify its request), or `no`. */
-export type Match = (reply: ReceivedReply) => 'surely' | 'maybe' | 'no'
+export type ReplyMatcher = (reply: ReceivedReply) => 'surely' | 'maybe' | 'no'
 
-interface Waiting {
-  readonly matches: Match
+interface PendingRequest {
+  readonly matches: ReplyMatcher
   readonly question: string | undefined
   /** Settles the request's promise. Undefined once the request has timed out. */
   settle: ((outcome: ReceivedReply | NymchatError) => void) | undefined
 }
 
-export interface Replies {
+export interface PendingRequests {
   /**
    * Registers a request, and resolves with its answer.
    * @param question Identifies a request that can be repeated. The answer to an earlier, timed-out attempt is then
    *   accepted too.
    * @throws NymchatError `timeout`, `closed`
    */
-  expect(matches: Match, timeoutMs: number, question?: string): Promise<ReceivedReply>
+  expect(matches: ReplyMatcher, timeoutMs: number, question?: string): Promise<ReceivedReply>
   /** Whether this reply matches a request that is pending or has recently timed out. */
   isExpected(reply: ReceivedReply): boolean
   /**
@@ -34,29 +34,29 @@ export interface Replies {
   close(): void
 }
 
-export function createReplies(clock: Pick<Clock, 'startTimer'>): Replies {
-  let waiting: Waiting[] = []
+export function createPendingRequests(clock: Pick<Clock, 'startTimer'>): PendingRequests {
+  let waiting: PendingRequest[] = []
   let closed = false
 
-  function find(reply: ReceivedReply): Waiting | undefined {
+  function find(reply: ReceivedReply): PendingRequest | undefined {
     const sure = waiting.find(({ matches }) => matches(reply) === 'surely')
     return sure ?? waiting.find(({ matches }) => matches(reply) === 'maybe')
   }
 
-  function forget(one: Waiting): void {
-    waiting = waiting.filter((other) => other !== one)
+  function forget(request: PendingRequest): void {
+    waiting = waiting.filter((other) => other !== request)
   }
 
   /**
    * Adds a request. It goes before a timed-out attempt of the same question, so that it receives the late answer to
    * that attempt.
    */
-  function add(one: Waiting): void {
-    const { question } = one
-    const isSame = (other: Waiting) => other.question === question && other.settle === undefined
+  function add(request: PendingRequest): void {
+    const { question } = request
+    const isSame = (other: PendingRequest) => other.question === question && other.settle === undefined
     const at = question === undefined ? -1 : waiting.findIndex(isSame)
-    if (at === -1) waiting.push(one)
-    else waiting.splice(at, 0, one)
+    if (at === -1) waiting.push(request)
+    else waiting.splice(at, 0, request)
   }
 
   return {
@@ -64,13 +64,13 @@ export function createReplies(clock: Pick<Clock, 'startTimer'>): Replies {
       if (closed) return Promise.reject(new NymchatError('closed', 'The client is closed.'))
       return new Promise((resolve, reject) => {
         const cancel = clock.startTimer(timeoutMs, () => {
-          one.settle?.(new NymchatError('timeout', 'The server did not answer in time.'))
-          one.settle = undefined
+          request.settle?.(new NymchatError('timeout', 'The server did not answer in time.'))
+          request.settle = undefined
           // Keep the entry for a while: its answer may still arrive, and must not be mistaken for that of a later
           // request.
-          clock.startTimer(timeoutMs, () => forget(one))
+          clock.startTimer(timeoutMs, () => forget(request))
         })
-        const one: Waiting = {
+        const request: PendingRequest = {
           matches,
           question,
           settle(outcome) {
@@ -79,15 +79,15 @@ export function createReplies(clock: Pick<Clock, 'startTimer'>): Replies {
             else resolve(outcome)
           },
         }
-        add(one)
+        add(request)
       })
     },
     isExpected: (reply) => find(reply) !== undefined,
     hear(reply) {
-      const one = find(reply)
-      if (one === undefined) return false
-      forget(one)
-      one.settle?.(reply)
+      const request = find(reply)
+      if (request === undefined) return false
+      forget(request)
+      request.settle?.(reply)
       return true
     },
     close() {

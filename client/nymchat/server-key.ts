@@ -12,7 +12,7 @@ import { utf8Of } from '../../proto/nymchat/text.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 
 /** Returns the keys that may have signed a text, SEC1 compressed. The list is empty if the signature is malformed. */
-export function signersOf(content: string, signature: JsonValue | undefined): Uint8Array[] {
+export function recoverSigners(content: string, signature: JsonValue | undefined): Uint8Array[] {
   const message = utf8Of(content)
   if (message === undefined) return []
   let rs: Uint8Array
@@ -49,7 +49,7 @@ export function createServerKey(
   let candidates = known
 
   function narrowed(content: string, signature: JsonValue | undefined): readonly Uint8Array[] {
-    const signers = signersOf(content, signature)
+    const signers = recoverSigners(content, signature)
     return candidates?.filter((key) => signers.some((one) => equalBytes(one, key))) ?? signers
   }
 
@@ -59,10 +59,10 @@ export function createServerKey(
     },
     mayHaveSigned: (content, signature) => narrowed(content, signature).length > 0,
     learn(content, signature) {
-      const left = narrowed(content, signature)
-      if (left.length === 0 || left.length === candidates?.length) return
-      candidates = left
-      onChange(left)
+      const remaining = narrowed(content, signature)
+      if (remaining.length === 0 || remaining.length === candidates?.length) return
+      candidates = remaining
+      onChange(remaining)
     },
   }
 }

@@ -6,29 +6,29 @@ import { parseJsonObject } from '../../proto/nymchat/json.js'
 import { keyOfPem, pemOfKey } from '../../proto/nymchat/public-key.js'
 import { signText } from '../../proto/nymchat/signature.js'
 import { utf8Of } from '../../proto/nymchat/text.js'
-import { type NymchatClientParts, NymchatError } from './ports.js'
-import { createReplies, type Match, type Replies } from './replies.js'
+import { type NymchatClientDeps, NymchatError } from './ports.js'
+import { createPendingRequests, type ReplyMatcher, type PendingRequests } from './replies.js'
 
 /** The number of reply blocks sent with each frame, the same as nymCHAT's own clients send. */
 export const replySurbs = 10
 
 type Parts = Pick<
-  NymchatClientParts,
+  NymchatClientDeps,
   'asker' | 'server' | 'name' | 'signer' | 'clock' | 'timeoutMs'
 >
 
 export class ServerRequests {
   /** The requests that wait for an answer. */
-  readonly replies: Replies
-  readonly #parts: Parts
+  readonly replies: PendingRequests
+  readonly #deps: Parts
   /** Only one request of each kind runs at a time, because answers do not identify their request. */
   readonly #accounts = createQueue()
   readonly #queries = createQueue()
   readonly #sends = createQueue()
 
-  constructor(parts: Parts) {
-    this.#parts = parts
-    this.replies = createReplies(parts.clock)
+  constructor(deps: Parts) {
+    this.#deps = deps
+    this.replies = createPendingRequests(deps.clock)
   }
 
   /**
@@ -36,10 +36,10 @@ export class ServerRequests {
    * @throws NymchatError `refused` with the server's text, `timeout`, `closed`
    */
   register(): Promise<void> {
-    const { name, signer } = this.#parts
+    const { name, signer } = this.#deps
     return this.#accounts(() => {
       const request = clientFrames.register(name, pemOfKey(signer.publicKey))
-      return this.#prove('registration', request, clientFrames.registrationResponse)
+      return this.#answerChallenge('registration', request, clientFrames.registrationResponse)
     })
   }
 
@@ -48,8 +48,8 @@ export class ServerRequests {
    * @throws The same errors as `register`.
    */
   login(): Promise<void> {
-    const request = clientFrames.login(this.#parts.name)
-    return this.#accounts(() => this.#prove('login', request, clientFrames.loginResponse))
+    const request = clientFrames.login(this.#deps.name)
+    return this.#accounts(() => this.#answerChallenge('login', request, clientFrames.loginResponse))
   }
 
   /**
@@ -57,7 +57,7 @@ export class ServerRequests {
    * @throws NymchatError `timeout`, `closed`
    */
   query(name: string): Promise<ReceivedReply> {
-    return this.#queries(() => this.#ask(clientFrames.query(name), answersQuery(name), name))
+    return this.#queries(() => this.#request(clientFrames.query(name), matchQueryAnswer(name), name))
   }
 
   /**
@@ -66,8 +66,8 @@ export class ServerRequests {
    */
   async keyOf(name: string): Promise<Uint8Array | undefined> {
     const { content } = await this.query(name)
-    const found = keyIn(content, name)
-    if (found === undefined && content.startsWith('error')) throw refused(content)
+    const found = parseQueryKey(content, name)
+    if (found === undefined && content.startsWith('error')) throw refusedError(content)
     return found
   }
 
@@ -77,16 +77,16 @@ export class ServerRequests {
    */
   async send(content: string, signature: string): Promise<void> {
     const frame = clientFrames.send(content, signature)
-    const answer = await this.#sends(() => this.#ask(frame, ofContext('chat', ['sendResponse'])))
-    if (answer.content !== success) throw refused(answer.content)
+    const answer = await this.#sends(() => this.#request(frame, matchContext('chat', ['sendResponse'])))
+    if (answer.content !== success) throw refusedError(answer.content)
   }
 
-  async #ask(frame: string, matches: Match, question?: string): Promise<ReceivedReply> {
-    const { asker, server, timeoutMs } = this.#parts
+  async #request(frame: string, matches: ReplyMatcher, question?: string): Promise<ReceivedReply> {
+    const { asker, server, timeoutMs } = this.#deps
     const reply = this.replies.expect(matches, timeoutMs, question)
     // Prevents an unhandled rejection: the wait begins before the frame is sent, and may time out during the send.
     reply.catch(() => undefined)
-    await asker.send(server, bytesOf(frame), replySurbs)
+    await asker.send(server, encodeFrame(frame), replySurbs)
     return reply
   }
 
@@ -94,17 +94,17 @@ export class ServerRequests {
    * Runs a challenge and response: sends `request`, and signs the nonce that the server returns.
    * @param response Builds the frame that carries the signature.
    */
-  async #prove(
+  async #answerChallenge(
     context: 'registration' | 'login',
     request: string,
     response: (name: string, signature: string) => string,
   ): Promise<void> {
-    const { name, signer } = this.#parts
-    const first = await this.#ask(request, ofContext(context, ['challenge', 'challengeResponse']))
-    if (first.action !== 'challenge') throw refused(first.content)
+    const { name, signer } = this.#deps
+    const first = await this.#request(request, matchContext(context, ['challenge', 'challengeResponse']))
+    if (first.action !== 'challenge') throw refusedError(first.content)
     const answer = response(name, signText(signer, nonceOf(first.content)))
-    const last = await this.#ask(answer, ofContext(context, ['challengeResponse']))
-    if (last.content !== success) throw refused(last.content)
+    const last = await this.#request(answer, matchContext(context, ['challengeResponse']))
+    if (last.content !== success) throw refusedError(last.content)
   }
 }
 
@@ -120,7 +120,7 @@ function createQueue(): Queue {
   }
 }
 
-function ofContext(context: string, actions: readonly string[]): Match {
+function matchContext(context: string, actions: readonly string[]): ReplyMatcher {
   return (reply) => (reply.context === context && actions.includes(reply.action) ? 'maybe' : 'no')
 }
 
@@ -128,17 +128,17 @@ function ofContext(context: string, actions: readonly string[]): Match {
  * Matches the answer to a query. An answer with a key includes the name, but one without a key could belong to any
  * query.
  */
-function answersQuery(name: string): Match {
+function matchQueryAnswer(name: string): ReplyMatcher {
   return ({ action, context, content }) => {
     if (action !== 'queryResponse' || context !== 'query') return 'no'
     if (!content.startsWith('{')) return 'maybe'
-    return keyIn(content, name) === undefined ? 'no' : 'surely'
+    return parseQueryKey(content, name) === undefined ? 'no' : 'surely'
   }
 }
 
 /** Returns the key in an answer to a query, or undefined unless the answer has a P-256 key for this name. */
-function keyIn(content: string, name: string): Uint8Array | undefined {
-  return orNothing(() => {
+function parseQueryKey(content: string, name: string): Uint8Array | undefined {
+  return tryParse(() => {
     const found = parseJsonObject(content)
     const pem = found.get('publicKey')
     if (found.get('username') !== name || typeof pem !== 'string') return undefined
@@ -151,28 +151,28 @@ function keyIn(content: string, name: string): Uint8Array | undefined {
  * @throws NymchatError `refused` if the challenge is anything other than a nonce
  */
 function nonceOf(content: string): string {
-  const nonce = orNothing(() => parseNonce(content))
+  const nonce = tryParse(() => parseNonce(content))
   if (nonce === undefined)
-    throw refused('The server asked to sign something unexpected. Nothing was signed.')
+    throw refusedError('The server asked to sign something unexpected. Nothing was signed.')
   return nonce
 }
 
 /** Returns the result of `parse`, or undefined if it refuses its input as not conforming to the protocol. */
-export function orNothing<Result>(read: () => Result): Result | undefined {
+export function tryParse<Result>(parse: () => Result): Result | undefined {
   try {
-    return read()
+    return parse()
   } catch (error) {
     if (error instanceof RefusedError) return undefined
     throw error
   }
 }
 
-export function bytesOf(frame: string): Uint8Array {
+export function encodeFrame(frame: string): Uint8Array {
   const bytes = utf8Of(frame)
   if (bytes === undefined) throw new RangeError('Frames are ASCII')
   return bytes
 }
 
-function refused(text: string): NymchatError {
+function refusedError(text: string): NymchatError {
   return new NymchatError('refused', text)
 }

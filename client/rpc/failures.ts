@@ -1,7 +1,7 @@
 /** Describes an error by a stable code and a sentence. JSON-RPC answers, commands and the chat all report errors this way. */
 
 import type { Socket } from 'node:net'
-import { briefSentence } from '../../proto/basics/brief.js'
+import { truncateErrorMessage } from '../../proto/basics/brief.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   CarrierError,
@@ -21,13 +21,13 @@ import { quorumData } from './answers/name-data.js'
 export class UsageError extends Error {
   override readonly name = 'UsageError'
   constructor(sentence: string) {
-    super(briefSentence(sentence))
+    super(truncateErrorMessage(sentence))
   }
 }
 
 /** An error response from the other process that has the home open. */
-export class ToldError extends Error {
-  override readonly name = 'ToldError'
+export class RemoteError extends Error {
+  override readonly name = 'RemoteError'
   /** @param code The stable error code, which is the same as if the error had occurred in this process. */
   constructor(
     readonly code: string,
@@ -42,7 +42,7 @@ export class ToldError extends Error {
  * Runs a library call on user input, and converts its `invalid-input` error to a UsageError.
  * @param advice A sentence to append, which says what to type instead.
  */
-export async function asTyped<T>(work: () => T | Promise<T>, advice?: string): Promise<T> {
+export async function withUsageErrors<T>(work: () => T | Promise<T>, advice?: string): Promise<T> {
   try {
     return await work()
   } catch (error) {
@@ -64,7 +64,7 @@ export interface Failure {
  * @returns Undefined for an unexpected error. That is a bug, which should be reported with its stack trace.
  */
 export function failureOf(error: unknown): Failure | undefined {
-  if (error instanceof ToldError) {
+  if (error instanceof RemoteError) {
     const { code, message, details } = error
     return { code, message, details }
   }
@@ -80,11 +80,11 @@ export function failureOf(error: unknown): Failure | undefined {
   }
   if (error instanceof ClientError) {
     const { cause } = error
-    if (error.code === 'unreachable' && cause instanceof CarrierError) return carrierFailure(cause)
+    if (error.code === 'unreachable' && cause instanceof CarrierError) return transportFailure(cause)
     const { code, message } = error
     return { code, message, details: detailsOf(error) }
   }
-  if (error instanceof CarrierError) return carrierFailure(error)
+  if (error instanceof CarrierError) return transportFailure(error)
   if (error instanceof NymchatError) return nymchatFailure(error)
   if (error instanceof RefusedError) {
     return { code: error.code, message: error.message }
@@ -132,7 +132,7 @@ function nymchatFailure({ code, message }: NymchatError): Failure {
   return { code: isTaken ? 'taken' : code, message: `The server says: ${message}` }
 }
 
-function carrierFailure({ code, message }: CarrierError): Failure {
+function transportFailure({ code, message }: CarrierError): Failure {
   if (code === 'configuration') {
     return { code: 'usage', message: `Mixnet: ${message}.` }
   }

@@ -1,7 +1,7 @@
 /** The client interface of a home. It is the same whether this process or another one has the home open. */
 import { failureOf } from './failures.js'
 import type { HomeEvent } from './server/home-events.js'
-import type { AnswerOf, Method, ParametersOf } from './server/methods.js'
+import type { ResultOf, Method, ParametersOf } from './server/methods.js'
 
 export interface HomeCalls {
   /** The active name, or an empty string if there is none. */
@@ -22,7 +22,7 @@ export interface HomeCalls {
   ask<Name extends Method>(
     method: Name,
     params: ParametersOf<Name> & { readonly as?: string },
-  ): Promise<AnswerOf<Name>>
+  ): Promise<ResultOf<Name>>
   /** Subscribes to all further events of the home. */
   follow(listener: (event: HomeEvent) => void): Promise<void>
 }
@@ -31,7 +31,7 @@ export interface HomeCalls {
  * Awaits a request and ignores the error `aborted`. The request is still carried out when the user has stopped the
  * command; only its answer is no longer awaited.
  */
-export async function untilDone(asked: Promise<unknown>): Promise<void> {
+export async function awaitIgnoringAbort(asked: Promise<unknown>): Promise<void> {
   try {
     await asked
   } catch (error) {

@@ -30,7 +30,7 @@ const stageTexts: Readonly<Record<Stage, string>> = {
 }
 
 /** Converts a library event to a progress update, which is empty if the user need not see the event. */
-export function toldOf(event: RookeryEvent): Told {
+export function progressUpdateOf(event: RookeryEvent): Told {
   if (event.kind === 'stage') return { doing: stageTexts[event.stage] }
   if (event.kind === 'working') {
     return { progress: `${event.tried} of about ${event.expected} tries` }

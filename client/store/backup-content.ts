@@ -6,7 +6,7 @@
  * everything in a single line.
  */
 import type { AttachedFile } from '../messaging/content/attached-file.js'
-import type { TextLifetime } from '../messaging/content/text-lifetime.js'
+import type { MessageLifetime } from '../messaging/content/text-lifetime.js'
 import { deliveryStates } from '../messaging/conversations/delivery-states.js'
 import type {
   ContactRow,
@@ -15,11 +15,11 @@ import type {
   HistoryRow,
   NoteKind,
   Reactions,
-  SaidProfile,
-  TextVersion,
+  StoredProfile,
+  MessageVersion,
 } from '../messaging/store/message-store.js'
 import type { SealedBackup } from './backup-format.js'
-import { joinedBytes } from './byte-source.js'
+import { joinBytes } from './byte-source.js'
 import { decodeBytesJson, encodeBytesJson } from './bytes-json.js'
 import { HomeError } from './errors.js'
 import { JsonReader } from './json-reader.js'
@@ -41,26 +41,26 @@ export type ContactPin = Pick<
   ContactRow,
   'key' | 'pinnedKey' | 'ownerKey' | 'sequence' | 'devices' | 'firstSeenMs' | 'isBlocked'
 >
-export type ConversationFacts = Pick<
+export type ConversationInfo = Pick<
   ConversationRow,
   | ('key' | 'kind' | 'title' | 'creator' | 'standing' | 'successor')
   | ('archived' | 'isDeleted' | 'deletedUntilMs' | 'lifetime')
 >
 
 /** A display name and profile picture. */
-export interface ProfileBackup extends Omit<SaidProfile, 'hasPicture'> {
+export interface ProfileBackup extends Omit<StoredProfile, 'hasPicture'> {
   /** The name that the profile belongs to: the user's own, or a contact's. */
   readonly name: string
   readonly picture?: Uint8Array
 }
 
 /** The contacts, conversations and profiles of one of the home's names. */
-export interface Account {
+export interface AccountBackup {
   readonly name: string
   /** Missing in backups of older versions. */
   readonly profiles?: readonly ProfileBackup[]
   readonly contacts: readonly ContactPin[]
-  readonly conversations: readonly ConversationFacts[]
+  readonly conversations: readonly ConversationInfo[]
 }
 
 /**
@@ -78,7 +78,7 @@ export interface NymchatBackup {
 }
 
 /** The first part of a backup, with everything but the messages. */
-export interface BackupFacts {
+export interface BackupHeader {
   readonly madeAtMs: number
   readonly settings: Readonly<Record<string, string>>
   readonly ownerKeys: readonly OwnerKey[]
@@ -92,7 +92,7 @@ export interface BackupFacts {
   readonly nodes: readonly Uint8Array[]
   readonly certificates: readonly Uint8Array[]
   readonly drafts: readonly Uint8Array[]
-  readonly accounts: readonly Account[]
+  readonly accounts: readonly AccountBackup[]
   /** The accounts at nymCHAT servers. Empty for backups of older versions. */
   readonly nymchat: readonly NymchatBackup[]
 }
@@ -117,7 +117,7 @@ export interface NymchatTextBackup {
  * stored names for messages.
  */
 export type BackupPart =
-  | { readonly facts: BackupFacts }
+  | { readonly facts: BackupHeader }
   | { readonly said: MessageBackup }
   | { readonly nymchatSaid: NymchatTextBackup }
 
@@ -142,68 +142,68 @@ export async function* encodeBackup(
 export async function* decodeBackup(
   format: SealedBackup['format'],
   content: AsyncIterable<Uint8Array>,
-  what: string,
+  label: string,
 ): AsyncGenerator<BackupPart, void, undefined> {
   if (format === '1') {
-    for await (const whole of content) yield* partsOfWhole(read(whole, 'content', what, readWhole))
+    for await (const whole of content) yield* partsOfFormat1(parseJsonPart(whole, 'content', label, readFormat1Content))
     return
   }
   let number = 0
-  for await (const line of linesOf(content, what)) {
+  for await (const line of splitLines(content, label)) {
     number += 1
-    const part = read(line, `line ${number}`, what, readPart)
+    const part = parseJsonPart(line, `line ${number}`, label, readPart)
     if ('facts' in part !== (number === 1))
-      throw notUnderstood(what, `line ${number} is misplaced.`)
+      throw unsupportedContentError(label, `line ${number} is misplaced.`)
     yield part
   }
-  if (number === 0) throw notUnderstood(what, 'it is empty.')
+  if (number === 0) throw unsupportedContentError(label, 'it is empty.')
 }
 
-async function* linesOf(content: AsyncIterable<Uint8Array>, what: string) {
+async function* splitLines(content: AsyncIterable<Uint8Array>, label: string) {
   let parts: Uint8Array[] = []
   let length = 0
-  for await (const piece of content) {
+  for await (const chunk of content) {
     let from = 0
-    for (let at = piece.indexOf(lineEnd); at !== -1; at = piece.indexOf(lineEnd, from)) {
-      yield joinedBytes([...parts, piece.subarray(from, at)])
+    for (let at = chunk.indexOf(lineEnd); at !== -1; at = chunk.indexOf(lineEnd, from)) {
+      yield joinBytes([...parts, chunk.subarray(from, at)])
       parts = []
       length = 0
       from = at + 1
     }
-    parts.push(piece.subarray(from))
-    length += piece.length - from
-    if (length > lineBytesMax) throw notUnderstood(what, 'a line of it is too long.')
+    parts.push(chunk.subarray(from))
+    length += chunk.length - from
+    if (length > lineBytesMax) throw unsupportedContentError(label, 'a line of it is too long.')
   }
-  if (length > 0) throw notUnderstood(what, 'its last line has no end.')
+  if (length > 0) throw unsupportedContentError(label, 'its last line has no end.')
 }
 
-function read<Value>(
+function parseJsonPart<Value>(
   bytes: Uint8Array,
   where: string,
-  what: string,
+  label: string,
   readValue: (reader: JsonReader) => Value,
 ): Value {
   let value: unknown
   try {
     value = decodeBytesJson(bytes)
   } catch (cause) {
-    throw new HomeError('backup', `${what} has no readable content.`, { cause })
+    throw new HomeError('backup', `${label} has no readable content.`, { cause })
   }
   try {
     return readValue(new JsonReader(value, where))
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
-    throw notUnderstood(what, cause.message, cause)
+    throw unsupportedContentError(label, cause.message, cause)
   }
 }
 
-function notUnderstood(what: string, reason: string, cause?: unknown): HomeError {
-  const sentence = `${what} has content that this version of Rookery does not understand: ${reason}`
-  return new HomeError('backup', sentence, { cause })
+function unsupportedContentError(label: string, reason: string, cause?: unknown): HomeError {
+  const errorMessage = `${label} has content that this version of Rookery does not understand: ${reason}`
+  return new HomeError('backup', errorMessage, { cause })
 }
 
 function readPart(part: JsonReader): BackupPart {
-  if (part.has('facts')) return { facts: readFacts(part.part('facts')) }
+  if (part.has('facts')) return { facts: readHeader(part.part('facts')) }
   if (part.has('said')) {
     const said = part.part('said')
     const isNew = said.maybe('isNew', (one) => one.flag('isNew'))
@@ -216,13 +216,13 @@ function readPart(part: JsonReader): BackupPart {
 }
 
 /** The content of a backup in format 1, which is a single JSON value. */
-interface WholeBackup {
-  readonly facts: BackupFacts
+interface Format1Content {
+  readonly facts: BackupHeader
   readonly said: readonly MessageBackup[]
   readonly nymchatSaid: readonly NymchatTextBackup[]
 }
 
-function readWhole(content: JsonReader): WholeBackup {
+function readFormat1Content(content: JsonReader): Format1Content {
   const said = content.list('accounts', (account) => {
     const name = account.text('name')
     return account.list('history', readHistory).map((row) => ({ name, row }))
@@ -233,16 +233,16 @@ function readWhole(content: JsonReader): WholeBackup {
       return account.list('texts', readNymchatText).map((text) => ({ server, name, text }))
     }),
   )
-  return { facts: readFacts(content), said: said.flat(), nymchatSaid: (nymchat ?? []).flat() }
+  return { facts: readHeader(content), said: said.flat(), nymchatSaid: (nymchat ?? []).flat() }
 }
 
-function* partsOfWhole({ facts, said, nymchatSaid }: WholeBackup): Generator<BackupPart> {
+function* partsOfFormat1({ facts, said, nymchatSaid }: Format1Content): Generator<BackupPart> {
   yield { facts }
   for (const one of said) yield { said: one }
   for (const one of nymchatSaid) yield { nymchatSaid: one }
 }
 
-function readFacts(content: JsonReader): BackupFacts {
+function readHeader(content: JsonReader): BackupHeader {
   const settings = content.part('settings')
   return {
     madeAtMs: content.number('madeAtMs'),
@@ -333,7 +333,7 @@ function readProfile(profile: JsonReader): ProfileBackup {
   }
 }
 
-export function readConversation(conversation: JsonReader): ConversationFacts {
+export function readConversation(conversation: JsonReader): ConversationInfo {
   const successor = conversation.maybe('successor', (one) => one.text('successor'))
   const archived = conversation.maybe('archived', (one) =>
     one.oneOf('archived', ['until-text', 'always'] as const),
@@ -355,7 +355,7 @@ export function readConversation(conversation: JsonReader): ConversationFacts {
   }
 }
 
-function readLifetime(lifetime: JsonReader): TextLifetime {
+function readLifetime(lifetime: JsonReader): MessageLifetime {
   return { seconds: lifetime.number('seconds'), setAtMs: lifetime.number('setAtMs') }
 }
 
@@ -427,7 +427,7 @@ function readFile(file: JsonReader): AttachedFile {
   }
 }
 
-function readVersion(version: JsonReader): TextVersion {
+function readVersion(version: JsonReader): MessageVersion {
   return { id: version.bytes('id'), text: version.text('text'), atMs: version.number('atMs') }
 }
 

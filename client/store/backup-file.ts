@@ -1,7 +1,7 @@
 /** Encrypts and decrypts backup files (see `backup-format.ts`) with the native cipher of Node.js. */
-import { readBackupBy, type SealedBackup, sealBackupBy } from './backup-format.js'
+import { readBackupWith, type SealedBackup, sealBackupWith } from './backup-format.js'
 import type { ScryptCost } from './cipher.js'
-import { cipherUntil } from './sealing.js'
+import { abortableCipher } from './sealing.js'
 
 /**
  * Encrypts a backup like `sealBackupWith`.
@@ -13,7 +13,7 @@ export function sealBackup(
   cost?: ScryptCost,
   signal?: AbortSignal,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  return sealBackupBy(cipherUntil(signal), content, passphrase, cost)
+  return sealBackupWith(abortableCipher(signal), content, passphrase, cost)
 }
 
 /**
@@ -22,8 +22,8 @@ export function sealBackup(
  */
 export function readBackup(
   file: AsyncIterable<Uint8Array>,
-  what: string,
+  label: string,
   signal?: AbortSignal,
 ): Promise<SealedBackup> {
-  return readBackupBy(cipherUntil(signal), file, what)
+  return readBackupWith(abortableCipher(signal), file, label)
 }

@@ -14,11 +14,11 @@ import { systemRandom } from '../core/ports.js'
 import { ByteSource } from './byte-source.js'
 import {
   type Cipher,
-  isBearable,
+  isAcceptableCost,
   type ScryptCost,
   saltBytes,
   scryptCostDefault,
-  sealedBytesMore,
+  sealOverheadBytes,
 } from './cipher.js'
 import { HomeError } from './errors.js'
 
@@ -27,17 +27,17 @@ const magicAnyVersion = /^rookery backup (\d{1,9})\n/
 const formats = ['1', '2'] as const
 const costBytes = 3
 const probeContent = new Uint8Array(32)
-const probeBytes = probeContent.length + sealedBytesMore
+const probeBytes = probeContent.length + sealOverheadBytes
 const headBytes = magic.length + costBytes + saltBytes
-const pieceBytes = 1_048_576
+const chunkBytes = 1_048_576
 /** The size limit of a backup in format 1, which must be decrypted in memory. */
-const wholeBytesMax = 268_435_456
+const format1BytesMax = 268_435_456
 
 /**
  * Encrypts a backup.
  * @returns The bytes of the file as a stream, which buffers only one chunk.
  */
-export async function* sealBackupBy(
+export async function* sealBackupWith(
   cipher: Cipher,
   content: AsyncIterable<Uint8Array>,
   passphrase: string,
@@ -51,9 +51,9 @@ export async function* sealBackupBy(
   yield concatBytes(head, probe)
   const source = new ByteSource(content)
   for (let number = 0, isLast = false; !isLast; number++) {
-    const piece = await source.take(pieceBytes)
+    const chunk = await source.take(chunkBytes)
     isLast = await source.isEmpty()
-    yield cipher.seal(key, piece, pieceLabel(head, probe, number, isLast))
+    yield cipher.seal(key, chunk, chunkLabel(head, probe, number, isLast))
   }
 }
 
@@ -72,34 +72,34 @@ export interface SealedBackup {
  * @param what The name of the file in error messages.
  * @throws HomeError `backup` if the file is not a backup, or has a newer format
  */
-export async function readBackupBy(
+export async function readBackupWith(
   cipher: Cipher,
   file: AsyncIterable<Uint8Array>,
   what: string,
 ): Promise<SealedBackup> {
   const source = new ByteSource(file)
-  const begin = await source.take(headBytes + probeBytes)
-  const format = formatOf(begin, what)
-  if (begin.length < headBytes + probeBytes) throw cutOff(what, begin.length)
-  const head = begin.subarray(0, headBytes)
-  const probe = begin.subarray(headBytes)
-  const cost = costOf(head, what)
+  const prefix = await source.take(headBytes + probeBytes)
+  const format = parseFormat(prefix, what)
+  if (prefix.length < headBytes + probeBytes) throw truncatedError(what, prefix.length)
+  const head = prefix.subarray(0, headBytes)
+  const probe = prefix.subarray(headBytes)
+  const cost = parseCost(head, what)
   return {
     format,
     async open(passphrase) {
-      const key = await keyOf(cipher, { passphrase, salt: head.subarray(-saltBytes), cost, what })
+      const key = await deriveBackupKey(cipher, { passphrase, salt: head.subarray(-saltBytes), cost, what })
       const unseal = (sealed: Uint8Array, label: string) => cipher.unseal(key, sealed, label)
       if (unseal(probe, probeLabel(head)) === undefined) {
-        const sentence = `${what} cannot be opened: wrong passphrase, or the file is damaged.`
-        throw new HomeError('passphrase', sentence)
+        const errorMessage = `${what} cannot be opened: wrong passphrase, or the file is damaged.`
+        throw new HomeError('passphrase', errorMessage)
       }
-      const openAll = format === '1' ? openWhole : openPieces
+      const openAll = format === '1' ? decryptFormat1 : decryptChunks
       return openAll(source, { unseal, head, probe, what })
     },
   }
 }
 
-interface KeyParts {
+interface KeyDeps {
   readonly passphrase: string
   readonly salt: Uint8Array
   readonly cost: ScryptCost
@@ -110,52 +110,52 @@ interface KeyParts {
  * Derives the key of a backup.
  * @throws HomeError `backup` if memory runs out: a browser may have less than the program that wrote the backup
  */
-async function keyOf(
+async function deriveBackupKey(
   cipher: Cipher,
-  { passphrase, salt, cost, what }: KeyParts,
+  { passphrase, salt, cost, what }: KeyDeps,
 ): Promise<Uint8Array> {
   try {
     return await cipher.deriveKey(passphrase, salt, cost)
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
-    const sentence = `${what} cannot be opened: not enough memory.`
-    throw new HomeError('backup', sentence, { cause })
+    const errorMessage = `${what} cannot be opened: not enough memory.`
+    throw new HomeError('backup', errorMessage, { cause })
   }
 }
 
-interface Opening {
+interface DecryptionContext {
   readonly unseal: (sealed: Uint8Array, label: string) => Uint8Array | undefined
   readonly head: Uint8Array
   readonly probe: Uint8Array
   readonly what: string
 }
 
-async function* openPieces(
+async function* decryptChunks(
   source: ByteSource,
-  { unseal, head, probe, what }: Opening,
+  { unseal, head, probe, what }: DecryptionContext,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   for (let number = 0, isLast = false; !isLast; number++) {
-    const sealed = await source.take(pieceBytes + sealedBytesMore)
+    const sealed = await source.take(chunkBytes + sealOverheadBytes)
     isLast = await source.isEmpty()
-    const piece = unseal(sealed, pieceLabel(head, probe, number, isLast))
-    if (piece === undefined) throw changed(what)
-    yield piece
+    const chunk = unseal(sealed, chunkLabel(head, probe, number, isLast))
+    if (chunk === undefined) throw damagedError(what)
+    yield chunk
   }
 }
 
 /** Decrypts the content of a backup in format 1. */
-async function* openWhole(
+async function* decryptFormat1(
   source: ByteSource,
-  { unseal, head, probe, what }: Opening,
+  { unseal, head, probe, what }: DecryptionContext,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const sealed = await source.take(wholeBytesMax)
+  const sealed = await source.take(format1BytesMax)
   if (!(await source.isEmpty())) {
-    const sentence = `${what} is damaged: it is longer than ${wholeBytesMax} bytes.`
-    throw new HomeError('backup', sentence)
+    const errorMessage = `${what} is damaged: it is longer than ${format1BytesMax} bytes.`
+    throw new HomeError('backup', errorMessage)
   }
-  if (sealed.length < sealedBytesMore) throw cutOff(what, headBytes + probeBytes + sealed.length)
-  const content = unseal(sealed, wholeLabel(head, probe))
-  if (content === undefined) throw changed(what)
+  if (sealed.length < sealOverheadBytes) throw truncatedError(what, headBytes + probeBytes + sealed.length)
+  const content = unseal(sealed, format1Label(head, probe))
+  if (content === undefined) throw damagedError(what)
   yield content
 }
 
@@ -163,46 +163,46 @@ async function* openWhole(
  * Reads the format version from the first bytes of the file.
  * @throws HomeError `backup`
  */
-function formatOf(begin: Uint8Array, what: string): SealedBackup['format'] {
-  const text = String.fromCharCode(...begin.subarray(0, 32))
+function parseFormat(prefix: Uint8Array, what: string): SealedBackup['format'] {
+  const text = String.fromCharCode(...prefix.subarray(0, 32))
   const version = magicAnyVersion.exec(text)?.[1]
   if (version === undefined) throw new HomeError('backup', `${what} is not a Rookery backup.`)
   const format = formats.find((one) => one === version)
   if (format !== undefined) return format
-  const sentence = `${what} was made with a newer version of Rookery. Update Rookery to open it.`
-  throw new HomeError('backup', sentence)
+  const errorMessage = `${what} was made with a newer version of Rookery. Update Rookery to open it.`
+  throw new HomeError('backup', errorMessage)
 }
 
 /**
  * Reads the scrypt cost from the header, and refuses an excessive one.
  * @throws HomeError `backup`
  */
-function costOf(head: Uint8Array, what: string): ScryptCost {
+function parseCost(head: Uint8Array, what: string): ScryptCost {
   const [costLog2 = 0, blockSize = 0, parallelism = 0] = head.subarray(magic.length)
   const cost = { costLog2, blockSize, parallelism }
-  if (isBearable(cost)) return cost
+  if (isAcceptableCost(cost)) return cost
   throw new HomeError('backup', `${what} is damaged: its header is not valid.`)
 }
 
-function cutOff(what: string, length: number): HomeError {
+function truncatedError(what: string, length: number): HomeError {
   return new HomeError('backup', `${what} is incomplete: it has only ${length} bytes.`)
 }
 
-function changed(what: string): HomeError {
-  const sentence = `${what} is damaged or incomplete. Nothing was changed.`
-  return new HomeError('backup', sentence)
+function damagedError(what: string): HomeError {
+  const errorMessage = `${what} is damaged or incomplete. Nothing was changed.`
+  return new HomeError('backup', errorMessage)
 }
 
 function probeLabel(head: Uint8Array): string {
   return `rookery backup probe ${bytesToHex(head)}`
 }
 
-function pieceLabel(head: Uint8Array, probe: Uint8Array, number: number, isLast: boolean): string {
-  const place = `${number} ${isLast ? 'last' : 'more'}`
-  return `rookery backup piece ${place} ${bytesToHex(head)} ${bytesToHex(probe)}`
+function chunkLabel(head: Uint8Array, probe: Uint8Array, number: number, isLast: boolean): string {
+  const position = `${number} ${isLast ? 'last' : 'more'}`
+  return `rookery backup piece ${position} ${bytesToHex(head)} ${bytesToHex(probe)}`
 }
 
 /** Returns the authenticated label of the single chunk in format 1. */
-function wholeLabel(head: Uint8Array, probe: Uint8Array): string {
+function format1Label(head: Uint8Array, probe: Uint8Array): string {
   return `rookery backup content ${bytesToHex(head)} ${bytesToHex(probe)}`
 }

@@ -5,13 +5,13 @@ import { encodePresence } from '../../proto/members/presence.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { encodeSignedRegistration } from '../../proto/names/registration.js'
 import { deviceKeysOf } from '../core/names/own-keys.js'
-import { isOver } from '../messaging/conversations/endings.js'
-import { standingElsewhere } from '../messaging/groups/awaited-groups.js'
-import type { MessageMemory } from '../messaging/store/message-store.js'
-import { rowsOf } from '../messaging/store/row-pages.js'
+import { hasExpired } from '../messaging/conversations/endings.js'
+import { userMembershipOf } from '../messaging/groups/awaited-groups.js'
+import type { MessageStore } from '../messaging/store/message-store.js'
+import { readPartition } from '../messaging/store/row-pages.js'
 import type {
-  Account,
-  BackupFacts,
+  AccountBackup,
+  BackupHeader,
   BackupPart,
   MessageBackup,
   OwnerKey,
@@ -20,7 +20,7 @@ import type {
 import type { PortableHome } from './portable-home.js'
 
 /** The settings that a backup includes, because they remain valid in another home. */
-const settingsKept = ['invite', 'mixnet'] as const
+const portableSettings = ['invite', 'mixnet'] as const
 
 /**
  * Yields the parts of a backup. Messages are read lazily, as the caller consumes them.
@@ -30,10 +30,10 @@ export async function* backupOf(
   home: PortableHome,
   nowMs: number,
 ): AsyncGenerator<BackupPart, void, undefined> {
-  const facts = await factsOf(home, nowMs)
+  const facts = await collectHeader(home, nowMs)
   yield { facts }
   for (const account of facts.accounts) {
-    for await (const said of messagesOf(home, account)) yield { said }
+    for await (const said of collectMessages(home, account)) yield { said }
   }
   for (const { server, name } of facts.nymchat) {
     for await (const text of home.nymchatArchive.texts({ server, name })) {
@@ -42,7 +42,7 @@ export async function* backupOf(
   }
 }
 
-async function factsOf(home: PortableHome, nowMs: number): Promise<BackupFacts> {
+async function collectHeader(home: PortableHome, nowMs: number): Promise<BackupHeader> {
   const { keys, memory } = home
   const entries = await keys.list()
   const ownerKeys: OwnerKey[] = []
@@ -51,14 +51,14 @@ async function factsOf(home: PortableHome, nowMs: number): Promise<BackupFacts> 
     if (privateKey !== undefined) ownerKeys.push({ name, publicKey, privateKey })
   }
   const names = [...new Set(entries.map(({ name }) => name))]
-  const accounts = await Promise.all(names.map((name) => accountOf(home, name)))
+  const accounts = await Promise.all(names.map((name) => collectAccount(home, name)))
   const known = new Set([...names, ...accounts.flatMap(({ contacts }) => contacts.map(keyOf))])
   const certificates = await Promise.all([...known].map((name) => memory.loadCertificate(name)))
   const drafts = await Promise.all(names.map((name) => memory.loadDraft(name)))
   return {
     madeAtMs: nowMs,
     settings: Object.fromEntries(
-      settingsKept.flatMap((key) => {
+      portableSettings.flatMap((key) => {
         const value = home.setting(key)
         return value === undefined ? [] : [[key, value]]
       }),
@@ -81,10 +81,10 @@ function keyOf({ key }: { readonly key: string }): string {
 }
 
 /** Returns the message store of each key that this home has had for a name, oldest first. */
-async function memoriesOf(
+async function openMessageStores(
   { keys, messages }: PortableHome,
   name: string,
-): Promise<MessageMemory[]> {
+): Promise<MessageStore[]> {
   const devices = (await keys.list()).filter((entry) => entry.name === name)
   return Promise.all(devices.map(({ publicKey }) => messages(name, publicKey)))
 }
@@ -92,11 +92,11 @@ async function memoriesOf(
 /**
  * Collects the contacts, conversations and profiles of a name. Rows of later devices override those of earlier ones.
  */
-async function accountOf(home: PortableHome, name: string): Promise<Account> {
-  const contacts = new Map<string, Account['contacts'][number]>()
-  const conversations = new Map<string, Account['conversations'][number]>()
+async function collectAccount(home: PortableHome, name: string): Promise<AccountBackup> {
+  const contacts = new Map<string, AccountBackup['contacts'][number]>()
+  const conversations = new Map<string, AccountBackup['conversations'][number]>()
   const profiles = new Map<string, ProfileBackup>()
-  for (const rows of await memoriesOf(home, name)) {
+  for (const rows of await openMessageStores(home, name)) {
     for (const row of await rows.all('contacts')) {
       const { key, pinnedKey, ownerKey, sequence, devices, firstSeenMs, isBlocked } = row
       const pin = { key, pinnedKey, ownerKey, sequence, devices, firstSeenMs }
@@ -110,7 +110,7 @@ async function accountOf(home: PortableHome, name: string): Promise<Account> {
         kind,
         title,
         creator,
-        standing: standingElsewhere(row),
+        standing: userMembershipOf(row),
         ...(successor && { successor }),
         ...(archived && { archived }),
         ...(isDeleted && { isDeleted }),
@@ -136,18 +136,18 @@ async function accountOf(home: PortableHome, name: string): Promise<Account> {
 }
 
 /** Yields each message once, in the version of the latest device that has it. Expired messages are skipped. */
-async function* messagesOf(
+async function* collectMessages(
   home: PortableHome,
-  { name, conversations }: Account,
+  { name, conversations }: AccountBackup,
 ): AsyncGenerator<MessageBackup, void, undefined> {
-  const memories = await memoriesOf(home, name)
-  for (const [i, memory] of memories.entries()) {
-    const later = memories.slice(i + 1)
+  const stores = await openMessageStores(home, name)
+  for (const [i, memory] of stores.entries()) {
+    const later = stores.slice(i + 1)
     for (const { key: conversation } of conversations) {
-      for await (const row of rowsOf(memory, 'history', conversation)) {
+      for await (const row of readPartition(memory, 'history', conversation)) {
         const known = await Promise.all(later.map((one) => one.get('history', row.key)))
         if (known.some((one) => one !== undefined)) continue
-        if (isOver(row, Date.now())) continue
+        if (hasExpired(row, Date.now())) continue
         const isNew = (await memory.get('news', row.key)) !== undefined
         yield { name, row, isNew }
       }

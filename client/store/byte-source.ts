@@ -3,9 +3,9 @@ import { plainBytes } from '../../proto/basics/bytes.js'
 /** Reads a stream of arbitrarily sized chunks in portions of a requested length. */
 export class ByteSource {
   readonly #parts: AsyncIterator<Uint8Array>
-  #kept: Uint8Array[] = []
+  #buffered: Uint8Array[] = []
   #length = 0
-  #isOver = false
+  #hasEnded = false
 
   constructor(parts: AsyncIterable<Uint8Array>) {
     this.#parts = parts[Symbol.asyncIterator]()
@@ -17,9 +17,9 @@ export class ByteSource {
    */
   async take(length: number): Promise<Uint8Array> {
     await this.#fill(length)
-    const all = joinedBytes(this.#kept)
+    const all = joinBytes(this.#buffered)
     const rest = all.subarray(length)
-    this.#kept = rest.length === 0 ? [] : [rest]
+    this.#buffered = rest.length === 0 ? [] : [rest]
     this.#length = rest.length
     return all.subarray(0, length)
   }
@@ -30,11 +30,11 @@ export class ByteSource {
   }
 
   async #fill(length: number): Promise<void> {
-    while (this.#length < length && !this.#isOver) {
+    while (this.#length < length && !this.#hasEnded) {
       const { value, done } = await this.#parts.next()
-      if (done) this.#isOver = true
+      if (done) this.#hasEnded = true
       else {
-        this.#kept.push(plainBytes(value))
+        this.#buffered.push(plainBytes(value))
         this.#length += value.length
       }
     }
@@ -45,7 +45,7 @@ export class ByteSource {
  * Concatenates any number of arrays. `concatBytes` takes them as arguments, whose number JavaScript engines limit. A
  * single array is returned without copying.
  */
-export function joinedBytes(parts: readonly Uint8Array[]): Uint8Array {
+export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const [first] = parts
   if (first !== undefined && parts.length === 1) return first
   const joined = new Uint8Array(parts.reduce((length, part) => length + part.length, 0))

@@ -12,9 +12,9 @@ export function encodeBytesJson(content: unknown): Uint8Array {
     content,
     function (this: Record<string, unknown>, name: string, value: unknown) {
       // Read the original property, because `value` is the result of `toJSON` for a Buffer.
-      const own = this[name]
-      if (typeof own === 'function') throw new TypeError(`${name} cannot be kept`)
-      return own instanceof Uint8Array ? { [bytesMark]: base64url.encode(own) } : value
+      const original = this[name]
+      if (typeof original === 'function') throw new TypeError(`${name} cannot be kept`)
+      return original instanceof Uint8Array ? { [bytesMark]: base64url.encode(original) } : value
     },
   )
   return new TextEncoder().encode(text)
@@ -25,20 +25,20 @@ export function encodeBytesJson(content: unknown): Uint8Array {
  * @throws SyntaxError or TypeError for malformed input
  */
 export function decodeBytesJson(bytes: Uint8Array): unknown {
-  return withBytes(JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)))
+  return reviveBytes(JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)))
 }
 
 /**
  * Replaces encoded byte arrays in place. A reviver for `JSON.parse` takes three times as long, and the chat page reads
  * tens of thousands of messages.
  */
-function withBytes(content: unknown): unknown {
+function reviveBytes(content: unknown): unknown {
   if (typeof content !== 'object' || content === null) return content
   const parts = content as Record<string, unknown>
   if (typeof parts[bytesMark] === 'string') return base64url.decode(parts[bytesMark])
   for (const name of Object.keys(parts)) {
     const part = parts[name]
-    if (typeof part === 'object') parts[name] = withBytes(part)
+    if (typeof part === 'object') parts[name] = reviveBytes(part)
   }
   return parts
 }

@@ -17,10 +17,10 @@ export interface ScryptCost {
 export const scryptCostDefault: ScryptCost = { costLog2: 17, blockSize: 8, parallelism: 1 }
 
 /** The highest cost that a backup may specify, which is twice what any version writes. */
-const backupMemoryMax = 2 * memoryOf(scryptCostDefault)
+const backupMemoryMax = 2 * scryptMemoryBytesOf(scryptCostDefault)
 
 /** Returns the memory that scrypt needs in bytes, multiplied by its parallelism. */
-export function memoryOf({ costLog2, blockSize, parallelism }: ScryptCost): number {
+export function scryptMemoryBytesOf({ costLog2, blockSize, parallelism }: ScryptCost): number {
   return 128 * blockSize * 2 ** costLog2 * parallelism
 }
 
@@ -28,9 +28,9 @@ export function memoryOf({ costLog2, blockSize, parallelism }: ScryptCost): numb
  * Whether a cost read from a file is within the limit. A tampered file could otherwise make the program compute for
  * minutes, or run out of memory.
  */
-export function isBearable(cost: ScryptCost): boolean {
+export function isAcceptableCost(cost: ScryptCost): boolean {
   const { costLog2, blockSize, parallelism } = cost
-  return Math.min(costLog2, blockSize, parallelism) >= 1 && memoryOf(cost) <= backupMemoryMax
+  return Math.min(costLog2, blockSize, parallelism) >= 1 && scryptMemoryBytesOf(cost) <= backupMemoryMax
 }
 
 export const saltBytes = 16
@@ -38,7 +38,7 @@ export const sealingKeyBytes = 32
 export const nonceBytes = 12
 export const tagBytes = 16
 /** The number of bytes that encryption adds to the content. */
-export const sealedBytesMore = nonceBytes + tagBytes
+export const sealOverheadBytes = nonceBytes + tagBytes
 
 /**
  * Key derivation and authenticated encryption. Node.js uses a fast native implementation (`sealing.ts`), and browsers

@@ -122,8 +122,8 @@ function ignoringDiskErrors(scrub: () => void): void {
   try {
     scrub()
   } catch (error) {
-    const isOfDisk = error instanceof Error && ('syscall' in error || error.name === 'SqliteError')
-    if (!isOfDisk) throw error
+    const isDiskError = error instanceof Error && ('syscall' in error || error.name === 'SqliteError')
+    if (!isDiskError) throw error
   }
 }
 
@@ -139,8 +139,8 @@ function emptyStaleJournal(path: string): void {
 function migrate(database: HomeDatabase, path: string): void {
   const version = Number(database.pragma('user_version', { simple: true }))
   if (version > migrations.length) {
-    const sentence = `${path} was written by a newer version of Rookery. Update Rookery.`
-    throw new HomeError('damaged', sentence)
+    const errorMessage = `${path} was written by a newer version of Rookery. Update Rookery.`
+    throw new HomeError('damaged', errorMessage)
   }
   if (database.pragma('quick_check', { simple: true }) !== 'ok') {
     throw new HomeError('damaged', `${path} is damaged. Restore it from a backup.`)
@@ -157,12 +157,12 @@ function migrate(database: HomeDatabase, path: string): void {
 function homeErrorOf(error: unknown, path: string): unknown {
   const code = error instanceof Error && 'code' in error ? error.code : undefined
   if (code === 'SQLITE_BUSY') {
-    const sentence = `${path} is in use by another process. Wait until it ends, or use --home with another folder.`
-    return new HomeError('locked', sentence, { cause: error })
+    const errorMessage = `${path} is in use by another process. Wait until it ends, or use --home with another folder.`
+    return new HomeError('locked', errorMessage, { cause: error })
   }
   if (typeof code === 'string' && /^SQLITE_(NOTADB|CORRUPT)/.test(code)) {
-    const sentence = `${path} is damaged or not a Rookery database. Restore it from a backup.`
-    return new HomeError('damaged', sentence, { cause: error })
+    const errorMessage = `${path} is damaged or not a Rookery database. Restore it from a backup.`
+    return new HomeError('damaged', errorMessage, { cause: error })
   }
   return error
 }

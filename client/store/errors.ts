@@ -1,5 +1,5 @@
 /** The errors of a home. Their codes are stable, but their messages may change. */
-import { briefSentence } from '../../proto/basics/brief.js'
+import { truncateErrorMessage } from '../../proto/basics/brief.js'
 
 /** The reason why an operation on a home failed, in the `code` property of a `HomeError`. */
 export type HomeErrorCode =
@@ -28,9 +28,9 @@ export class HomeError extends Error {
   override readonly name = 'HomeError'
   constructor(
     readonly code: HomeErrorCode,
-    sentence: string,
+    message: string,
     options?: ErrorOptions,
   ) {
-    super(briefSentence(sentence), options)
+    super(truncateErrorMessage(message), options)
   }
 }

@@ -5,13 +5,13 @@
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import type { PortableHome } from './portable-home.js'
 
-const settingOf = (name: string) => `former devices of ${name}`
+const settingKeyOf = (name: string) => `former devices of ${name}`
 
 export function formerDevicesOf(
   home: Pick<PortableHome, 'setting'>,
   name: string,
 ): readonly Uint8Array[] {
-  const keys = home.setting(settingOf(name)) ?? ''
+  const keys = home.setting(settingKeyOf(name)) ?? ''
   return keys === '' ? [] : keys.split(' ').map(hexToBytes)
 }
 
@@ -20,5 +20,5 @@ export async function saveFormerDevices(
   name: string,
   keys: readonly Uint8Array[],
 ): Promise<void> {
-  await home.saveSettings({ [settingOf(name)]: keys.map(bytesToHex).join(' ') })
+  await home.saveSettings({ [settingKeyOf(name)]: keys.map(bytesToHex).join(' ') })
 }

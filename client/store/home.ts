@@ -15,17 +15,17 @@ import {
 } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { ForbiddenError, homeFolder, isThere } from '../platform/files/folders.js'
+import { ForbiddenError, osHomeDirectory, pathExists } from '../platform/files/folders.js'
 import type { ScryptCost } from './cipher.js'
 import { openDatabase, scrubUntilClosed } from './database.js'
 import { HomeError } from './errors.js'
 import { nymchatArchive } from './nymchat-archive.js'
 import { type NymchatAccounts, nymchatAccounts, nymchatServers } from './nymchat-memory.js'
 import type { PortableHome } from './portable-home.js'
-import { type PassphraseSource, type SealedKeys, sealedKeys } from './sealed-keys.js'
+import { type PassphraseSource, type SealedKeys, createSealedKeys } from './sealed-keys.js'
 import { nativeCipher } from './sealing.js'
-import { sqliteMemory } from './sqlite-memory.js'
-import { sqliteMessageMemory } from './sqlite-message-memory.js'
+import { createSqliteClientStore } from './sqlite-memory.js'
+import { createSqliteMessageStore } from './sqlite-message-memory.js'
 
 export interface HomeOptions {
   /** The folder of the home. The default is `defaultHome()`. */
@@ -65,7 +65,7 @@ const databaseName = 'rookery.db'
 
 /** Returns the path of `~/.rookery`, the folder in which the `rookery` command keeps its home by default. */
 export function defaultHome(): string {
-  return join(homeFolder(), '.rookery')
+  return join(osHomeDirectory(), '.rookery')
 }
 
 /**
@@ -75,7 +75,7 @@ export function defaultHome(): string {
  */
 export function hasHome(folder: string | undefined): boolean {
   try {
-    return isThere(join(resolve(folder ?? defaultHome()), databaseName), '--home')
+    return pathExists(join(resolve(folder ?? defaultHome()), databaseName), '--home')
   } catch (error) {
     if (!(error instanceof ForbiddenError)) throw error
     throw new HomeError('permissions', error.message, { cause: error })
@@ -90,13 +90,13 @@ export function openHome(options: HomeOptions): Home {
   const folder = resolve(options.folder ?? defaultHome())
   const path = join(folder, databaseName)
   if (!options.create && !hasHome(folder)) {
-    const sentence = `There is no home in ${folder}. Create one: rookery init INVITE`
-    throw new HomeError('missing', sentence)
+    const errorMessage = `There is no home in ${folder}. Create one: rookery init INVITE`
+    throw new HomeError('missing', errorMessage)
   }
   prepareFolder(folder)
   const database = openDatabase(path)
   const { passphrase, scryptCost, signal } = options
-  const keys = sealedKeys({
+  const keys = createSealedKeys({
     database,
     passphrase,
     signal,
@@ -107,11 +107,11 @@ export function openHome(options: HomeOptions): Home {
     identityFile: join(folder, 'mixnet-identity'),
     cipher: nativeCipher,
     keys,
-    memory: sqliteMemory(database),
+    memory: createSqliteClientStore(database),
     nymchatArchive: nymchatArchive(database, keys),
     async messages(name, deviceKey) {
       const account = `${name} ${bytesToHex(deviceKey)}`
-      return sqliteMessageMemory(database, await keys.vault(), account)
+      return createSqliteMessageStore(database, await keys.vault(), account)
     },
     nymchat: async (server) => nymchatAccounts(database, await keys.vault(), { server }),
     nymchatServers: async () => nymchatServers(database, await keys.vault()),
@@ -138,37 +138,37 @@ export function openHome(options: HomeOptions): Home {
  * @param make Creates the home in the given folder, and closes it.
  * @throws HomeError `exists` if a home has appeared in the target meanwhile
  */
-export async function makeHomeWhole<Made>(
+export async function createHomeAtomically<Made>(
   folder: string,
-  make: (inside: string) => Promise<Made>,
+  make: (stagingFolder: string) => Promise<Made>,
 ): Promise<Made> {
   const isNew = !existsSync(folder)
   prepareFolder(folder)
-  const inside = join(folder, `.new-${bytesToHex(randomBytes(4))}`)
+  const stagingFolder = join(folder, `.new-${bytesToHex(randomBytes(4))}`)
   try {
-    const made = await make(inside)
-    expectNoHome(folder)
-    const others = readdirSync(inside).filter((name) => name !== databaseName)
+    const made = await make(stagingFolder)
+    assertNoHome(folder)
+    const others = readdirSync(stagingFolder).filter((name) => name !== databaseName)
     // Move the database last, because its presence is what makes the folder a home.
-    for (const name of [...others, databaseName]) renameSync(join(inside, name), join(folder, name))
-    rmSync(inside, { recursive: true })
+    for (const name of [...others, databaseName]) renameSync(join(stagingFolder, name), join(folder, name))
+    rmSync(stagingFolder, { recursive: true })
     return made
   } catch (error) {
-    rmSync(inside, { recursive: true, force: true })
+    rmSync(stagingFolder, { recursive: true, force: true })
     if (isNew && readdirSync(folder).length === 0) rmdirSync(folder)
     throw error
   }
 }
 
 /** Checks that a new home can be created in the folder. @throws HomeError `exists` */
-export function expectNoHome(folder: string): void {
+export function assertNoHome(folder: string): void {
   if (!hasHome(folder)) return
-  const sentence = `There is already a home in ${folder}. Use --home with another folder.`
-  throw new HomeError('exists', sentence)
+  const errorMessage = `There is already a home in ${folder}. Use --home with another folder.`
+  throw new HomeError('exists', errorMessage)
 }
 
 /** The entries that file systems create in a new volume. A folder with only these counts as empty. */
-const notOurs = ['lost+found']
+const fileSystemEntries = ['lost+found']
 
 /**
  * Creates the folder with access for its owner only. The permissions of an existing folder are changed only if it is
@@ -179,9 +179,9 @@ function prepareFolder(folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   if (process.platform === 'win32') return
   if ((statSync(folder).mode & 0o077) === 0) return
-  if (readdirSync(folder).some((name) => !notOurs.includes(name))) {
-    const sentence = `Other users can read ${folder}, which must be private because it holds your keys. Run: chmod 700 ${folder}`
-    throw new HomeError('permissions', sentence)
+  if (readdirSync(folder).some((name) => !fileSystemEntries.includes(name))) {
+    const errorMessage = `Other users can read ${folder}, which must be private because it holds your keys. Run: chmod 700 ${folder}`
+    throw new HomeError('permissions', errorMessage)
   }
   chmodSync(folder, 0o700)
 }

@@ -3,12 +3,12 @@
  */
 export class JsonReader {
   readonly #members: Readonly<Record<string, unknown>>
-  readonly #where: string
+  readonly #path: string
 
   constructor(value: unknown, where: string) {
     if (!isObject(value)) throw new RangeError(`${where} is no object.`)
     this.#members = value
-    this.#where = where
+    this.#path = where
   }
 
   has(name: string): boolean {
@@ -49,22 +49,22 @@ export class JsonReader {
   }
 
   part(name: string): JsonReader {
-    return new JsonReader(this.#member(name), `${this.#where}.${name}`)
+    return new JsonReader(this.#member(name), `${this.#path}.${name}`)
   }
 
   list<Read>(name: string, read: (item: JsonReader) => Read): Read[] {
     const items = this.#expect<unknown[]>(name, 'list', Array.isArray)
-    return items.map((item, i) => read(new JsonReader(item, `${this.#where}.${name}[${i}]`)))
+    return items.map((item, i) => read(new JsonReader(item, `${this.#path}.${name}[${i}]`)))
   }
 
   maybe<Read>(name: string, read: (self: JsonReader) => Read): Read | undefined {
     return this.#member(name) === undefined ? undefined : read(this)
   }
 
-  #expect<Value>(name: string, what: string, isRight: (value: unknown) => boolean): Value {
+  #expect<Value>(name: string, what: string, isValid: (value: unknown) => boolean): Value {
     const value = this.#member(name)
-    if (isRight(value)) return value as Value
-    throw new RangeError(`${this.#where}.${name} is no ${what}.`)
+    if (isValid(value)) return value as Value
+    throw new RangeError(`${this.#path}.${name} is no ${what}.`)
   }
 
   #member(name: string): unknown {
@@ -80,6 +80,6 @@ function isBytes(value: unknown): boolean {
   return value instanceof Uint8Array
 }
 
-function isListOf(value: unknown, isRight: (one: unknown) => boolean): boolean {
-  return Array.isArray(value) && value.every(isRight)
+function isListOf(value: unknown, isValid: (one: unknown) => boolean): boolean {
+  return Array.isArray(value) && value.every(isValid)
 }

@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { NymchatContacts, NymchatSeen } from '../nymchat/ports.js'
 import type { HomeDatabase } from './database.js'
-import { type SealedTable, sealedTable } from './sealed-table.js'
+import { type SealedTable, openSealedTable } from './sealed-table.js'
 import type { Vault } from './vault.js'
 
 /** An account at a nymCHAT server: its name and key pair. */
@@ -99,7 +99,7 @@ const serversTable = 'nymchat servers'
 
 /** Returns the mixnet addresses of all servers at which the home has an account. */
 export function nymchatServers(database: HomeDatabase, vault: Vault): readonly string[] {
-  return sealedTable<string>(database, vault, serversTable).all().sort()
+  return openSealedTable<string>(database, vault, serversTable).all().sort()
 }
 
 export interface NymchatServer {
@@ -113,22 +113,22 @@ export function nymchatAccounts(
   vault: Vault,
   { server, seenMax = seenMaxDefault }: NymchatServer,
 ): NymchatAccounts {
-  const accounts = sealedTable<NymchatAccount>(database, vault, `nymchat ${server} accounts`)
-  const servers = sealedTable<string>(database, vault, serversTable)
+  const accounts = openSealedTable<NymchatAccount>(database, vault, `nymchat ${server} accounts`)
+  const servers = openSealedTable<string>(database, vault, serversTable)
 
-  function noteServer(): void {
+  function recordServer(): void {
     if (servers.get(server) === undefined) servers.put(server, server)
   }
 
   function save(account: NymchatAccount): void {
     accounts.put(account.name, account)
-    noteServer()
+    recordServer()
   }
 
   return {
     list() {
       const all = accounts.all()
-      if (all.length > 0) noteServer()
+      if (all.length > 0) recordServer()
       return all
     },
     create(name) {
@@ -139,19 +139,19 @@ export function nymchatAccounts(
       return account
     },
     save,
-    memory: (name) => memoryOf(database, vault, `nymchat ${server} ${name}`, seenMax),
+    memory: (name) => openAccountStore(database, vault, `nymchat ${server} ${name}`, seenMax),
   }
 }
 
-function memoryOf(
+function openAccountStore(
   database: HomeDatabase,
   vault: Vault,
   account: string,
   seenMax: number,
 ): NymchatMemory {
-  const contacts = sealedTable<ContactContent>(database, vault, `${account} contacts`)
-  const seen = sealedTable<true>(database, vault, `${account} seen`)
-  const texts = sealedTable<NymchatText>(database, vault, `${account} texts`)
+  const contacts = openSealedTable<ContactContent>(database, vault, `${account} contacts`)
+  const seen = openSealedTable<true>(database, vault, `${account} seen`)
+  const texts = openSealedTable<NymchatText>(database, vault, `${account} texts`)
 
   function* eachText(): Generator<NymchatText, void, undefined> {
     for (let last = 0; ; ) {
@@ -163,18 +163,18 @@ function memoryOf(
   }
 
   function add(text: Omit<NymchatText, 'place'>): NymchatText {
-    const place = texts.lastPlace() + 1
+    const place = texts.lastPosition() + 1
     const placed = { ...text, place }
     texts.put(String(place), placed, place)
     return placed
   }
 
   return {
-    contacts: contactsIn(contacts),
+    contacts: createContactStore(contacts),
     seen: {
       has: async (id) => seen.get(id) !== undefined,
       async add(id) {
-        const place = seen.lastPlace() + 1
+        const place = seen.lastPosition() + 1
         seen.put(id, true, place)
         seen.dropUpTo(place - seenMax)
       },
@@ -203,7 +203,7 @@ function memoryOf(
   }
 }
 
-function contactsIn(contacts: SealedTable<ContactContent>): NymchatContacts {
+function createContactStore(contacts: SealedTable<ContactContent>): NymchatContacts {
   const known = (name: string): NymchatContact => {
     return { key: undefined, hasHistory: false, ...contacts.get(name), name }
   }

@@ -4,7 +4,7 @@
  */
 import type { HomeErrorCode } from './errors.js'
 
-const wrongCode: HomeErrorCode = 'passphrase'
+const wrongPassphraseCode: HomeErrorCode = 'passphrase'
 
 /** A passphrase read from a file. New data is always encrypted under `text`. */
 export interface Passphrase {
@@ -17,7 +17,7 @@ export interface Passphrase {
  * Calls `open` with the passphrase, and if that is wrong, with each of its older readings.
  * @throws The error of the first attempt, if all are wrong
  */
-export async function openedBy<Opened>(
+export async function tryPassphrases<Opened>(
   passphrase: string | Passphrase,
   open: (text: string) => Promise<Opened>,
 ): Promise<Opened> {
@@ -25,11 +25,11 @@ export async function openedBy<Opened>(
   try {
     return await open(passphrase.text)
   } catch (error) {
-    for (const text of isWrong(error) ? passphrase.earlier : []) {
+    for (const text of isWrongPassphrase(error) ? passphrase.earlier : []) {
       try {
         return await open(text)
       } catch (other) {
-        if (!isWrong(other)) throw other
+        if (!isWrongPassphrase(other)) throw other
       }
     }
     throw error
@@ -37,13 +37,13 @@ export async function openedBy<Opened>(
 }
 
 /** Returns the passphrase under which new data is encrypted. */
-export function textOf(passphrase: string | Passphrase): string {
+export function passphraseTextOf(passphrase: string | Passphrase): string {
   return typeof passphrase === 'string' ? passphrase : passphrase.text
 }
 
 /**
  * Whether an error means a wrong passphrase. It checks only the code, because the error may come from another process.
  */
-function isWrong(error: unknown): boolean {
-  return error instanceof Error && 'code' in error && error.code === wrongCode
+function isWrongPassphrase(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && error.code === wrongPassphraseCode
 }

@@ -3,7 +3,7 @@
  * through it.
  */
 import type { KeyLabel, Keys, Memory } from '../core/ports.js'
-import type { MessageMemory } from '../messaging/store/message-store.js'
+import type { MessageStore } from '../messaging/store/message-store.js'
 import type { NymchatBackup } from './backup-content.js'
 import type { Cipher } from './cipher.js'
 import type { NymchatText } from './nymchat-memory.js'
@@ -37,7 +37,7 @@ export interface PortableHome {
    * Returns the message store of a name and device.
    * @throws HomeError `passphrase`
    */
-  messages(name: string, deviceKey: Uint8Array): Promise<MessageMemory>
+  messages(name: string, deviceKey: Uint8Array): Promise<MessageStore>
   setting(key: string): string | undefined
   /** Saves the settings atomically. They are durable when the call returns or resolves. */
   saveSettings(settings: Readonly<Record<string, string>>): void | Promise<void>

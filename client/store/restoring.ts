@@ -6,18 +6,18 @@ import { decodePresence } from '../../proto/members/presence.js'
 import { decodeCertificate } from '../../proto/names/certificate.js'
 import { decodeSignedRegistration } from '../../proto/names/registration.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
-import { endingRowOf } from '../messaging/conversations/endings.js'
-import { completeNews, newsRowOf } from '../messaging/conversations/unread-messages.js'
+import { expiryRowOf } from '../messaging/conversations/endings.js'
+import { unreadIndexCompleteMarker, unreadRowOf } from '../messaging/conversations/unread-messages.js'
 import { awaitedGroup } from '../messaging/groups/awaited-groups.js'
 import type {
-  Change,
+  RowChange,
   ConversationRow,
   Delivery,
   HistoryRow,
 } from '../messaging/store/message-store.js'
 import type {
-  Account,
-  BackupFacts,
+  AccountBackup,
+  BackupHeader,
   BackupPart,
   MessageBackup,
   NymchatTextBackup,
@@ -28,7 +28,7 @@ import { saveFormerDevices } from './former-devices.js'
 import type { NymchatName, PortableHome } from './portable-home.js'
 
 /** The number of messages that are written at a time. */
-const pageParts = 200
+const batchSize = 200
 
 /**
  * The device that restoring a backup created for one name. A restored home is always a new device: the former devices
@@ -48,7 +48,7 @@ export interface NewDevice {
 
 /** The result of restoring a backup. */
 export interface Restored {
-  readonly facts: BackupFacts
+  readonly facts: BackupHeader
   readonly devices: readonly NewDevice[]
   /** The number of restored messages, not counting those of nymCHAT accounts. */
   readonly messages: number
@@ -63,46 +63,46 @@ export async function restore(
   home: PortableHome,
   parts: AsyncIterable<BackupPart>,
 ): Promise<Restored> {
-  let begun: { facts: BackupFacts; devices: readonly NewDevice[] } | undefined
+  let restored: { facts: BackupHeader; devices: readonly NewDevice[] } | undefined
   let messages = 0
-  for await (const page of pagesOf(parts)) {
-    const [first] = page
-    if (first !== undefined && 'facts' in first) begun = await restoreFacts(home, first.facts)
-    if (begun === undefined) break
-    const rows = page.flatMap((part) => ('said' in part ? [part.said] : []))
+  for await (const batch of batchesOf(parts)) {
+    const [first] = batch
+    if (first !== undefined && 'facts' in first) restored = await restoreHeader(home, first.facts)
+    if (restored === undefined) break
+    const rows = batch.flatMap((part) => ('said' in part ? [part.said] : []))
     messages += rows.length
-    for (const device of begun.devices) await restoreMessage(home, device, rows)
-    const nymchatSaid = page.flatMap((part) => ('nymchatSaid' in part ? [part.nymchatSaid] : []))
-    for (const one of begun.facts.nymchat) await restoreNymchatText(home, one, nymchatSaid)
+    for (const device of restored.devices) await restoreMessages(home, device, rows)
+    const nymchatSaid = batch.flatMap((part) => ('nymchatSaid' in part ? [part.nymchatSaid] : []))
+    for (const one of restored.facts.nymchat) await restoreNymchatMessages(home, one, nymchatSaid)
   }
-  if (begun === undefined) throw new HomeError('backup', 'The backup is empty.')
-  return { ...begun, messages }
+  if (restored === undefined) throw new HomeError('backup', 'The backup is empty.')
+  return { ...restored, messages }
 }
 
-async function* pagesOf(parts: AsyncIterable<BackupPart>) {
-  let page: BackupPart[] = []
+async function* batchesOf(parts: AsyncIterable<BackupPart>) {
+  let batch: BackupPart[] = []
   for await (const part of parts) {
-    page.push(part)
-    if (page.length < pageParts) continue
-    yield page
-    page = []
+    batch.push(part)
+    if (batch.length < batchSize) continue
+    yield batch
+    batch = []
   }
-  if (page.length > 0) yield page
+  if (batch.length > 0) yield batch
 }
 
-async function restoreFacts(home: PortableHome, facts: BackupFacts) {
+async function restoreHeader(home: PortableHome, facts: BackupHeader) {
   const { keys, memory } = home
   await home.saveSettings(facts.settings)
-  await memory.saveManifests(decoded('manifest', facts.manifests, decodeCertifiedManifest))
-  await memory.saveNodes(decoded('presence', facts.nodes, decodePresence))
-  for (const one of decoded('certificate', facts.certificates, decodeCertificate)) {
+  await memory.saveManifests(decodeAll('manifest', facts.manifests, decodeCertifiedManifest))
+  await memory.saveNodes(decodeAll('presence', facts.nodes, decodePresence))
+  for (const one of decodeAll('certificate', facts.certificates, decodeCertificate)) {
     await memory.saveCertificate(one)
   }
-  for (const one of decoded('draft', facts.drafts, decodeSignedRegistration)) {
+  for (const one of decodeAll('draft', facts.drafts, decodeSignedRegistration)) {
     await memory.saveDraft(one)
   }
   for (const { name, publicKey, privateKey } of facts.ownerKeys) {
-    expectPair(publicKey, privateKey, name)
+    assertKeyPair(publicKey, privateKey, name)
     await keys.keep({ name, purpose: 'owner' }, privateKey)
   }
   for (const one of facts.nymchat) {
@@ -130,7 +130,7 @@ async function restoreFacts(home: PortableHome, facts: BackupFacts) {
   return { facts, devices }
 }
 
-function decoded<Value>(
+function decodeAll<Value>(
   what: string,
   encoded: readonly Uint8Array[],
   decode: (bytes: Uint8Array) => Value,
@@ -143,7 +143,7 @@ function decoded<Value>(
   }
 }
 
-function expectPair(publicKey: Uint8Array, privateKey: Uint8Array, name: string): void {
+function assertKeyPair(publicKey: Uint8Array, privateKey: Uint8Array, name: string): void {
   const made = publicKeyOf(privateKey)
   if (made && equalBytes(made, publicKey)) return
   throw new HomeError('backup', `The owner key of '${name}' in the backup is damaged.`)
@@ -158,7 +158,7 @@ function publicKeyOf(privateKey: Uint8Array): Uint8Array | undefined {
   }
 }
 
-async function restoreNymchatText(
+async function restoreNymchatMessages(
   home: PortableHome,
   { server, name }: NymchatName,
   all: readonly NymchatTextBackup[],
@@ -176,20 +176,20 @@ const lostWithDevice: Delivery = {
 
 async function restoreAccount(
   home: PortableHome,
-  { name, contacts, conversations, profiles = [] }: Account,
+  { name, contacts, conversations, profiles = [] }: AccountBackup,
   device: Uint8Array,
 ): Promise<void> {
   const rows = await home.messages(name, device)
-  const changes: Change[] = [
-    ...contacts.map((pin): Change => {
+  const changes: RowChange[] = [
+    ...contacts.map((pin): RowChange => {
       return { table: 'contacts', put: { ...pin, addresses: {}, toldUntilMs: 0 } }
     }),
-    ...conversations.map((facts): Change => {
+    ...conversations.map((facts): RowChange => {
       return {
         table: 'conversations',
         put: {
           ...facts,
-          ...withoutGroups(facts),
+          ...membershipAfterRestore(facts),
           groups: [],
           requestTexts: 0,
           // This triggers a check for expired messages when the conversation is loaded.
@@ -202,13 +202,13 @@ async function restoreAccount(
   await rows.commit(changes)
 }
 
-function profileRows({ name: key, picture, ...facts }: ProfileBackup): Change[] {
+function profileRows({ name: key, picture, ...facts }: ProfileBackup): RowChange[] {
   const said = { ...facts, hasPicture: picture !== undefined }
-  const row: Change = { table: 'profiles', put: { key, said } }
+  const row: RowChange = { table: 'profiles', put: { key, said } }
   return picture === undefined ? [row] : [row, { table: 'pictures', put: { key, picture } }]
 }
 
-async function restoreMessage(
+async function restoreMessages(
   home: PortableHome,
   { name, publicKey }: NewDevice,
   all: readonly MessageBackup[],
@@ -216,28 +216,28 @@ async function restoreMessage(
   const ofName = all.filter((one) => one.name === name)
   if (ofName.length === 0) return
   const rows = await home.messages(name, publicKey)
-  const changes = ofName.flatMap(({ row, isNew }): Change[] => [
-    { table: 'history', put: asItEnded(row) },
-    ...(isNew ? [{ table: 'news', put: newsRowOf(row) } as const] : []),
+  const changes = ofName.flatMap(({ row, isNew }): RowChange[] => [
+    { table: 'history', put: failWaitingDeliveries(row) },
+    ...(isNew ? [{ table: 'news', put: unreadRowOf(row) } as const] : []),
     ...(row.endsAtMs === undefined
       ? []
-      : [{ table: 'endings', put: endingRowOf(row, row.endsAtMs) } as const]),
+      : [{ table: 'endings', put: expiryRowOf(row, row.endsAtMs) } as const]),
   ])
   // Format 1 does not record which messages were read. Without this marker, all of them count as unread.
-  const isKnown = ofName.some(({ isNew }) => isNew !== undefined)
-  await rows.commit(isKnown ? [...changes, completeNews] : changes)
+  const hasReadState = ofName.some(({ isNew }) => isNew !== undefined)
+  await rows.commit(hasReadState ? [...changes, unreadIndexCompleteMarker] : changes)
 }
 
 /**
  * Returns the membership of a restored conversation. The new device is in no MLS group yet: the next message recreates
  * a direct conversation, and a member must add the device to a group.
  */
-function withoutGroups({ kind, standing }: Pick<ConversationRow, 'kind' | 'standing'>) {
+function membershipAfterRestore({ kind, standing }: Pick<ConversationRow, 'kind' | 'standing'>) {
   return kind === 'group' && standing === 'open' ? awaitedGroup : { standing }
 }
 
 /** Marks the deliveries that were still waiting as failed, because the new device will not send them. */
-function asItEnded(row: HistoryRow): HistoryRow {
+function failWaitingDeliveries(row: HistoryRow): HistoryRow {
   if (row.deliveries === undefined) return row
   const entries = Object.entries(row.deliveries).map(([name, delivery]) => {
     return [name, delivery.state === 'waiting' ? lostWithDevice : delivery] as const

@@ -2,13 +2,13 @@
 import { randomBytes } from 'node:crypto'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
-import { hpkeOpener } from '../core/hpke.js'
+import { createHpkeOpener } from '../core/hpke.js'
 import type { KeyEntry, KeyLabel } from '../core/ports.js'
 import { unlessAborted } from '../core/waiting.js'
 import { type ScryptCost, saltBytes, scryptCostDefault } from './cipher.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
-import { openedBy, type Passphrase, textOf } from './passphrase.js'
+import { tryPassphrases, type Passphrase, passphraseTextOf } from './passphrase.js'
 import type { HomeKeys } from './portable-home.js'
 import { deriveSealingKey, seal, unseal } from './sealing.js'
 import { openVault } from './vault.js'
@@ -62,10 +62,10 @@ export interface SealedKeys extends HomeKeys {
    * home.
    * @throws HomeError `passphrase`
    */
-  expectPassphrase(said: string | Passphrase): Promise<void>
+  verifyPassphrase(candidate: string | Passphrase): Promise<void>
 }
 
-export function sealedKeys({
+export function createSealedKeys({
   database,
   passphrase,
   cost = scryptCostDefault,
@@ -87,7 +87,7 @@ export function sealedKeys({
     return unlocking
   }
 
-  async function keep({ name, purpose }: KeyLabel, privateKey: Uint8Array): Promise<void> {
+  async function storeKey({ name, purpose }: KeyLabel, privateKey: Uint8Array): Promise<void> {
     const key = await sealingKey()
     const { publicKey } = p256Signer(privateKey)
     database
@@ -99,23 +99,23 @@ export function sealedKeys({
     async unlock() {
       await sealingKey()
     },
-    async expectPassphrase(said) {
-      const key = await unlockNow(async () => said)
+    async verifyPassphrase(candidate) {
+      const key = await unlockNow(async () => candidate)
       unlocking ??= Promise.resolve(key)
     },
     async opener(publicKey) {
       const row = keyRow(database, publicKey)
-      return row && hpkeOpener(openPrivateKey(row, await sealingKey()))
+      return row && createHpkeOpener(openPrivateKey(row, await sealingKey()))
     },
     async vault() {
       return openVault(await sealingKey())
     },
     async create(label) {
       const privateKey = p256PrivateKey(randomBytes(48))
-      await keep(label, privateKey)
+      await storeKey(label, privateKey)
       return p256Signer(privateKey)
     },
-    keep,
+    keep: storeKey,
     async privateKey(publicKey) {
       const row = keyRow(database, publicKey)
       return row && openPrivateKey(row, await sealingKey())
@@ -153,8 +153,8 @@ function openPrivateKey(row: KeyRow, sealingKey: Uint8Array): Uint8Array {
   const privateKey = unseal(sealingKey, row.sealed, labelOf(entry))
   const publicKey = privateKey && p256Signer(privateKey).publicKey
   if (privateKey && publicKey && equalBytes(publicKey, entry.publicKey)) return privateKey
-  const sentence = `The stored ${entry.purpose} key of '${entry.name}' is damaged. Restore the home from a backup.`
-  throw new HomeError('damaged', sentence)
+  const errorMessage = `The stored ${entry.purpose} key of '${entry.name}' is damaged. Restore the home from a backup.`
+  throw new HomeError('damaged', errorMessage)
 }
 
 async function unlock(
@@ -164,9 +164,9 @@ async function unlock(
 ): Promise<Uint8Array> {
   const row = database.prepare<[], VaultRow>('SELECT * FROM vault').get()
   const given = await passphrase(row === undefined)
-  if (textOf(given) === '') throw new HomeError('passphrase', 'The passphrase is empty.')
-  if (row === undefined) return makeVault(database, textOf(given), cost)
-  return openedBy(given, (text) => openVaultRow(row, text))
+  if (passphraseTextOf(given) === '') throw new HomeError('passphrase', 'The passphrase is empty.')
+  if (row === undefined) return makeVault(database, passphraseTextOf(given), cost)
+  return tryPassphrases(given, (text) => openVaultRow(row, text))
 }
 
 /**

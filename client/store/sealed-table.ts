@@ -16,7 +16,7 @@ export interface SealedTable<Content> {
   /** Returns up to `limit` rows after a position, ordered by position. */
   after(place: number, limit: number): Content[]
   /** Returns the highest position, or 0 if no row has one. */
-  lastPlace(): number
+  lastPosition(): number
   /**
    * Deletes the rows up to and including a position, and all rows without a position. It does nothing for a position
    * below 1.
@@ -25,14 +25,14 @@ export interface SealedTable<Content> {
 }
 
 /** @param name The table's name, which must be unique within the home. */
-export function sealedTable<Content>(
+export function openSealedTable<Content>(
   database: HomeDatabase,
   vault: Vault,
   name: string,
 ): SealedTable<Content> {
   const space = vault.blind(name)
   const labelOf = (key: Uint8Array) => `rookery ${name} ${bytesToHex(key)}`
-  const opened = ({ key, sealed }: { key: Uint8Array; sealed: Uint8Array }): Content => {
+  const decryptRow = ({ key, sealed }: { key: Uint8Array; sealed: Uint8Array }): Content => {
     const content = vault.unseal(sealed, labelOf(key))
     if (content !== undefined) return deserialize(content) as Content
     throw new HomeError('damaged', 'A saved message is damaged. Restore the home from a backup.')
@@ -45,7 +45,7 @@ export function sealedTable<Content>(
           'SELECT key, sealed FROM message_rows WHERE space = ? AND key = ?',
         )
         .get(space, blinded(key))
-      return row && opened(row)
+      return row && decryptRow(row)
     },
     put(key, content, place) {
       const rowKey = blinded(key)
@@ -60,7 +60,7 @@ export function sealedTable<Content>(
           'SELECT key, sealed FROM message_rows WHERE space = ? ORDER BY place',
         )
         .all(space)
-        .map(opened),
+        .map(decryptRow),
     after: (place, limit) =>
       database
         .prepare<[Uint8Array, number, number], { key: Uint8Array; sealed: Uint8Array }>(
@@ -68,8 +68,8 @@ export function sealedTable<Content>(
            WHERE space = ? AND shelf IS NULL AND place > ? ORDER BY place LIMIT ?`,
         )
         .all(space, place, limit)
-        .map(opened),
-    lastPlace: () =>
+        .map(decryptRow),
+    lastPosition: () =>
       database
         .prepare<[Uint8Array], { place: number | null }>(
           'SELECT max(place) AS place FROM message_rows WHERE space = ? AND shelf IS NULL',

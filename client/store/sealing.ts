@@ -9,7 +9,7 @@ export const nativeCipher: Cipher = { deriveKey: deriveSealingKey, seal, unseal 
  * Returns the native cipher with an abortable key derivation: `deriveKey` throws ClientError `aborted` when the signal
  * aborts.
  */
-export function cipherUntil(signal: AbortSignal | undefined): Cipher {
+export function abortableCipher(signal: AbortSignal | undefined): Cipher {
   return {
     ...nativeCipher,
     deriveKey: (passphrase, salt, cost) =>
@@ -17,11 +17,11 @@ export function cipherUntil(signal: AbortSignal | undefined): Cipher {
   }
 }
 
-let keysUnderWay = 0
+let runningDerivations = 0
 
 /** Whether a key derivation is still running. It cannot be cancelled, and `process.exit` waits for it. */
 export function isDerivingKey(): boolean {
-  return keysUnderWay > 0
+  return runningDerivations > 0
 }
 
 /** Implements `Cipher.deriveKey`. */
@@ -30,11 +30,11 @@ export async function deriveSealingKey(
   salt: Uint8Array,
   cost: ScryptCost,
 ): Promise<Uint8Array> {
-  keysUnderWay += 1
+  runningDerivations += 1
   try {
     return await scryptKey(passphrase, salt, cost)
   } finally {
-    keysUnderWay -= 1
+    runningDerivations -= 1
   }
 }
 

@@ -23,7 +23,7 @@ interface Row {
 const silencesKey = 'silences'
 const invitationKey = 'invitation'
 
-export function sqliteMemory(database: HomeDatabase): Memory {
+export function createSqliteClientStore(database: HomeDatabase): Memory {
   const contents = (sql: string, ...parameters: readonly string[]) =>
     database
       .prepare<string[], Row>(sql)
@@ -39,7 +39,7 @@ export function sqliteMemory(database: HomeDatabase): Memory {
   return {
     async loadManifests() {
       const rows = contents('SELECT content FROM manifests ORDER BY epoch')
-      return rows.map((bytes) => undamaged('manifest', () => decodeCertifiedManifest(bytes)))
+      return rows.map((bytes) => decodeStored('manifest', () => decodeCertifiedManifest(bytes)))
     },
     async saveManifests(chain) {
       const insert = database.prepare('INSERT OR REPLACE INTO manifests VALUES (?, ?)')
@@ -49,7 +49,7 @@ export function sqliteMemory(database: HomeDatabase): Memory {
     },
     async loadNodes() {
       const rows = contents('SELECT content FROM nodes ORDER BY position')
-      return rows.map((bytes) => undamaged('presence', () => decodePresence(bytes)))
+      return rows.map((bytes) => decodeStored('presence', () => decodePresence(bytes)))
     },
     async saveNodes(nodes) {
       const insert = database.prepare('INSERT INTO nodes (content) VALUES (?)')
@@ -58,13 +58,13 @@ export function sqliteMemory(database: HomeDatabase): Memory {
         for (const one of nodes) insert.run(encodePresence(one))
       })()
     },
-    loadSilences: async () => silencesIn(setting(silencesKey)),
+    loadSilences: async () => parseSilences(setting(silencesKey)),
     async saveSilences(silences) {
       saveSetting(silencesKey, JSON.stringify(silences))
     },
     async loadInvitation() {
       const text = setting(invitationKey)
-      return text === undefined ? undefined : invitationIn(text)
+      return text === undefined ? undefined : parseStoredInvitation(text)
     },
     async saveInvitation(kept) {
       if (kept === undefined) {
@@ -76,7 +76,7 @@ export function sqliteMemory(database: HomeDatabase): Memory {
     },
     async loadCertificate(name) {
       const [bytes] = contents('SELECT content FROM certificates WHERE name = ?', name)
-      return bytes && undamaged('certificate', () => decodeCertificate(bytes))
+      return bytes && decodeStored('certificate', () => decodeCertificate(bytes))
     },
     async saveCertificate(certificate) {
       const { name, sequence } = certificate.registration
@@ -90,7 +90,7 @@ export function sqliteMemory(database: HomeDatabase): Memory {
     },
     async loadDraft(name) {
       const [bytes] = contents('SELECT content FROM drafts WHERE name = ?', name)
-      return bytes && undamaged('draft', () => decodeSignedRegistration(bytes))
+      return bytes && decodeStored('draft', () => decodeSignedRegistration(bytes))
     },
     async saveDraft(draft) {
       database
@@ -107,7 +107,7 @@ export function sqliteMemory(database: HomeDatabase): Memory {
  * Parses the stored times at which nodes failed to answer, by address. They are only hints, so malformed data counts as
  * empty.
  */
-function silencesIn(text = '{}'): Record<string, number> {
+function parseSilences(text = '{}'): Record<string, number> {
   try {
     const entries = Object.entries<unknown>(JSON.parse(text))
     return Object.fromEntries(
@@ -122,22 +122,22 @@ function silencesIn(text = '{}'): Record<string, number> {
  * Parses the stored invitation.
  * @throws HomeError `damaged`
  */
-function invitationIn(text: string): KeptInvitation {
+function parseStoredInvitation(text: string): KeptInvitation {
   const { code, shown } = JSON.parse(text) as { code: string; shown: readonly string[] }
   return {
     code,
     shown: shown.map((one) =>
-      undamaged('registration', () => decodeSignedRegistration(base64url.decode(one))),
+      decodeStored('registration', () => decodeSignedRegistration(base64url.decode(one))),
     ),
   }
 }
 
-function undamaged<T>(what: string, decode: () => T): T {
+function decodeStored<T>(what: string, decode: () => T): T {
   try {
     return decode()
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error
-    const sentence = `A remembered ${what} is damaged: ${error.message} Restore the home from a backup.`
-    throw new HomeError('damaged', sentence, { cause: error })
+    const errorMessage = `A remembered ${what} is damaged: ${error.message} Restore the home from a backup.`
+    throw new HomeError('damaged', errorMessage, { cause: error })
   }
 }

@@ -5,14 +5,14 @@
 import { deserialize, serialize } from 'node:v8'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
-  type Change,
+  type RowChange,
   type Row as MemoryRow,
-  type MessageMemory,
+  type MessageStore,
   NothingSavedError,
   type Table,
   type Tables,
 } from '../messaging/store/message-store.js'
-import { placeOnShelf, rowCount } from '../messaging/store/places.js'
+import { positionInPartition, normaliseLimit } from '../messaging/store/places.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
 import type { Vault } from './vault.js'
@@ -23,11 +23,11 @@ interface StoredRow {
 }
 
 /** @param account The name and device that the rows belong to, so that several can share a home. */
-export function sqliteMessageMemory(
+export function createSqliteMessageStore(
   database: HomeDatabase,
   vault: Vault,
   account: string,
-): MessageMemory {
+): MessageStore {
   const spaces = new Map<Table, Uint8Array>()
   const spaceOf = (table: Table): Uint8Array => {
     const space = spaces.get(table) ?? vault.blind(`${account} ${table}`)
@@ -35,13 +35,13 @@ export function sqliteMessageMemory(
     return space
   }
   const blinded = (table: Table, text: string) => vault.blind(`${account} ${table} ${text}`)
-  const opened = <T extends Table>(table: T, { key, sealed }: StoredRow): Tables[T] => {
+  const decryptRow = <T extends Table>(table: T, { key, sealed }: StoredRow): Tables[T] => {
     const content = vault.unseal(sealed, labelOf(table, key))
     if (content !== undefined) return deserialize(content) as Tables[T]
     throw new HomeError('damaged', 'A saved message is damaged. Restore the home from a backup.')
   }
   const statements = prepare(database)
-  const apply = (change: Change): void => {
+  const apply = (change: RowChange): void => {
     const { table } = change
     const space = spaceOf(table)
     if ('remove' in change) {
@@ -52,22 +52,22 @@ export function sqliteMessageMemory(
       const { key: name, shelf }: MemoryRow = change.put
       const key = blinded(table, name)
       const sealed = vault.seal(serialize(change.put), labelOf(table, key))
-      const shelfName = shelf === undefined ? null : blinded(table, shelf)
-      statements.put.run(space, key, shelfName, placeOnShelf(change.put) ?? null, sealed)
+      const partitionKey = shelf === undefined ? null : blinded(table, shelf)
+      statements.put.run(space, key, partitionKey, positionInPartition(change.put) ?? null, sealed)
     }
   }
   return {
     async all(table) {
-      return statements.all.all(spaceOf(table)).map((row) => opened(table, row))
+      return statements.all.all(spaceOf(table)).map((row) => decryptRow(table, row))
     },
     async get(table, key) {
       const row = statements.get.get(spaceOf(table), blinded(table, key))
-      return row && opened(table, row)
+      return row && decryptRow(table, row)
     },
     async page(table, shelf, before, limit) {
-      const place = [spaceOf(table), blinded(table, shelf), before] as const
-      const rows = statements.page.all(...place, rowCount(limit))
-      return rows.map((row) => opened(table, row))
+      const range = [spaceOf(table), blinded(table, shelf), before] as const
+      const rows = statements.page.all(...range, normaliseLimit(limit))
+      return rows.map((row) => decryptRow(table, row))
     },
     async commit(changes) {
       const write = database.transaction(() => {

@@ -1,59 +1,59 @@
 /** The view model of a conversation: it turns messages and events into the items that the chat screen shows. */
-import { counted } from '../../proto/basics/count-with-noun.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import {
   ClientError,
   isAdminOf,
   isAllowedTo,
-  normalName,
+  normaliseName,
   shownAtMs,
   titleOf,
 } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
-import { type HomeCalls, untilDone } from '../rpc/home-calls.js'
+import { type HomeCalls, awaitIgnoringAbort } from '../rpc/home-calls.js'
 import type { HomeEvent } from '../rpc/server/home-events.js'
-import type { AnswerOf } from '../rpc/server/methods.js'
+import type { ResultOf } from '../rpc/server/methods.js'
 import { conversationHelp, runConversationCommand } from './conversation-tools.js'
 import {
   actionsOf,
   type Command,
-  type MessageTools,
-  type ToolUser,
-  toolsHelp,
+  type MessageCommands,
+  type MessageCommandsHost,
+  messageCommandsHelp,
 } from './message-tools.js'
-import { readTyped } from './terminal/typed.js'
-import type { About, ChatItem, ChatPort, Wish } from './terminal/view.js'
-import { pollWords, reactionWords, saidWords } from './text/message-words.js'
-import { halvesOf, noteText, remarkText } from './text/show-messages.js'
-import { lifetimeText, typedLifetimeMs } from './text/typed-lifetime.js'
+import { parseChatInput } from './terminal/typed.js'
+import type { SubmissionTarget, ChatItem, ChatPort, SubmitResult } from './terminal/view.js'
+import { pollHintOf, formatReactions, formatMessageBody } from './text/message-words.js'
+import { splitSafetyNumber, formatSystemMessage, formatRemarks } from './text/show-messages.js'
+import { formatLifetime, parseLifetimeMs } from './text/typed-lifetime.js'
 
 export interface ConversationView {
   readonly port: ChatPort
   /** Shows a local notice, which is neither stored nor sent. */
-  notice(sentence: string): void
+  notice(noticeText: string): void
   /** Shows a local notice, highlighted as a warning. */
-  warn(sentence: string): void
+  warn(noticeText: string): void
   close(): Promise<void>
 }
 
 const pageRows = 100
 
 const help = `Enter sends; Ctrl-J or Alt-Enter starts a new line. Scroll with PageUp, PageDown and the arrows; Esc jumps to the newest message.
-${toolsHelp}
+${messageCommandsHelp}
 ${conversationHelp}
 /safety  show the safety number, /accept  a changed key or a message request, /dismiss  a message request
 /lifetime 1d  messages disappear a day after they are read, for everybody; also off, 1h, 1w, 4w
 /members  list members, /contacts  list contacts, /retry  send failed messages again, /quit  or Ctrl-C: close the chat
 To send a text that starts with a slash, type two slashes.`
 
-type Message = AnswerOf<'history'>['messages'][number]
-type Conversation = AnswerOf<'groups.list'>['groups'][number]
+type Message = ResultOf<'history'>['messages'][number]
+type Conversation = ResultOf<'groups.list'>['groups'][number]
 
 export async function openConversationView(
   calls: HomeCalls,
   conversation: string,
-  openTools?: (user: ToolUser) => MessageTools,
+  openTools?: (user: MessageCommandsHost) => MessageCommands,
 ): Promise<ConversationView> {
-  const view = new OpenView(calls, conversation, openTools)
+  const view = new ConversationViewModel(calls, conversation, openTools)
   await calls.follow((event) => view.hear(event))
   await view.begin()
   // Failures are ignored, because both requests are only early attempts at work that also happens later.
@@ -62,7 +62,7 @@ export async function openConversationView(
   return view
 }
 
-class OpenView implements ConversationView {
+class ConversationViewModel implements ConversationView {
   readonly port: ChatPort
   readonly #calls: HomeCalls
   readonly #conversation: string
@@ -72,138 +72,138 @@ class OpenView implements ConversationView {
   readonly #messages = new Map<string, Message>()
   #items = new WeakMap<Message, ChatItem>()
   #notices: readonly ChatItem[] = []
-  #noticed = 0
+  #noticeCount = 0
   /**
    * The signals that abort when a message is removed, by message key. Notices and pictures that show its content depend
    * on them.
    */
-  readonly #watched = new Map<string, AbortController>()
+  readonly #removalSignals = new Map<string, AbortController>()
   /** The names whose join requests have already been announced with a notice. */
-  #knocking: readonly string[] = []
+  #announcedJoinRequests: readonly string[] = []
   /** The peer's display name, in a direct conversation. */
   #displayName: string | undefined
   /** The notices about new messages in other conversations. There is one per conversation, with a count. */
-  readonly #elsewhere = new Map<string, { readonly notice: ChatItem; readonly texts: number }>()
-  readonly #tools: MessageTools | undefined
+  readonly #otherConversationNotices = new Map<string, { readonly notice: ChatItem; readonly texts: number }>()
+  readonly #tools: MessageCommands | undefined
   /** The cached list of items. It is reset to undefined by every change. */
-  #shown: readonly ChatItem[] | undefined
+  #cachedItems: readonly ChatItem[] | undefined
   #hasOlder = true
   /** The position of the oldest message that was loaded from the history. */
-  #oldest = Number.MAX_SAFE_INTEGER
+  #oldestPosition = Number.MAX_SAFE_INTEGER
   #loading: Promise<void> | undefined
   #marking: Promise<void> = Promise.resolve()
 
   constructor(
     calls: HomeCalls,
     conversation: string,
-    openTools?: (user: ToolUser) => MessageTools,
+    openTools?: (user: MessageCommandsHost) => MessageCommands,
   ) {
     this.#calls = calls
     this.#conversation = conversation
     this.#tools = openTools?.({
       messages: () => this.#inOrder(),
-      notice: (sentence, quoted) => {
-        const notice = this.notice(sentence)
+      notice: (noticeText, quoted) => {
+        const notice = this.notice(noticeText)
         if (quoted === undefined) return
         this.#whenGone(quoted).addEventListener('abort', () => {
           this.#notices = this.#notices.filter((one) => one !== notice)
         })
       },
       whenGone: (key) => this.#whenGone(key),
-      warn: (sentence) => this.warn(sentence),
-      onProgress: (key) => this.#moved(key),
+      warn: (noticeText) => this.warn(noticeText),
+      onProgress: (key) => this.#handleFileProgress(key),
     })
     this.port = {
       view: () => ({
         title: this.#title(),
         status: this.#status(),
-        items: this.#all(),
+        items: this.#allItems(),
         hasOlder: this.#hasOlder,
       }),
       onChange: (listener) => {
         this.#listeners.add(listener)
         return () => this.#listeners.delete(listener)
       },
-      submit: (text, about) => this.#submit(text, about),
+      submit: (text, target) => this.#submit(text, target),
       older: () => this.older(),
     }
   }
 
   async begin(): Promise<void> {
-    await this.#current()
+    await this.#reloadConversation()
     await this.older()
     await this.#readDisplayName()
-    this.#tellKnocks()
+    this.#announceJoinRequests()
   }
 
   async #readDisplayName(): Promise<void> {
     const { contacts } = await this.#calls.ask('contacts.list', {})
     this.#displayName = contacts.find(({ name }) => `@${name}` === this.#conversation)?.displayName
-    this.#changed()
+    this.#emitChange()
   }
 
-  #tellKnocks(): void {
+  #announceJoinRequests(): void {
     const group = this.#conversations.get(this.#conversation)
     const knocks = isAllowedTo(group, this.#calls.name, 'invite') ? (group?.knocks ?? []) : []
     const names = knocks.filter(({ isComing }) => !isComing).map(({ name }) => name)
-    for (const name of names.filter((one) => !this.#knocking.includes(one))) {
+    for (const name of names.filter((one) => !this.#announcedJoinRequests.includes(one))) {
       this.notice(
         `${name} wants to join with the group link. Type /let-in ${name} or /turn-away ${name}`,
       )
     }
-    this.#knocking = names
+    this.#announcedJoinRequests = names
   }
 
   /** Reloads the conversations and returns this one, or undefined if it has no messages yet. */
-  async #current(): Promise<Conversation | undefined> {
+  async #reloadConversation(): Promise<Conversation | undefined> {
     const { conversations } = await this.#calls.ask('conversations', {})
     for (const one of conversations) this.#conversations.set(one.key, one)
     return this.#conversations.get(this.#conversation)
   }
 
   older(): Promise<void> {
-    this.#loading ??= this.#older().finally(() => {
+    this.#loading ??= this.#loadOlder().finally(() => {
       this.#loading = undefined
     })
     return this.#loading
   }
 
-  async #older(): Promise<void> {
-    const wanted = { conversation: this.#conversation, before: this.#oldest, limit: pageRows }
+  async #loadOlder(): Promise<void> {
+    const wanted = { conversation: this.#conversation, before: this.#oldestPosition, limit: pageRows }
     const { messages: page } = await this.#calls.ask('history', wanted)
-    this.#oldest = page[0]?.place ?? this.#oldest
+    this.#oldestPosition = page[0]?.place ?? this.#oldestPosition
     for (const message of page) {
       // Keep a version that arrived as an event meanwhile, because it is newer than the loaded page.
       if (!this.#messages.has(message.key)) this.#messages.set(message.key, message)
     }
     this.#hasOlder = page.length === pageRows
-    this.#mark(page)
-    this.#changed()
+    this.#markRead(page)
+    this.#emitChange()
   }
 
-  warn(sentence: string): void {
-    this.notice(sentence, { isAlarming: true })
+  warn(noticeText: string): void {
+    this.notice(noticeText, { isAlarming: true })
   }
 
-  notice(sentence: string, { isAlarming = false } = {}): ChatItem {
-    this.#noticed += 1
+  notice(noticeText: string, { isAlarming = false } = {}): ChatItem {
+    this.#noticeCount += 1
     const notice: ChatItem = {
-      key: `notice ${this.#noticed}`,
+      key: `notice ${this.#noticeCount}`,
       kind: 'notice',
       isOwn: false,
       sender: '',
-      text: sentence,
+      text: noticeText,
       atMs: Math.max(Date.now(), this.#lastMs()),
       isAlarming,
     }
     this.#notices = [...this.#notices, notice]
-    this.#changed()
+    this.#emitChange()
     return notice
   }
 
   async close(): Promise<void> {
     await this.#tools?.close()
-    await untilDone(this.#marking)
+    await awaitIgnoringAbort(this.#marking)
   }
 
   #inOrder(): readonly Message[] {
@@ -211,23 +211,23 @@ class OpenView implements ConversationView {
   }
 
   #whenGone(key: string): AbortSignal {
-    const watch = this.#watched.get(key) ?? new AbortController()
-    this.#watched.set(key, watch)
+    const watch = this.#removalSignals.get(key) ?? new AbortController()
+    this.#removalSignals.set(key, watch)
     return watch.signal
   }
 
   /** Removes the notices and pictures that show the content of a message. */
   #dropContent(key: string): void {
-    this.#watched.get(key)?.abort()
-    this.#watched.delete(key)
+    this.#removalSignals.get(key)?.abort()
+    this.#removalSignals.delete(key)
   }
 
   /** Redraws a message whose file transfer has made progress. */
-  #moved(key: string): void {
+  #handleFileProgress(key: string): void {
     const message = this.#messages.get(key)
     if (message === undefined) return
     this.#items.delete(message)
-    this.#changed()
+    this.#emitChange()
   }
 
   hear({ kind, data }: HomeEvent): void {
@@ -236,7 +236,7 @@ class OpenView implements ConversationView {
       this.#conversations.set(data.key, data)
       // Rebuild the items, because the actions that a message offers depend on the user's role.
       if (data.key === this.#conversation) this.#items = new WeakMap()
-      this.#tellKnocks()
+      this.#announceJoinRequests()
     }
     // If the request fails, the title keeps the old display name.
     if (kind === 'profile-changed') this.#readDisplayName().catch(() => {})
@@ -244,51 +244,51 @@ class OpenView implements ConversationView {
     if (kind === 'message-removed') {
       this.#dropContent(data.key)
       this.#messages.delete(data.key)
-      this.#changed()
+      this.#emitChange()
     }
     if (kind === 'conversation-deleted' && data.conversation === this.#conversation) {
-      for (const key of this.#watched.keys()) this.#dropContent(key)
+      for (const key of this.#removalSignals.keys()) this.#dropContent(key)
       this.#messages.clear()
-      this.#changed()
+      this.#emitChange()
     }
-    if (kind === 'home-state' || kind === 'group-changed') this.#changed()
+    if (kind === 'home-state' || kind === 'group-changed') this.#emitChange()
     if (kind === 'message' || kind === 'state-change' || kind === 'message-changed') {
-      this.#take(kind, data)
+      this.#handleMessage(kind, data)
     }
   }
 
-  #take(kind: 'message' | 'state-change' | 'message-changed', message: Message): void {
+  #handleMessage(kind: 'message' | 'state-change' | 'message-changed', message: Message): void {
     if (message.conversation !== this.#conversation) {
-      if (kind === 'message') this.#tellOf(message)
+      if (kind === 'message') this.#announceOtherConversation(message)
       return
     }
     if (message.note === 'deleted') this.#dropContent(message.key)
     // Ignore a change to a message older than the loaded ones. Its page will have the current state when it is loaded.
-    const isInSight = this.#messages.has(message.key) || message.place > this.#oldest
-    if (kind !== 'message' && !isInSight) return
+    const isLoaded = this.#messages.has(message.key) || message.place > this.#oldestPosition
+    if (kind !== 'message' && !isLoaded) return
     this.#messages.set(message.key, message)
-    if (kind === 'message') this.#mark([message])
-    this.#changed()
+    if (kind === 'message') this.#markRead([message])
+    this.#emitChange()
   }
 
   /** Shows a notice about a message that arrived in another conversation. */
-  #tellOf({ kind, direction, conversation, sender }: Message): void {
+  #announceOtherConversation({ kind, direction, conversation, sender }: Message): void {
     if (kind !== 'text' || direction !== 'in') return
     const group = this.#conversations.get(conversation)
     if (group?.isMuted) return
-    const before = this.#elsewhere.get(conversation)
+    const before = this.#otherConversationNotices.get(conversation)
     this.#notices = this.#notices.filter((one) => one !== before?.notice)
     const texts = (before?.texts ?? 0) + 1
-    const isPair = group === undefined || group.kind === 'pair'
-    const [one, several] = isPair
+    const isDirect = group === undefined || group.kind === 'pair'
+    const [one, several] = isDirect
       ? [`${sender} sent you a message.`, `${sender} sent you ${texts} messages.`]
       : [`${sender} wrote in ${titleOf(group)}.`, `${texts} new messages in ${titleOf(group)}.`]
-    const sentence = texts === 1 ? one : several
-    this.#elsewhere.set(conversation, { notice: this.notice(sentence), texts })
+    const noticeText = texts === 1 ? one : several
+    this.#otherConversationNotices.set(conversation, { notice: this.notice(noticeText), texts })
   }
 
   /** Marks displayed messages as read. */
-  #mark(messages: readonly Message[]): void {
+  #markRead(messages: readonly Message[]): void {
     const keys = messages.filter(({ direction }) => direction === 'in').map(({ key }) => key)
     if (keys.length === 0) return
     this.#marking = this.#marking.then(
@@ -298,13 +298,13 @@ class OpenView implements ConversationView {
     this.#marking.catch(() => {})
   }
 
-  #changed(): void {
-    this.#shown = undefined
+  #emitChange(): void {
+    this.#cachedItems = undefined
     for (const listener of this.#listeners) listener()
   }
 
-  #all(): readonly ChatItem[] {
-    if (this.#shown !== undefined) return this.#shown
+  #allItems(): readonly ChatItem[] {
+    if (this.#cachedItems !== undefined) return this.#cachedItems
     const isAdmin = isAdminOf(this.#conversations.get(this.#conversation), this.#calls.name)
     const items = this.#inOrder().map((message) => {
       const item =
@@ -321,19 +321,19 @@ class OpenView implements ConversationView {
     })
     const notices = this.#notices.map((item) => ({ item, orderMs: item.atMs }))
     const all = [...ordered, ...notices].sort((a, b) => a.orderMs - b.orderMs)
-    this.#shown = all.map(({ item }) => item)
-    return this.#shown
+    this.#cachedItems = all.map(({ item }) => item)
+    return this.#cachedItems
   }
 
   /** Returns the latest timestamp of all items. */
   #lastMs(): number {
-    return this.#all().reduce((last, { atMs }) => Math.max(last, atMs), 0)
+    return this.#allItems().reduce((last, { atMs }) => Math.max(last, atMs), 0)
   }
 
   #title(): string {
     const conversation = this.#conversations.get(this.#conversation)
-    const called = this.#displayName === undefined ? '' : ` (${this.#displayName})`
-    if (conversation === undefined) return this.#conversation.slice(1) + called
+    const displayNameSuffix = this.#displayName === undefined ? '' : ` (${this.#displayName})`
+    if (conversation === undefined) return this.#conversation.slice(1) + displayNameSuffix
     const { kind, members, standing, isAwaited, lifetimeMs } = conversation
     const standings = {
       open: '',
@@ -341,8 +341,8 @@ class OpenView implements ConversationView {
       left: ' (you left)',
       removed: isAwaited ? ' (this device is not in it yet)' : ' (you were removed)',
     }
-    const who = kind === 'pair' ? called : ` (${members.join(', ')})`
-    const ends = lifetimeMs > 0 ? ` (messages disappear after ${lifetimeText(lifetimeMs)})` : ''
+    const who = kind === 'pair' ? displayNameSuffix : ` (${members.join(', ')})`
+    const ends = lifetimeMs > 0 ? ` (messages disappear after ${formatLifetime(lifetimeMs)})` : ''
     return titleOf(conversation) + who + standings[standing] + ends
   }
 
@@ -355,13 +355,13 @@ class OpenView implements ConversationView {
     return homes.some(({ state }) => state === 'connecting') ? 'connecting' : 'no home node answers'
   }
 
-  async #submit(typed: string, about: About = {}): Promise<Wish> {
-    if (about.edited !== undefined) {
-      await this.#tools?.edit(about.edited, typed.trimEnd())
+  async #submit(typed: string, target: SubmissionTarget = {}): Promise<SubmitResult> {
+    if (target.edited !== undefined) {
+      await this.#tools?.edit(target.edited, typed.trimEnd())
       return 'stay'
     }
-    const read = readTyped(typed)
-    if (read.kind === 'command') return this.#tools?.run(read, about) ?? this.#command(read)
+    const read = parseChatInput(typed)
+    if (read.kind === 'command') return this.#tools?.run(read, target) ?? this.#runCommand(read)
     const { text } = read
     const { ask } = this.#calls
     const key = this.#conversation
@@ -370,7 +370,7 @@ class OpenView implements ConversationView {
     return 'stay'
   }
 
-  async #command(command: Command): Promise<Wish> {
+  async #runCommand(command: Command): Promise<SubmitResult> {
     const done = await runConversationCommand(this.#calls, this.#conversation, command)
     if (typeof done === 'object') return done.wish
     if (done !== undefined) {
@@ -385,7 +385,7 @@ class OpenView implements ConversationView {
       case '/quit':
         return 'quit'
       case '/safety':
-        await this.#safety(this.#peer(argument))
+        await this.#showSafetyNumber(this.#targetName(argument))
         return 'stay'
       case '/accept':
         await this.#accept(argument)
@@ -393,10 +393,10 @@ class OpenView implements ConversationView {
       case '/dismiss':
         return this.#dismiss()
       case '/contacts':
-        await this.#contacts()
+        await this.#showContacts()
         return 'stay'
       case '/members':
-        await this.#members()
+        await this.#showMembers()
         return 'stay'
       case '/lifetime':
         await this.#setLifetime(argument)
@@ -415,26 +415,26 @@ class OpenView implements ConversationView {
    * Returns the name in a command's argument, or else the peer of a direct conversation.
    * @throws UsageError in a group if no name is given
    */
-  #peer(argument: string | undefined): string {
-    if (argument !== undefined) return normalName(argument)
+  #targetName(argument: string | undefined): string {
+    if (argument !== undefined) return normaliseName(argument)
     if (this.#conversation.startsWith('@')) return this.#conversation.slice(1)
     throw new UsageError('Add a name, for example: /safety bob')
   }
 
-  async #safety(name: string): Promise<void> {
+  async #showSafetyNumber(name: string): Promise<void> {
     const { safetyNumber } = await this.#calls.ask('contacts.show', { name })
-    const sentence = `Compare this number with '${name}' in person or in a call. It must be the same for both of you.`
-    this.notice([sentence, ...halvesOf(safetyNumber)].join('\n'))
+    const noticeText = `Compare this number with '${name}' in person or in a call. It must be the same for both of you.`
+    this.notice([noticeText, ...splitSafetyNumber(safetyNumber)].join('\n'))
   }
 
   async #accept(argument: string | undefined): Promise<void> {
     const { ask } = this.#calls
     if (argument === undefined && (await this.#isRequest())) {
-      await this.#answerStranger('accept')
+      await this.#answerMessageRequest('accept')
       this.notice('Message request accepted.')
       return
     }
-    const name = this.#peer(argument)
+    const name = this.#targetName(argument)
     const { contacts } = await ask('contacts.list', {})
     const contact = contacts.find((one) => one.name === name)
     if (contact?.state !== 'changed') {
@@ -449,21 +449,21 @@ class OpenView implements ConversationView {
     if (!(await this.#isRequest())) {
       throw new UsageError('This is not a message request. To close the chat, type /quit.')
     }
-    await this.#answerStranger('dismiss')
+    await this.#answerMessageRequest('dismiss')
     return 'quit'
   }
 
   async #isRequest(): Promise<boolean> {
-    return (await this.#current())?.standing === 'request'
+    return (await this.#reloadConversation())?.standing === 'request'
   }
 
-  async #answerStranger(answer: 'accept' | 'dismiss'): Promise<void> {
+  async #answerMessageRequest(answer: 'accept' | 'dismiss'): Promise<void> {
     const key = this.#conversation
     if (key.startsWith('@')) await this.#calls.ask(`contacts.${answer}`, { name: key.slice(1) })
     else await this.#calls.ask(`groups.${answer}`, { group: key })
   }
 
-  async #contacts(): Promise<void> {
+  async #showContacts(): Promise<void> {
     const { contacts } = await this.#calls.ask('contacts.list', {})
     const names = contacts.map(({ name, state }) => {
       return state === 'changed' ? `${name} (key changed)` : name
@@ -471,8 +471,8 @@ class OpenView implements ConversationView {
     this.notice(names.length === 0 ? 'No contacts yet.' : `Contacts: ${names.sort().join(', ')}`)
   }
 
-  async #members(): Promise<void> {
-    const { members = [], creator = '', roles } = (await this.#current()) ?? {}
+  async #showMembers(): Promise<void> {
+    const { members = [], creator = '', roles } = (await this.#reloadConversation()) ?? {}
     const admins = roles === undefined ? '' : ` Admins: ${roles.admins.join(', ')}.`
     this.notice(`Members: you, ${members.join(', ')}. Created by ${creator}.${admins}`)
   }
@@ -481,7 +481,7 @@ class OpenView implements ConversationView {
    * Sets the timer for disappearing messages. It needs no confirming notice, because a system message shows the change.
    */
   async #setLifetime(argument = ''): Promise<void> {
-    const lifetimeMs = typedLifetimeMs(argument)
+    const lifetimeMs = parseLifetimeMs(argument)
     await this.#calls.ask('setLifetime', { conversation: this.#conversation, lifetimeMs })
     if (lifetimeMs > 0) {
       this.notice('Messages do not disappear for people with an older version of Rookery.')
@@ -496,7 +496,7 @@ class OpenView implements ConversationView {
     if (failed.length + files === 0)
       throw new ClientError('invalid-input', 'There are no failed messages.')
     for (const { key } of failed) await this.#calls.ask('retry', { key })
-    this.notice(`Sending ${counted(failed.length + files, 'message')} again.`)
+    this.notice(`Sending ${countWithNoun(failed.length + files, 'message')} again.`)
   }
 }
 
@@ -510,13 +510,13 @@ function itemOf(
   role: { readonly isAdmin: boolean },
 ): ChatItem {
   const { key, kind, direction, sender, note, state, isDoubtful, upload, reactions } = message
-  const said = kind === 'note' ? noteText(message) : saidWords(message)
-  const moving = progress && `file: ${progress}`
+  const body = kind === 'note' ? formatSystemMessage(message) : formatMessageBody(message)
+  const transferText = progress && `file: ${progress}`
   const remarks = [
-    moving,
-    remarkText(moving === undefined ? message : { ...message, upload: undefined }),
-    reactionWords(reactions),
-    pollWords(message),
+    transferText,
+    formatRemarks(transferText === undefined ? message : { ...message, upload: undefined }),
+    formatReactions(reactions),
+    pollHintOf(message),
   ]
   const shownState = remarks.filter(Boolean).join('  ')
   const hasFailed = state === 'failed' || state === 'expired' || upload?.state === 'failed'
@@ -524,7 +524,7 @@ function itemOf(
     key,
     kind,
     sender,
-    text: said,
+    text: body,
     isOwn: direction === 'out',
     atMs: shownAtMs({ place: message.place, arrivedAtMs: Date.parse(message.arrivedAt) }),
     ...(shownState !== '' && { state: shownState }),

@@ -6,41 +6,41 @@ import type { FileProgress } from '../library/index.js'
 import { withTemporaryFile } from '../platform/files/piped-file.js'
 import { failureOf, UsageError } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
-import type { AnswerOf } from '../rpc/server/methods.js'
-import { chatVoting } from './chat-vote.js'
-import type { Typed } from './terminal/typed.js'
-import type { About, Wish } from './terminal/view.js'
-import { typedEmoji } from './text/emoji-words.js'
-import { fileMeant, type Newest } from './text/files-meant.js'
-import { fileWords, pollWords, progressWords } from './text/message-words.js'
-import { typedPath } from './text/typed-path.js'
+import type { ResultOf } from '../rpc/server/methods.js'
+import { createVoteHandler } from './chat-vote.js'
+import type { ChatInput } from './terminal/typed.js'
+import type { SubmissionTarget, SubmitResult } from './terminal/view.js'
+import { expandEmojiShortcode } from './text/emoji-words.js'
+import { resolveFile, type NewestFileOptions } from './text/files-meant.js'
+import { formatFileLabel, pollHintOf, formatFileProgress } from './text/message-words.js'
+import { parsePathWithCaption } from './text/typed-path.js'
 
-export const toolsHelp = `/file PATH  send a file, with an optional caption
+export const messageCommandsHelp = `/file PATH  send a file, with an optional caption
 /save  save the newest file, /show  show the newest picture, /vote  the newest secret vote
 /react 👍 or +1, /edit, /delete  for the newest message; /versions  show its edit history
 Alt-Up and Alt-Down  select another message, Esc cancels`
 
-type Message = AnswerOf<'message'>
+type Message = ResultOf<'message'>
 
-export type Command = Extract<Typed, { kind: 'command' }>
+export type Command = Extract<ChatInput, { kind: 'command' }>
 
 /** The chat view in which the commands run. */
-export interface ToolUser {
+export interface MessageCommandsHost {
   /** Returns the loaded messages, oldest first. */
   readonly messages: () => readonly Message[]
   /**
    * Shows a local notice.
    * @param quoted The key of a message that the notice quotes. The notice is removed together with that message.
    */
-  notice(sentence: string, quoted?: string): void
+  notice(noticeText: string, quoted?: string): void
   /** Returns a signal that fires when the message is deleted or expires. */
   whenGone(key: string): AbortSignal
-  warn(sentence: string): void
+  warn(noticeText: string): void
   /** Called when the file transfer of this message has made progress. */
   onProgress(key: string): void
 }
 
-export interface MessageTools {
+export interface MessageCommands {
   /** Handles a progress event of a file transfer. */
   hear(progress: Omit<FileProgress, 'kind'>): void
   /**
@@ -48,7 +48,7 @@ export interface MessageTools {
    * @returns Undefined if it is not one of these commands.
    * @throws Any error of the command
    */
-  run(command: Command, about: About): Promise<Wish> | undefined
+  run(command: Command, target: SubmissionTarget): Promise<SubmitResult> | undefined
   /** Edits one of the user's own messages. */
   edit(key: string, text: string): Promise<void>
   /**
@@ -74,7 +74,7 @@ export function actionsOf(
   return ['/react 👍', ...ofPicture, ...ofFile, ...changes].join('  ')
 }
 
-interface Place {
+interface ChatLocation {
   /** The key of the conversation. */
   readonly conversation: string
   /** The working directory: the base for relative paths, and the folder that files are saved to. */
@@ -82,42 +82,42 @@ interface Place {
 }
 
 /** The longest time that `/show` waits for a picture. After that, the download continues in the background. */
-const showingMsMax = 5_000
+const pictureWaitMsMax = 5_000
 
-export function messageTools(
+export function createMessageCommands(
   { ask, name }: HomeCalls,
-  { conversation, folder }: Place,
-  user: ToolUser,
-): MessageTools {
+  { conversation, folder }: ChatLocation,
+  host: MessageCommandsHost,
+): MessageCommands {
   const closing = new AbortController()
   const { signal } = closing
   /** The running downloads, by message key. */
-  const fetching = new Map<string, Promise<void>>()
+  const downloads = new Map<string, Promise<void>>()
   const progress = new Map<string, string>()
 
   /** Runs a download in the background, and shows its outcome as a notice. */
-  function behind(key: string, work: () => Promise<string>): void {
+  function runInBackground(key: string, work: () => Promise<string>): void {
     const task = work()
       .catch((error: unknown) => {
         const failure = failureOf(error)
         if (failure === undefined) throw error
-        if (!signal.aborted) user.warn(failure.message)
+        if (!signal.aborted) host.warn(failure.message)
       })
-      .then((sentence) => {
-        if (sentence !== undefined) user.notice(sentence)
+      .then((noticeText) => {
+        if (noticeText !== undefined) host.notice(noticeText)
       })
-      .finally(() => fetching.delete(key))
-    fetching.set(key, task)
+      .finally(() => downloads.delete(key))
+    downloads.set(key, task)
   }
 
-  async function send(typed: string): Promise<Wish> {
+  async function send(typed: string): Promise<SubmitResult> {
     if (typed === '') throw new UsageError('Missing file. Use: /file tea.jpg')
-    const { path, text } = typedPath(typed, folder)
+    const { path, text } = parsePathWithCaption(typed, folder)
     // Do not wait for the upload: it continues in the background after the message is saved.
-    const said = { path, text, wait: 'written' } as const
-    const isPair = conversation.startsWith('@')
-    if (isPair) await ask('sendFile', { to: conversation.slice(1), ...said })
-    else await ask('groups.sendFile', { group: conversation, ...said })
+    const params = { path, text, wait: 'written' } as const
+    const isDirect = conversation.startsWith('@')
+    if (isDirect) await ask('sendFile', { to: conversation.slice(1), ...params })
+    else await ask('groups.sendFile', { group: conversation, ...params })
     return 'stay'
   }
 
@@ -125,19 +125,19 @@ export function messageTools(
    * Finds the message with the file that a command refers to.
    * @param input The file's number or name. If empty, the selected message, or else the newest received file.
    */
-  async function withFile(asked: string, { chosen }: About, newest: Newest = {}): Promise<Message> {
-    if (asked === '' && chosen !== undefined) {
+  async function findFileMessage(input: string, { chosen }: SubmissionTarget, newest: NewestFileOptions = {}): Promise<Message> {
+    if (input === '' && chosen !== undefined) {
       const message = await ask('message', { key: chosen })
       if (message.file !== undefined) return message
       throw new UsageError('This message has no file.')
     }
     const read = async (before: number) =>
       (await ask('history', { conversation, before, limit: historyPageMax })).messages
-    return fileMeant(read, asked === '' ? undefined : asked, { ...newest, isOwnToo: true })
+    return resolveFile(read, input === '' ? undefined : input, { ...newest, includesOwn: true })
   }
 
-  async function save({ key }: Message): Promise<Wish> {
-    behind(key, async () => {
+  async function save({ key }: Message): Promise<SubmitResult> {
+    runInBackground(key, async () => {
       const { path } = await ask('saveFile', { key, path: folder })
       return `Saved as ${path}`
     })
@@ -148,82 +148,82 @@ export function messageTools(
     return withTemporaryFile(async (path) => readFile((await ask('saveFile', { key, path })).path))
   }
 
-  async function show(message: Message): Promise<Wish> {
+  async function show(message: Message): Promise<SubmitResult> {
     const { file, key } = message
     if (!file?.type.startsWith('image/')) {
       throw new UsageError('This file is not a picture. Save it with /save.')
     }
-    const gone = user.whenGone(key)
+    const gone = host.whenGone(key)
     const content = contentOf(message)
     const picture = await Promise.race([
       content,
-      pause(showingMsMax, undefined, { signal, ref: false }),
+      pause(pictureWaitMsMax, undefined, { signal, ref: false }),
     ])
     if (picture !== undefined) return { picture, gone }
-    behind(key, async () => {
+    runInBackground(key, async () => {
       await content
-      return `The ${fileWords(file)} is downloaded. To see it, type /show`
+      return `The ${formatFileLabel(file)} is downloaded. To see it, type /show`
     })
     return 'stay'
   }
 
   /** Returns the selected message, or else the newest one that satisfies `fits`. */
-  function textMeant(
-    { chosen }: About,
+  function resolveMessage(
+    { chosen }: SubmissionTarget,
     fits: (message: Message) => boolean,
     none = 'There is no message yet.',
   ): Message {
-    const texts = user.messages().filter(({ kind }) => kind === 'text')
-    const meant =
+    const texts = host.messages().filter(({ kind }) => kind === 'text')
+    const found =
       chosen === undefined ? texts.findLast(fits) : texts.find(({ key }) => key === chosen)
-    if (meant !== undefined) return meant
+    if (found !== undefined) return found
     throw new UsageError(none)
   }
   const isOwn = ({ direction }: Message) => direction === 'out'
 
-  async function react(typed: string, about: About): Promise<Wish> {
-    const { key, reactions = [] } = textMeant(about, (message) => !isOwn(message))
+  async function react(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
+    const { key, reactions = [] } = resolveMessage(target, (message) => !isOwn(message))
     if (typed === '' && !reactions.some((one) => one.name === name)) {
       throw new UsageError('Missing emoji. Use: /react 👍, or /react +1')
     }
-    await ask('react', { key, emoji: typedEmoji(typed) })
+    await ask('react', { key, emoji: expandEmojiShortcode(typed) })
     return 'stay'
   }
 
-  async function edit(typed: string, about: About): Promise<Wish> {
-    const { key, text } = textMeant(about, isOwn)
+  async function edit(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
+    const { key, text } = resolveMessage(target, isOwn)
     if (typed === '') return { edit: key, text }
     await ask('edit', { key, text: typed })
     return 'stay'
   }
 
-  async function versions(about: About): Promise<Wish> {
-    const { key, edited } = textMeant(
-      about,
+  async function versions(target: SubmissionTarget): Promise<SubmitResult> {
+    const { key, edited } = resolveMessage(
+      target,
       (one) => one.edited !== undefined,
       'No message here was edited.',
     )
     if (edited === undefined) throw new UsageError('This message was not edited.')
     const texts = edited.earlier.map(({ text }, i) => `${i + 1}. ${text}`)
     const none = 'Earlier versions are not on this device.'
-    user.notice(texts.length === 0 ? none : ['Earlier versions:', ...texts].join('\n'), key)
+    host.notice(texts.length === 0 ? none : ['Earlier versions:', ...texts].join('\n'), key)
     return 'stay'
   }
 
-  const voting = chatVoting(ask)
-  async function vote(typed: string, about: About): Promise<Wish> {
-    const isVote = (message: Message) => pollWords(message) !== undefined
-    const { key, text } = textMeant(about, isVote, 'There is no secret vote in this chat.')
-    user.notice(await voting(text, typed), key)
+  const voting = createVoteHandler(ask)
+  async function vote(typed: string, target: SubmissionTarget): Promise<SubmitResult> {
+    const isVote = (message: Message) => pollHintOf(message) !== undefined
+    const { key, text } = resolveMessage(target, isVote, 'There is no secret vote in this chat.')
+    host.notice(await voting(text, typed), key)
     return 'stay'
   }
 
-  async function remove(about: About): Promise<Wish> {
-    const { key } = textMeant(about, isOwn)
-    if (about.chosen === undefined) {
-      const sentence =
+  async function remove(target: SubmissionTarget): Promise<SubmitResult> {
+    const { key } = resolveMessage(target, isOwn)
+    if (target.chosen === undefined) {
+      const noticeText =
         'This deletes the selected message for everybody. To confirm, type /delete again. Others may have read it already, and older versions of Rookery still show it.'
-      user.notice(sentence)
+      host.notice(noticeText)
       return { choose: key }
     }
     await ask('deleteForAll', { key })
@@ -233,31 +233,31 @@ export function messageTools(
   return {
     hear(file) {
       if (file.conversation !== conversation) return
-      const isMoving = file.state === 'going' || file.state === 'waiting'
-      if (isMoving) progress.set(file.message, progressWords([file]))
+      const isInProgress = file.state === 'going' || file.state === 'waiting'
+      if (isInProgress) progress.set(file.message, formatFileProgress([file]))
       else progress.delete(file.message)
-      user.onProgress(file.message)
+      host.onProgress(file.message)
     },
-    run({ word, rest }, about) {
+    run({ word, rest }, target) {
       switch (word) {
         case '/file':
         case '/attach':
           return send(rest)
         case '/save':
-          return withFile(rest, about).then(save)
+          return findFileMessage(rest, target).then(save)
         case '/show':
         case '/open':
-          return withFile(rest, about, { isPicture: true }).then(show)
+          return findFileMessage(rest, target, { isPicture: true }).then(show)
         case '/react':
-          return react(rest, about)
+          return react(rest, target)
         case '/edit':
-          return edit(rest, about)
+          return edit(rest, target)
         case '/vote':
-          return vote(rest, about)
+          return vote(rest, target)
         case '/versions':
-          return versions(about)
+          return versions(target)
         case '/delete':
-          return remove(about)
+          return remove(target)
         default:
           return undefined
       }
@@ -266,15 +266,15 @@ export function messageTools(
       await ask('edit', { key, text })
     },
     async retryFiles() {
-      const failed = user.messages().filter(({ upload }) => upload?.state === 'failed')
+      const failed = host.messages().filter(({ upload }) => upload?.state === 'failed')
       for (const { key } of failed) await ask('retryFile', { key })
       return failed.length
     },
     progressOf: (key) => progress.get(key),
     async close() {
       closing.abort()
-      for (const key of fetching.keys()) await ask('stopFile', { key })
-      await Promise.all(fetching.values())
+      for (const key of downloads.keys()) await ask('stopFile', { key })
+      await Promise.all(downloads.values())
     },
   }
 }

@@ -19,29 +19,29 @@ export function exportSite(files: SiteFiles, folder: string): void {
   const written = new Map<string, Uint8Array | string>([
     // The hash file is written first, because a later export recognises the folder by it, even after an interrupted
     // export.
-    [hashesFile, hashesOf(files)],
-    ['_headers', headersForHosts(files)],
-    ['nginx.conf', headersForNginx(files)],
+    [hashesFile, formatHashes(files)],
+    ['_headers', formatHeadersFile(files)],
+    ['nginx.conf', formatNginxConfig(files)],
     ...[...files].map(([path, { content }]) => [path, content] as const),
   ])
   mkdirSync(folder, { recursive: true })
-  expectOurs(folder, written)
+  assertHoldsOnlySite(folder, written)
   for (const [path, content] of written) writeFileSync(join(folder, path), content)
 }
 
-function expectOurs(folder: string, files: ReadonlyMap<string, unknown>): void {
-  const there = readdirSync(folder)
-  if (there.length === 0) return
+function assertHoldsOnlySite(folder: string, files: ReadonlyMap<string, unknown>): void {
+  const entries = readdirSync(folder)
+  if (entries.length === 0) return
   const hashes = join(folder, hashesFile)
   const isSite = existsSync(hashes) && readFileSync(hashes, 'utf8').includes(sdkWorkerDefault)
-  const stranger = there.find((name) => !isSite || !files.has(name))
-  if (stranger === undefined) return
-  const sentence = `${folder} holds something else: ${stranger}. Name a new or an empty folder.`
-  throw new HomeError('exists', sentence)
+  const foreignFile = entries.find((name) => !isSite || !files.has(name))
+  if (foreignFile === undefined) return
+  const errorMessage = `${folder} holds something else: ${foreignFile}. Name a new or an empty folder.`
+  throw new HomeError('exists', errorMessage)
 }
 
 /** Returns the hashes of the files in the format of `sha256sum --check`. */
-function hashesOf(files: SiteFiles): string {
+function formatHashes(files: SiteFiles): string {
   return [...files]
     .map(([path, { sha256 }]) => `${sha256}  ${path}\n`)
     .sort((a, b) => (a.slice(64) < b.slice(64) ? -1 : 1))
@@ -52,7 +52,7 @@ function hashesOf(files: SiteFiles): string {
  * Returns the `_headers` file for Netlify and Cloudflare Pages. These hosts concatenate the values of a header from all
  * matching rules, so each file's content security policy gets its own rule.
  */
-function headersForHosts(files: SiteFiles): string {
+function formatHeadersFile(files: SiteFiles): string {
   const common = Object.entries(commonHeaders).map(([name, value]) => `  ${name}: ${value}`)
   const policies = [...files].flatMap(([path, { policy }]) => {
     const rules = path === pageFile ? ['/', `/${path}`] : [`/${path}`]
@@ -61,7 +61,7 @@ function headersForHosts(files: SiteFiles): string {
   return ['/*', ...common, ...policies, ''].join('\n')
 }
 
-function headersForNginx(files: SiteFiles): string {
+function formatNginxConfig(files: SiteFiles): string {
   const pagePolicy = files.get(pageFile)?.policy ?? "default-src 'none'"
   const locations = [...files].map(([path, { policy, type }]) => {
     const lines = [

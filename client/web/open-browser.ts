@@ -11,8 +11,8 @@ const openers: Readonly<Partial<Record<NodeJS.Platform, readonly [string, ...str
  * @param onFailure Called if the opener is missing or exits with an error.
  */
 export function openBrowser(url: string, onFailure: () => void): void {
-  const [program, ...words] = openers[process.platform] ?? ['xdg-open']
-  const child = spawn(program, [...words, url], {
+  const [program, ...args] = openers[process.platform] ?? ['xdg-open']
+  const child = spawn(program, [...args, url], {
     stdio: 'ignore',
     windowsHide: true,
     // The child is detached so that Ctrl-C in the terminal does not end the browser.

@@ -45,7 +45,7 @@ export interface Policies {
 
 export function policiesFor({ kind, apiUrl = nymApiUrls }: SiteMixnet): Policies {
   const apis = new Set([apiUrl].flat().map((url) => new URL(url).origin))
-  const page = policy({
+  const page = formatPolicy({
     'default-src': "'none'",
     'script-src': "'self'",
     'style-src': "'self'",
@@ -62,16 +62,16 @@ export function policiesFor({ kind, apiUrl = nymApiUrls }: SiteMixnet): Policies
   return {
     page,
     pageHeader: `${page}; frame-ancestors 'none'`,
-    mixnetWorker: policy({
+    mixnetWorker: formatPolicy({
       'default-src': "'none'",
       'script-src': "'self' 'wasm-unsafe-eval'",
       'connect-src': ["'self'", gateways, ...apis].join(' '),
     }),
-    serviceWorker: policy({ 'default-src': "'none'", 'connect-src': "'self'" }),
+    serviceWorker: formatPolicy({ 'default-src': "'none'", 'connect-src': "'self'" }),
   }
 }
 
-function policy(directives: Readonly<Record<string, string>>): string {
+function formatPolicy(directives: Readonly<Record<string, string>>): string {
   return Object.entries(directives)
     .map(([name, sources]) => `${name} ${sources}`)
     .join('; ')

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { isLoopback } from '../../proto/basics/loopback.js'
-import { portFault, type ServedPlace, urlOf } from '../platform/files/ports.js'
+import { describePortError, type ListenAddress, localServerUrl } from '../platform/files/ports.js'
 import { commonHeaders } from './policies.js'
 import { pageFile, type SiteFile, type SiteFiles } from './site-files.js'
 
@@ -26,10 +26,10 @@ export class PortError extends Error {
   override readonly name = 'PortError'
   constructor(
     readonly code: string,
-    sentence: string,
+    errorMessage: string,
     options?: ErrorOptions,
   ) {
-    super(sentence, options)
+    super(errorMessage, options)
   }
 }
 
@@ -41,7 +41,7 @@ export async function serveSite(
   files: SiteFiles,
   { port, host = '127.0.0.1' }: ServingOptions,
 ): Promise<SiteServer> {
-  const server = createServer((request, response) => answer(files, request, response))
+  const server = createServer((request, response) => handleRequest(files, request, response))
   try {
     server.listen(port, host)
     await once(server, 'listening')
@@ -50,7 +50,7 @@ export async function serveSite(
   }
   const { port: found } = server.address() as AddressInfo
   return {
-    url: urlOf({ host, port: found }),
+    url: localServerUrl({ host, port: found }),
     async close() {
       const closed = once(server, 'close')
       server.close()
@@ -60,33 +60,33 @@ export async function serveSite(
   }
 }
 
-function portError(cause: unknown, place: ServedPlace): unknown {
+function portError(cause: unknown, address: ListenAddress): unknown {
   if (!(cause instanceof Error && 'code' in cause)) return cause
   const code = String(cause.code)
-  const sentence = portFault(code, place) ?? `Nobody can be served: ${cause.message}.`
-  return new PortError(code, sentence, { cause })
+  const errorMessage = describePortError(code, address) ?? `Nobody can be served: ${cause.message}.`
+  return new PortError(code, errorMessage, { cause })
 }
 
-function answer(files: SiteFiles, request: IncomingMessage, response: ServerResponse): void {
+function handleRequest(files: SiteFiles, request: IncomingMessage, response: ServerResponse): void {
   const { method, headers, url = '' } = request
   const [path = ''] = url.split('?')
   const file = files.get(path === '/' ? pageFile : path.slice(1))
   // Guards against DNS rebinding: a web site could point its own host name at this address, and then read the
   // responses.
   if (!isLoopback(headers.host ?? '')) {
-    const sentence = 'This page is served to its own machine only: http://127.0.0.1, with the port.'
-    refuse(response, 421, sentence)
+    const errorMessage = 'This page is served to its own machine only: http://127.0.0.1, with the port.'
+    sendError(response, 421, errorMessage)
   } else if (method !== 'GET' && method !== 'HEAD') {
     response.setHeader('allow', 'GET, HEAD')
-    refuse(response, 405, 'This server only gives files.')
-  } else if (file === undefined) refuse(response, 404, 'There is no such file.')
-  else give(file, request, response)
+    sendError(response, 405, 'This server only gives files.')
+  } else if (file === undefined) sendError(response, 404, 'There is no such file.')
+  else sendFile(file, request, response)
 }
 
-function give(file: SiteFile, { method, headers }: IncomingMessage, response: ServerResponse) {
-  const told = headersOf(file)
-  const tag = tagOf(file, told)
-  for (const [name, value] of Object.entries(told)) response.setHeader(name, value)
+function sendFile(file: SiteFile, { method, headers }: IncomingMessage, response: ServerResponse) {
+  const responseHeaders = headersOf(file)
+  const tag = etagOf(file, responseHeaders)
+  for (const [name, value] of Object.entries(responseHeaders)) response.setHeader(name, value)
   response.setHeader('etag', tag)
   if (headers['if-none-match']?.includes(tag)) {
     response.writeHead(304).end()
@@ -106,13 +106,13 @@ function headersOf({ type, policy }: SiteFile): Headers {
  * Returns the ETag of a file. It covers the headers too, because a browser may keep the old headers of a file that has
  * not changed.
  */
-function tagOf({ sha256 }: SiteFile, headers: Headers): string {
+function etagOf({ sha256 }: SiteFile, headers: Headers): string {
   const version = createHash('sha256').update(sha256).update(JSON.stringify(headers))
   return `"${version.digest('hex').slice(0, 32)}"`
 }
 
-function refuse(response: ServerResponse, status: number, sentence: string): void {
+function sendError(response: ServerResponse, status: number, errorMessage: string): void {
   const type = 'text/plain; charset=utf-8'
   response.writeHead(status, { 'content-type': type, 'x-content-type-options': 'nosniff' })
-  response.end(`${sentence}\n`)
+  response.end(`${errorMessage}\n`)
 }

@@ -70,7 +70,7 @@ function policyOf(path: string, policies: Policies): string {
 }
 
 function withPolicies(path: string, content: Buffer, policies: Policies): Buffer {
-  if (path === pageFile) return Buffer.from(withPolicy(content.toString(), policies.page))
+  if (path === pageFile) return Buffer.from(withPolicyMetaTag(content.toString(), policies.page))
   if (path !== serviceWorkerFile) return content
   // The service worker caches files with their headers. Prepending a hash of the headers makes browsers fetch
   // everything again when they change.
@@ -79,7 +79,7 @@ function withPolicies(path: string, content: Buffer, policies: Policies): Buffer
 }
 
 /** Inserts the content security policy into the page as a meta tag, because some hosts cannot send headers. */
-function withPolicy(page: string, policy: string): string {
+function withPolicyMetaTag(page: string, policy: string): string {
   const [charset] = /<meta charset="utf-8"[^>]*>/i.exec(page) ?? []
   if (charset === undefined) throw new Error(`${pageFile} begins without its charset`)
   const meta = `<meta http-equiv="content-security-policy" content="${policy}">`

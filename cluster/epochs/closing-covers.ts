@@ -7,8 +7,8 @@ import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.j
 import {
   type CertifiedList,
   type CertifiedSlot,
-  CertifiedSum,
-  type Cover,
+  CertifiedSlotHasher,
+  type CloseContent,
   type Lock,
 } from '../../proto/decisions/closing.js'
 import { partCertifiedMax } from '../../proto/limits.js'
@@ -16,22 +16,22 @@ import type { DriverSettings, MemberStore } from '../ports.js'
 import type { Turn } from '../state/turn.js'
 
 /** The default number of names handled in one turn, which then takes about 10 ms. */
-const namesOfTurnDefault = 2_048
+const namesPerTurnDefault = 2_048
 
 /** How many names are handled in one turn, and how many are stored on one page of an epoch close's content. */
-export interface Portions {
-  readonly ofTurn: number
-  readonly ofPage: number
+export interface SliceSizes {
+  readonly perTurn: number
+  readonly perPage: number
 }
 
-export function portionsOf({ namesOfTurn, namesOfPage }: DriverSettings): Portions {
-  return { ofTurn: namesOfTurn ?? namesOfTurnDefault, ofPage: namesOfPage ?? partCertifiedMax }
+export function sliceSizesOf({ namesOfTurn, namesOfPage }: DriverSettings): SliceSizes {
+  return { perTurn: namesOfTurn ?? namesPerTurnDefault, perPage: namesOfPage ?? partCertifiedMax }
 }
 
 /** A computation that spans several turns. It returns its result together with the turn in which it finished. */
-export type Going<Result> = Generator<undefined, Result & { readonly turn: Turn }, Turn>
+export type MultiTurn<Result> = Generator<undefined, Result & { readonly turn: Turn }, Turn>
 
-export interface OwnCoverParts {
+export interface OwnCoverDeps {
   readonly store: Pick<MemberStore, 'certifiedAfter' | 'coverPages'>
   readonly epoch: number
   readonly member: number
@@ -48,13 +48,13 @@ export interface OwnCoverParts {
  * Builds the content of this member's epoch close: all certified slots, and the locks of the remaining ones. A slot
  * that is certified during the scan is listed as certified if the scan has not passed it yet.
  */
-export function* ownCover(
-  { store, epoch, member, locked, onNames }: OwnCoverParts,
-  { ofTurn, ofPage }: Portions,
-  first: Turn,
-): Going<{ readonly cover: Cover; readonly names: CertifiedSum }> {
-  let turn = first
-  const names = new CertifiedSum()
+export function* buildOwnCloseContent(
+  { store, epoch, member, locked, onNames }: OwnCoverDeps,
+  { perTurn, perPage }: SliceSizes,
+  firstTurn: Turn,
+): MultiTurn<{ readonly cover: CloseContent; readonly names: CertifiedSlotHasher }> {
+  let turn = firstTurn
+  const names = new CertifiedSlotHasher()
   const locks = new Map(locked.map((lock) => [bytesToHex(lock.registration.slot), lock]))
   let page: CertifiedSlot[] = []
   const endPage = () => {
@@ -62,39 +62,39 @@ export function* ownCover(
     page = []
   }
   for (let after: Uint8Array | undefined; ; turn = yield) {
-    const pairs = store.certifiedAfter(after, ofTurn)
+    const pairs = store.certifiedAfter(after, perTurn)
     for (const pair of pairs) {
-      if (page.length === ofPage) endPage()
+      if (page.length === perPage) endPage()
       names.add(pair)
       page.push(pair)
       if (locks.size > 0) locks.delete(bytesToHex(pair.slot))
     }
     onNames(names.count)
-    if (pairs.length < ofTurn) break
+    if (pairs.length < perTurn) break
     after = pairs.at(-1)?.slot
   }
-  const left = [...locks.values()]
-  if (names.count === page.length) return { cover: { certified: page, locks: left }, names, turn }
+  const remainingLocks = [...locks.values()]
+  if (names.count === page.length) return { cover: { certified: page, locks: remainingLocks }, names, turn }
   endPage()
   // The last page can be read from the store only in the next turn.
   turn = yield
   const certified = store.coverPages(epoch, member, names.count)
-  return { cover: { certified, locks: left }, names, turn }
+  return { cover: { certified, locks: remainingLocks }, names, turn }
 }
 
 /** Stores the certified slots of another member's epoch close, one page per turn, if they fill more than one page. */
-export function* keptNames(
+export function* storeCertifiedPages(
   store: Pick<MemberStore, 'coverPages'>,
-  { epoch, member }: Pick<OwnCoverParts, 'epoch' | 'member'>,
+  { epoch, member }: Pick<OwnCoverDeps, 'epoch' | 'member'>,
   certified: CertifiedList,
-  { ofPage }: Portions,
-  first: Turn,
-): Going<{ readonly certified: CertifiedList }> {
+  { perPage }: SliceSizes,
+  firstTurn: Turn,
+): MultiTurn<{ readonly certified: CertifiedList }> {
   const { length } = certified
-  let turn = first
-  if (length <= ofPage) return { certified, turn }
-  for (let from = 0; from < length; from += ofPage) {
-    const page = certified.slice(from, from + ofPage)
+  let turn = firstTurn
+  if (length <= perPage) return { certified, turn }
+  for (let from = 0; from < length; from += perPage) {
+    const page = certified.slice(from, from + perPage)
     turn.coverPages.push({ epoch, member, from, certified: page })
     turn = yield
   }
@@ -102,13 +102,13 @@ export function* keptNames(
 }
 
 /** The number of names that a sequential lookup reads from the store at once. */
-const namesAhead = 64
+const readAheadNames = 64
 
 /**
  * Returns a function that looks up the certified id of a slot. Callers must ask in ascending slot order: the function
  * reads ahead, which is faster than one query per slot.
  */
-export function idsAhead(
+export function createReadAheadLookup(
   store: Pick<MemberStore, 'certifiedAfter'>,
 ): (slot: Uint8Array) => Uint8Array | undefined {
   let page: readonly CertifiedSlot[] = []
@@ -116,7 +116,7 @@ export function idsAhead(
   return (slot) => {
     const last = page.at(-1)
     if (last === undefined || compareBytes(last.slot, slot) < 0) {
-      page = store.certifiedAfter(before(slot), namesAhead)
+      page = store.certifiedAfter(previousSlot(slot), readAheadNames)
       next = 0
     }
     for (; next < page.length; next++) {
@@ -129,7 +129,7 @@ export function idsAhead(
 }
 
 /** Returns the slot immediately below the given one, or undefined if that is all zeros. */
-function before(slot: Uint8Array): Uint8Array | undefined {
+function previousSlot(slot: Uint8Array): Uint8Array | undefined {
   const at = slot.findLastIndex((byte) => byte > 0)
   if (at === -1) return undefined
   return slot.map((byte, i) => (i < at ? byte : i === at ? byte - 1 : 0xff))
@@ -139,28 +139,28 @@ function before(slot: Uint8Array): Uint8Array | undefined {
  * Finds slots that are certified on this node but missing from `certified`, in ascending order. The search stops after
  * `countMax` of them, and may return a few more.
  */
-export function* slotsBeyond(
+export function* findUncoveredSlots(
   store: Pick<MemberStore, 'certifiedAfter'>,
   certified: CertifiedList,
   countMax: number,
-  { ofTurn }: Portions,
-  first: Turn,
-): Going<{ readonly slots: readonly Uint8Array[] }> {
+  { perTurn }: SliceSizes,
+  firstTurn: Turn,
+): MultiTurn<{ readonly slots: readonly Uint8Array[] }> {
   const slots: Uint8Array[] = []
   const covered = certified[Symbol.iterator]()
   let next = covered.next()
   let passed = 0
-  let turn = first
+  let turn = firstTurn
   for (let after: Uint8Array | undefined; ; turn = yield) {
-    const pairs = store.certifiedAfter(after, ofTurn)
+    const pairs = store.certifiedAfter(after, perTurn)
     for (const { slot } of pairs) {
       for (; next.done !== true && compareBytes(next.value.slot, slot) < 0; next = covered.next()) {
         passed += 1
-        if (passed % ofTurn === 0) turn = yield
+        if (passed % perTurn === 0) turn = yield
       }
       if (next.done === true || !equalBytes(next.value.slot, slot)) slots.push(slot)
     }
     after = pairs.at(-1)?.slot
-    if (pairs.length < ofTurn || slots.length >= countMax) return { slots, turn }
+    if (pairs.length < perTurn || slots.length >= countMax) return { slots, turn }
   }
 }

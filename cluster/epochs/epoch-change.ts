@@ -3,34 +3,34 @@
  * See docs/protocol/epochs.md.
  */
 import {
-  type Closing,
-  type ClosingContent,
-  type Cover,
-  coverSummary,
+  type EpochClose,
+  type UnsignedEpochClose,
+  type CloseContent,
+  summariseCloseContent,
   type Lock,
-  signClosing,
-  summaryOf,
+  signEpochClose,
+  summariseHashedContent,
 } from '../../proto/decisions/closing.js'
 
 import { type CertifiedManifest, type Manifest, manifestOf } from '../../proto/members/manifest.js'
 import { verified } from '../../proto/signatures/signatures.js'
-import type { CoveredClosing, DriverParts, EpochWork, NodeId } from '../ports.js'
-import { closingCover, highestLocks, settledSlots } from '../rules/membership.js'
+import type { CloseWithContent, DriverDeps, EpochWork, NodeId } from '../ports.js'
+import { closeContentOf, highestLocks, settleSlots } from '../rules/membership.js'
 import type { Slot } from '../rules/slot.js'
 import type { ClaimTiming } from '../slots/claim-timing.js'
 import type { OpenSlots } from '../slots/open-slots.js'
-import { isValid } from '../slots/signature-checks.js'
+import { isValidClaim } from '../slots/signature-checks.js'
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
-import { idsAhead, ownCover, type Portions, portionsOf } from './closing-covers.js'
-import { ClosingsOfOthers } from './closings-of-others.js'
+import { createReadAheadLookup, buildOwnCloseContent, type SliceSizes, sliceSizesOf } from './closing-covers.js'
+import { PeerCloses } from './closings-of-others.js'
 import { Settling } from './settling.js'
-import { LongWork, type Work } from './work-in-slices.js'
+import { IncrementalTaskQueue, type IncrementalTask } from './work-in-slices.js'
 
-export interface EpochChangeParts {
-  readonly driver: DriverParts
+export interface EpochChangeDeps {
+  readonly driver: DriverDeps
   readonly membership: OwnMembership
   readonly certified: CertifiedNames
   readonly openSlots: OpenSlots
@@ -44,33 +44,33 @@ export interface EpochChangeParts {
  * The maximum number of epoch close contents sent per tick to all non-members together. They share one limit because
  * identities cost nothing.
  */
-const othersServedMax = 32
+const servedToNonMembersMax = 32
 
 export class EpochChange {
-  readonly #parts: EpochChangeParts
+  readonly #deps: EpochChangeDeps
   readonly #settling = new Settling()
-  readonly #work = new LongWork()
-  readonly #portions: Portions
-  readonly #others: ClosingsOfOthers
+  readonly #tasks = new IncrementalTaskQueue()
+  readonly #sliceSizes: SliceSizes
+  readonly #peerCloses: PeerCloses
   /** The epoch whose close is being built, if any. */
-  #closing: number | undefined
+  #epochBeingClosed: number | undefined
   /**
    * The contents sent since the last tick, as `recipient/member`. Each is a large answer to a small request, so it is
    * sent only once per tick.
    */
   readonly #served = new Set<string>()
-  #servedOthers = 0
-  readonly #valid = new WeakMap<Closing, boolean>()
+  #servedToNonMembers = 0
+  readonly #lockValidity = new WeakMap<EpochClose, boolean>()
 
-  constructor(parts: EpochChangeParts) {
-    this.#parts = parts
-    const { driver, membership } = parts
-    this.#portions = portionsOf(driver.settings)
-    this.#others = new ClosingsOfOthers({
-      ...parts,
-      work: this.#work,
-      portions: this.#portions,
-      ours: () => (this.#closing === undefined ? this.#ours : 'writing'),
+  constructor(deps: EpochChangeDeps) {
+    this.#deps = deps
+    const { driver, membership } = deps
+    this.#sliceSizes = sliceSizesOf(driver.settings)
+    this.#peerCloses = new PeerCloses({
+      ...deps,
+      work: this.#tasks,
+      portions: this.#sliceSizes,
+      ours: () => (this.#epochBeingClosed === undefined ? this.#ownClose : 'writing'),
       onChecked: (covered, isHere, turn) => this.#onChecked(covered, isHere, turn),
     })
     const before = membership.current.epoch - 1
@@ -78,7 +78,7 @@ export class EpochChange {
       const { closing } = covered
       const isOurs = closing.member === membership.self(manifestOf(membership.chain, before))
       if (isOurs) membership.onClosed(before)
-      this.#others.know(closing)
+      this.#peerCloses.addTrusted(closing)
       this.#settling.add(covered, isOurs)
     }
     this.#eraseClosedKeys()
@@ -86,27 +86,27 @@ export class EpochChange {
 
   /** Runs after a start, and begins again any settling work that a crash interrupted. */
   start(turn: Turn): void {
-    if (!this.#parts.membership.settled) this.#work.start(this.#compare(), turn)
+    if (!this.#deps.membership.settled) this.#tasks.start(this.#compare(), turn)
     this.trySettle(turn)
   }
 
   get hasWork(): boolean {
-    return this.#work.isUnderWay
+    return this.#tasks.isRunning
   }
 
   get progress(): EpochWork | undefined {
-    return this.#work.progress
+    return this.#tasks.progress
   }
 
   /**
    * Runs the next slice of the work that spans several turns.
    * @throws RefusedError
    */
-  goOn(turn: Turn): void {
+  resumeWork(turn: Turn): void {
     try {
-      this.#work.goOn(turn)
+      this.#tasks.runSlice(turn)
     } finally {
-      this.#compareMore()
+      this.#resumeComparison()
     }
   }
 
@@ -114,22 +114,22 @@ export class EpochChange {
 
   /** Enters the next epoch. All votes that this turn cast in the old epoch must already be signed. */
   enter(next: CertifiedManifest, turn: Turn): void {
-    const { membership, driver } = this.#parts
+    const { membership, driver } = this.#deps
     const closed = membership.current
-    this.#work.clear()
-    this.#closing = undefined
+    this.#tasks.clear()
+    this.#epochBeingClosed = undefined
     this.#settling.clear()
-    this.#others.clear()
+    this.#peerCloses.clear()
     this.#served.clear()
-    this.#servedOthers = 0
-    const { unclosed } = membership
-    if (unclosed !== undefined) this.#neverClose(unclosed, turn)
+    this.#servedToNonMembers = 0
+    const { epochToClose: unclosed } = membership
+    if (unclosed !== undefined) this.#abandonClose(unclosed, turn)
     membership.enter(next)
     turn.manifests.push(next)
     turn.send({ kind: 'manifest', manifest: next })
     const { chain } = membership
     turn.afterDurable.push(() => driver.onManifest?.(chain))
-    if (membership.isRefused(closed.epoch)) this.#neverClose(closed, turn)
+    if (membership.isRestoredCopy(closed.epoch)) this.#abandonClose(closed, turn)
     this.trySettle(turn)
   }
 
@@ -137,8 +137,8 @@ export class EpochChange {
    * Gives up closing an epoch, and erases its voting key. This happens if the member's disk lacks some of its own
    * votes, or if its close is no longer needed.
    */
-  #neverClose({ epoch }: Manifest, turn: Turn): void {
-    const { driver, membership } = this.#parts
+  #abandonClose({ epoch }: Manifest, turn: Turn): void {
+    const { driver, membership } = this.#deps
     membership.onClosed(epoch)
     if (!keepsKeys(driver.planted)) turn.afterDurable.push(() => driver.keys.erase(epoch))
   }
@@ -148,22 +148,22 @@ export class EpochChange {
    * so.
    */
   #close(closed: Manifest, turn: Turn): void {
-    const { driver, membership, openSlots, certified } = this.#parts
+    const { driver, membership, openSlots, certified } = this.#deps
     const member = membership.self(closed)
-    if (member === undefined || this.#closing === closed.epoch) return
+    if (member === undefined || this.#epochBeingClosed === closed.epoch) return
     if (driver.planted === 'closes-without-locks') {
       for (const slot of openSlots.all) {
         openSlots.put({ ...slot, locked: undefined, valid: undefined }, turn)
       }
     }
-    const names = certified.slots(turn, this.#portions.ofTurn)
-    const cover = closingCover(names ?? [], openSlots.all)
+    const names = certified.slots(turn, this.#sliceSizes.perTurn)
+    const cover = closeContentOf(names ?? [], openSlots.all)
     if (names !== undefined) {
-      this.#sign(closed, { epoch: closed.epoch, member, ...coverSummary(cover) }, cover, turn)
+      this.#sign(closed, { epoch: closed.epoch, member, ...summariseCloseContent(cover) }, cover, turn)
       return
     }
-    this.#closing = closed.epoch
-    this.#work.add(this.#writeClosing(closed, member, cover.locks, turn))
+    this.#epochBeingClosed = closed.epoch
+    this.#tasks.add(this.#buildAndSignClose(closed, member, cover.locks, turn))
   }
 
   /**
@@ -172,25 +172,25 @@ export class EpochChange {
    * @param locked The member's locks when the task was created.
    * @param startTurn The turn in which the task was created.
    */
-  *#writeClosing(closed: Manifest, member: number, locked: readonly Lock[], begun: Turn): Work {
-    const { store } = this.#parts.driver
+  *#buildAndSignClose(closed: Manifest, member: number, locked: readonly Lock[], startTurn: Turn): IncrementalTask {
+    const { store } = this.#deps.driver
     const { epoch } = closed
     const onNames = (names: number) => {
       const of = Math.max(names, store.rangeSet().count)
-      this.#work.progress = { doing: 'closing', names, of }
+      this.#tasks.progress = { doing: 'closing', names, of }
     }
     let first = yield
     // Slots decided in the starting turn have left no lock, and their certificates are in the store only in the next
     // turn.
-    while (first === begun) first = yield
+    while (first === startTurn) first = yield
     const parts = { store, epoch, member, locked, onNames }
-    const { cover, names, turn } = yield* ownCover(parts, this.#portions, first)
-    this.#closing = undefined
+    const { cover, names, turn } = yield* buildOwnCloseContent(parts, this.#sliceSizes, first)
+    this.#epochBeingClosed = undefined
     // The member may have learned in the meantime that its disk is an old copy.
-    if (!this.#parts.membership.isRefused(epoch)) {
-      const isLate = this.#parts.driver.planted === 'closes-with-late-locks'
-      const { locks } = isLate ? closingCover([], this.#parts.openSlots.all) : cover
-      const content = { epoch, member, ...summaryOf(names, locks) }
+    if (!this.#deps.membership.isRestoredCopy(epoch)) {
+      const isLate = this.#deps.driver.planted === 'closes-with-late-locks'
+      const { locks } = isLate ? closeContentOf([], this.#deps.openSlots.all) : cover
+      const content = { epoch, member, ...summariseHashedContent(names, locks) }
       this.#sign(closed, content, { ...cover, locks }, turn)
     }
     this.trySettle(turn)
@@ -198,39 +198,39 @@ export class EpochChange {
 
   #sign(
     closed: Manifest,
-    content: Omit<ClosingContent, 'federationId'>,
-    cover: Cover,
+    content: Omit<UnsignedEpochClose, 'federationId'>,
+    cover: CloseContent,
     turn: Turn,
   ): void {
-    const { driver, membership } = this.#parts
+    const { driver, membership } = this.#deps
     const { keys, planted } = driver
     const signer = membership.signer(closed)
     if (signer === undefined) return
     const { federationId } = membership
-    const closing = verified(signClosing({ federationId, ...content }, signer))
-    this.#others.know(closing)
-    this.#keep({ closing, cover: verified(cover) }, { isHere: true }, turn)
+    const closing = verified(signEpochClose({ federationId, ...content }, signer))
+    this.#peerCloses.addTrusted(closing)
+    this.#storeClose({ closing, cover: verified(cover) }, { isHere: true }, turn)
     membership.onClosed(closed.epoch)
     turn.send({ kind: 'closing', closing })
     if (!keepsKeys(planted)) turn.afterDurable.push(() => keys.erase(closed.epoch))
-    this.#others.onOurs(turn)
+    this.#peerCloses.onOwnCloseSigned(turn)
   }
 
   /**
    * Erases the voting keys of closed epochs. A crash may have come between storing an epoch close and erasing its key.
    */
   #eraseClosedKeys(): void {
-    const { driver, membership } = this.#parts
+    const { driver, membership } = this.#deps
     if (keepsKeys(driver.planted)) return
     for (let epoch = 0; epoch < membership.current.epoch; epoch++) {
-      const isOwed = membership.unclosed?.epoch === epoch
-      if (!isOwed && driver.keys.signer(epoch) !== undefined) driver.keys.erase(epoch)
+      const isStillToClose = membership.epochToClose?.epoch === epoch
+      if (!isStillToClose && driver.keys.signer(epoch) !== undefined) driver.keys.erase(epoch)
     }
   }
 
   /** Our own close of the previous epoch, if there is one. */
-  get #ours(): CoveredClosing | undefined {
-    const { membership } = this.#parts
+  get #ownClose(): CloseWithContent | undefined {
+    const { membership } = this.#deps
     const before = membership.chain.at(-2)?.manifest
     const self = before && membership.self(before)
     return self === undefined ? undefined : this.#settling.of(self)
@@ -240,7 +240,7 @@ export class EpochChange {
    * Stores a verified epoch close and counts it towards settling.
    * @param isHere Whether all its names are known to be certified on this node.
    */
-  #keep(covered: CoveredClosing, { isHere }: { readonly isHere: boolean }, turn: Turn): void {
+  #storeClose(covered: CloseWithContent, { isHere }: { readonly isHere: boolean }, turn: Turn): void {
     this.#settling.add(covered, isHere)
     turn.closings.push(covered)
   }
@@ -251,38 +251,38 @@ export class EpochChange {
    * Handles a peer's close of the previous epoch that arrived without its content.
    * @throws RefusedError
    */
-  onClosing(closing: Closing, from: NodeId, turn: Turn): void {
-    this.#others.onClosing(closing, from, turn)
+  onEpochClose(closing: EpochClose, from: NodeId, turn: Turn): void {
+    this.#peerCloses.onEpochClose(closing, from, turn)
   }
 
   /**
    * Handles a peer's epoch close that arrived with its content.
    * @throws RefusedError
    */
-  onCover(closing: Closing, cover: Cover, from: NodeId, turn: Turn): void {
-    this.#others.onCover(closing, cover, from, turn)
+  onCloseContent(closing: EpochClose, cover: CloseContent, from: NodeId, turn: Turn): void {
+    this.#peerCloses.onCloseContent(closing, cover, from, turn)
   }
 
-  *#onChecked(covered: CoveredClosing, isHere: boolean, turn: Turn): Work {
-    this.#keep(covered, { isHere }, turn)
+  *#onChecked(covered: CloseWithContent, isHere: boolean, turn: Turn): IncrementalTask {
+    this.#storeClose(covered, { isHere }, turn)
     yield* this.#compareFrom(turn, { asks: true })
   }
 
   /** Finds the names in the collected epoch closes that are not certified on this node, then settles if possible. */
-  *#compare(): Work {
+  *#compare(): IncrementalTask {
     yield* this.#compareFrom(yield, { asks: false })
   }
 
-  *#compareFrom(first: Turn, { asks }: { readonly asks: boolean }): Work {
-    const { certified, membership, driver } = this.#parts
+  *#compareFrom(first: Turn, { asks }: { readonly asks: boolean }): IncrementalTask {
+    const { certified, membership, driver } = this.#deps
     let turn = first
     while (!membership.settled) {
-      const ahead = idsAhead(driver.store)
+      const ahead = createReadAheadLookup(driver.store)
       const idOf = (slot: Uint8Array) => ahead(slot) ?? certified.idOf(slot, turn)
-      this.#settling.compare(idOf, this.#portions.ofTurn)
+      this.#settling.compare(idOf, this.#sliceSizes.perTurn)
       const { progress } = this.#settling
       if (progress === undefined) break
-      this.#work.progress = { doing: 'comparing', ...progress }
+      this.#tasks.progress = { doing: 'comparing', ...progress }
       turn = yield
     }
     if (membership.settled) return
@@ -290,25 +290,25 @@ export class EpochChange {
     this.trySettle(turn)
   }
 
-  onWantCover(epoch: number, member: number, from: NodeId, turn: Turn): void {
+  onContentRequest(epoch: number, member: number, from: NodeId, turn: Turn): void {
     const held = this.#settling.of(member)
-    const question = `${from}/${member}`
-    if (held?.closing.epoch !== epoch || this.#served.has(question)) return
-    if (!this.#parts.membership.wasMemberLately(from)) {
-      if (this.#servedOthers >= othersServedMax) return
-      this.#servedOthers += 1
+    const requestKey = `${from}/${member}`
+    if (held?.closing.epoch !== epoch || this.#served.has(requestKey)) return
+    if (!this.#deps.membership.wasMemberLately(from)) {
+      if (this.#servedToNonMembers >= servedToNonMembersMax) return
+      this.#servedToNonMembers += 1
     }
-    this.#served.add(question)
+    this.#served.add(requestKey)
     turn.send({ kind: 'closing', ...held }, from)
   }
 
-  sendClosings(turn: Turn, to: NodeId | undefined): void {
+  sendEpochCloses(turn: Turn, to: NodeId | undefined): void {
     for (const { closing } of this.#settling.closings) turn.send({ kind: 'closing', closing }, to)
   }
 
   onCertificate(key: string, id: Uint8Array, turn: Turn): void {
     this.#settling.onCertificate(key, id)
-    this.#compareMore()
+    this.#resumeComparison()
     this.trySettle(turn)
   }
 
@@ -316,9 +316,9 @@ export class EpochChange {
    * Resumes the search for missing names. Only a limited number are awaited at a time, and some may have arrived while
    * another task was running.
    */
-  #compareMore(): void {
-    if (this.#parts.membership.settled || this.hasWork || !this.#settling.isComparable) return
-    this.#work.add(this.#compare())
+  #resumeComparison(): void {
+    if (this.#deps.membership.settled || this.hasWork || !this.#settling.isComparable) return
+    this.#tasks.add(this.#compare())
   }
 
   /**
@@ -328,24 +328,24 @@ export class EpochChange {
    * that no close of the old epoch may show, and other members may need its close to settle.
    */
   trySettle(turn: Turn): void {
-    const { membership, driver, certified, openSlots, claimTiming } = this.#parts
+    const { membership, driver, certified, openSlots, claimTiming } = this.#deps
     if (membership.settled) return
-    const { unclosed } = membership
+    const { epochToClose: unclosed } = membership
     if (unclosed !== undefined) {
-      if (membership.isRefused(unclosed.epoch)) this.#neverClose(unclosed, turn)
+      if (membership.isRestoredCopy(unclosed.epoch)) this.#abandonClose(unclosed, turn)
       else {
-        if (!membership.isSure(unclosed.epoch)) return
+        if (!membership.isSureOfOwnVotes(unclosed.epoch)) return
         this.#close(unclosed, turn)
-        if (this.#closing !== undefined) return
+        if (this.#epochBeingClosed !== undefined) return
       }
     }
     const { epoch } = membership.current
     const { quorum } = manifestOf(membership.chain, epoch - 1)
     const needed = driver.planted === 'settles-with-too-few' ? Math.max(1, quorum - 1) : quorum
     if (this.#settling.complete.length < needed) return
-    const complete = this.#settling.complete.filter((one) => this.#holds(one, turn))
+    const complete = this.#settling.complete.filter((one) => this.#hasValidLocks(one, turn))
     if (complete.length < needed) return
-    const { restarted, dropped } = settledSlots(
+    const { restarted, dropped } = settleSlots(
       openSlots.byKey,
       highestLocks(complete.map(({ cover }) => cover)),
       epoch,
@@ -354,7 +354,7 @@ export class EpochChange {
     )
     for (const slot of dropped) {
       openSlots.drop(slot.key, turn)
-      this.#parts.onDropped(slot, turn)
+      this.#deps.onDropped(slot, turn)
     }
     for (const slot of restarted) openSlots.put(slot, turn)
     membership.settle()
@@ -367,20 +367,20 @@ export class EpochChange {
    * signed bytes, so a copy can be corrupt and still match. Every peer that later requested such a copy would refuse
    * it.
    */
-  #holds({ closing, cover }: CoveredClosing, turn: Turn): boolean {
-    const known = this.#valid.get(closing)
+  #hasValidLocks({ closing, cover }: CloseWithContent, turn: Turn): boolean {
+    const known = this.#lockValidity.get(closing)
     if (known !== undefined) return known
-    const { membership, driver, certified } = this.#parts
+    const { membership, driver, certified } = this.#deps
     const holds = cover.locks.every(({ registration }) => {
       const { name, sequence } = registration
       const superseded =
         sequence === 0
           ? undefined
           : certified.at(name, sequence - 1, turn)?.certificate.registration
-      const door = { chain: membership.chain, signatures: driver.signatures }
-      return isValid({ kind: 'registration', registration }, superseded, door)
+      const verifier = { chain: membership.chain, signatures: driver.signatures }
+      return isValidClaim({ kind: 'registration', registration }, superseded, verifier)
     })
-    this.#valid.set(closing, holds)
+    this.#lockValidity.set(closing, holds)
     return holds
   }
 
@@ -388,23 +388,23 @@ export class EpochChange {
    * Until this member has settled, requests what it lacks and resends the epoch closes that it has.
    * @param to One peer, or undefined for all peers at the tick.
    */
-  sendAgain(turn: Turn, to: NodeId | undefined): void {
-    const { membership } = this.#parts
+  resend(turn: Turn, to: NodeId | undefined): void {
+    const { membership } = this.#deps
     if (to === undefined) {
       this.#served.clear()
-      this.#servedOthers = 0
+      this.#servedToNonMembers = 0
       // The member may have learned in the meantime that it will never be sure of its votes.
       this.trySettle(turn)
     }
     if (membership.settled) return
     turn.send(membership.standing, to)
-    if (to === undefined) this.#others.askClosers(turn)
+    if (to === undefined) this.#peerCloses.requestMissingContent(turn)
     this.#askForMissing(turn, to)
-    this.sendClosings(turn, to)
+    this.sendEpochCloses(turn, to)
   }
 
   #askForMissing(turn: Turn, to: NodeId | undefined): void {
-    const { membership } = this.#parts
+    const { membership } = this.#deps
     for (const { slots, member } of this.#settling.missing()) {
       const holder = to ?? membership.nodeOf(member, membership.current.epoch - 1)
       if (holder === undefined) continue
@@ -415,6 +415,6 @@ export class EpochChange {
   }
 }
 
-function keepsKeys(planted: DriverParts['planted']): boolean {
+function keepsKeys(planted: DriverDeps['planted']): boolean {
   return planted === 'keeps-closed-key' || planted === 'votes-after-close'
 }

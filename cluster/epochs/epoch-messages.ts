@@ -4,28 +4,28 @@
  */
 import { type CertifiedManifest, extendChain } from '../../proto/members/manifest.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
-import type { MessageOf, Standing } from '../messages.js'
+import type { MessageOf, EpochStatusMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
 import type { EpochChange } from './epoch-change.js'
 
-export interface EpochMessagesParts {
+export interface EpochMessagesDeps {
   readonly membership: OwnMembership
   readonly epochChange: EpochChange
   readonly signatures: Signatures
 }
 
 export class EpochMessages {
-  readonly #parts: EpochMessagesParts
+  readonly #deps: EpochMessagesDeps
   /**
    * The nodes that were sent manifests and epoch closes since the last tick, with the epoch that each reported. These
    * are large answers to a small message, so each node gets them only once per tick.
    */
   readonly #answered = new Map<NodeId, number>()
 
-  constructor(parts: EpochMessagesParts) {
-    this.#parts = parts
+  constructor(deps: EpochMessagesDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -38,15 +38,15 @@ export class EpochMessages {
   }
 
   /** Sends a node the manifests that it lacks, and the epoch closes that it may need to settle. */
-  onStanding({ epoch, settled }: Standing, from: NodeId, turn: Turn): void {
-    const { membership, epochChange } = this.#parts
+  onEpochStatus({ epoch, settled }: EpochStatusMessage, from: NodeId, turn: Turn): void {
+    const { membership, epochChange } = this.#deps
     if (!membership.knowsEpoch(epoch, from, turn)) return
     if (epoch <= (this.#answered.get(from) ?? -1)) return
     this.#answered.set(from, epoch)
     const { chain, current } = membership
     for (const manifest of chain.slice(epoch + 1)) turn.send({ kind: 'manifest', manifest }, from)
     if (epoch === current.epoch && settled) return
-    epochChange.sendClosings(turn, from)
+    epochChange.sendEpochCloses(turn, from)
   }
 
   /**
@@ -54,7 +54,7 @@ export class EpochMessages {
    * @throws RefusedError
    */
   onManifest(next: CertifiedManifest, from: NodeId, turn: Turn): void {
-    const { membership, signatures } = this.#parts
+    const { membership, signatures } = this.#deps
     const { epoch } = next.manifest
     if (epoch <= membership.current.epoch || turn.manifest !== undefined) return
     if (!membership.knowsEpoch(epoch - 1, from, turn)) return
@@ -66,10 +66,10 @@ export class EpochMessages {
    * Handles an epoch close, with or without its content.
    * @throws RefusedError
    */
-  onClosing({ closing, cover }: MessageOf<'closing'>, from: NodeId, turn: Turn): void {
-    const { membership, epochChange } = this.#parts
+  onEpochClose({ closing, cover }: MessageOf<'closing'>, from: NodeId, turn: Turn): void {
+    const { membership, epochChange } = this.#deps
     if (!membership.knowsEpoch(closing.epoch + 1, from, turn)) return
-    if (cover === undefined) epochChange.onClosing(closing, from, turn)
-    else epochChange.onCover(closing, cover, from, turn)
+    if (cover === undefined) epochChange.onEpochClose(closing, from, turn)
+    else epochChange.onCloseContent(closing, cover, from, turn)
   }
 }

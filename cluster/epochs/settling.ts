@@ -4,11 +4,11 @@
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
-import type { CoveredClosing } from '../ports.js'
+import type { CloseWithContent } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
 
-interface Held {
-  readonly covered: CoveredClosing
+interface CollectedClose {
+  readonly covered: CloseWithContent
   /**
    * The number of listed names that have been looked up. Each of them is either certified on this node or in `missing`.
    */
@@ -18,7 +18,7 @@ interface Held {
 }
 
 /** Returns the id that is certified for a slot on this node, or undefined if there is none. */
-export type IdOf = (slot: Uint8Array) => Uint8Array | undefined
+export type CertifiedIdLookup = (slot: Uint8Array) => Uint8Array | undefined
 
 /**
  * The maximum number of missing names awaited per epoch close; the search continues when some have arrived. The limit
@@ -27,73 +27,73 @@ export type IdOf = (slot: Uint8Array) => Uint8Array | undefined
 const missingMax = 1_024
 
 export class Settling {
-  readonly #held = new Map<number, Held>()
+  readonly #closes = new Map<number, CollectedClose>()
 
   /** All collected epoch closes, complete or not. */
-  get closings(): CoveredClosing[] {
-    return [...this.#held.values()].map(({ covered }) => covered)
+  get closings(): CloseWithContent[] {
+    return [...this.#closes.values()].map(({ covered }) => covered)
   }
 
-  of(member: number): CoveredClosing | undefined {
-    return this.#held.get(member)?.covered
+  of(member: number): CloseWithContent | undefined {
+    return this.#closes.get(member)?.covered
   }
 
   /**
    * Adds a member's epoch close. A second close by the same member is evidence, and is ignored here.
    * @param isOurs Whether it lists the same names as our own close, so that all of them are certified on this node.
    */
-  add(covered: CoveredClosing, isOurs: boolean): void {
+  add(covered: CloseWithContent, isOurs: boolean): void {
     const { member } = covered.closing
-    if (this.#held.has(member)) return
+    if (this.#closes.has(member)) return
     const compared = isOurs ? covered.cover.certified.length : 0
-    this.#held.set(member, { covered, compared, missing: new Map() })
+    this.#closes.set(member, { covered, compared, missing: new Map() })
   }
 
-  get #comparable(): Held | undefined {
-    return [...this.#held.values()].find(({ covered, compared, missing }) => {
+  get #nextToCompare(): CollectedClose | undefined {
+    return [...this.#closes.values()].find(({ covered, compared, missing }) => {
       return compared < covered.cover.certified.length && missing.size < missingMax
     })
   }
 
   /** Whether some epoch close has names that can be looked up now. */
   get isComparable(): boolean {
-    return this.#comparable !== undefined
+    return this.#nextToCompare !== undefined
   }
 
   /** The progress in the epoch close that is being compared: how many names were looked up, and how many it lists. */
   get progress(): { readonly names: number; readonly of: number } | undefined {
-    const held = this.#comparable
-    return held && { names: held.compared, of: held.covered.cover.certified.length }
+    const collected = this.#nextToCompare
+    return collected && { names: collected.compared, of: collected.covered.cover.certified.length }
   }
 
   /** Looks up at most `namesMax` further names, and records those that are not certified on this node. */
-  compare(idOf: IdOf, namesMax: number): void {
-    const held = this.#comparable
-    if (held === undefined) return
-    const names = held.covered.cover.certified.slice(held.compared, held.compared + namesMax)
+  compare(idOf: CertifiedIdLookup, namesMax: number): void {
+    const collected = this.#nextToCompare
+    if (collected === undefined) return
+    const names = collected.covered.cover.certified.slice(collected.compared, collected.compared + namesMax)
     // An epoch close whose names cannot be read never becomes complete.
-    if (names.length === 0) held.compared = Number.POSITIVE_INFINITY
+    if (names.length === 0) collected.compared = Number.POSITIVE_INFINITY
     for (const { slot, id } of names) {
-      if (held.missing.size >= missingMax) return
-      held.compared += 1
+      if (collected.missing.size >= missingMax) return
+      collected.compared += 1
       const ours = idOf(slot)
       // If we have certified a different id, the listed one can never arrive, so this epoch close never becomes
       // complete.
       if (ours === undefined || !equalBytes(ours, id)) {
-        held.missing.set(bytesToHex(slot), { slot, id })
+        collected.missing.set(bytesToHex(slot), { slot, id })
       }
     }
   }
 
   onCertificate(key: Hex, id: Uint8Array): void {
-    for (const { missing } of this.#held.values()) {
+    for (const { missing } of this.#closes.values()) {
       const named = missing.get(key)
       if (named !== undefined && equalBytes(named.id, id)) missing.delete(key)
     }
   }
 
-  get complete(): CoveredClosing[] {
-    return [...this.#held.values()]
+  get complete(): CloseWithContent[] {
+    return [...this.#closes.values()]
       .filter(({ covered, compared, missing }) => {
         return missing.size === 0 && compared === covered.cover.certified.length
       })
@@ -104,13 +104,13 @@ export class Settling {
    * Returns the slots whose certificates must be requested, grouped by the member of the closed epoch that listed them.
    */
   missing(): { readonly slots: readonly Uint8Array[]; readonly member: number }[] {
-    return [...this.#held].map(([member, { missing }]) => ({
+    return [...this.#closes].map(([member, { missing }]) => ({
       slots: [...missing.values()].map(({ slot }) => slot),
       member,
     }))
   }
 
   clear(): void {
-    this.#held.clear()
+    this.#closes.clear()
   }
 }

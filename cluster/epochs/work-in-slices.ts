@@ -9,57 +9,57 @@ import type { Turn } from '../state/turn.js'
  * A task that spans several turns. It must begin with a `yield`. Each `yield` ends a slice and evaluates to the turn in
  * which the task resumes.
  */
-export type Work = Generator<undefined, undefined, Turn>
+export type IncrementalTask = Generator<undefined, undefined, Turn>
 
-export class LongWork {
-  #works: Work[] = []
+export class IncrementalTaskQueue {
+  #tasks: IncrementalTask[] = []
   #progress: EpochWork | undefined
 
   /** The progress of the running task, or undefined if none is running. */
   get progress(): EpochWork | undefined {
-    return this.isUnderWay ? this.#progress : undefined
+    return this.isRunning ? this.#progress : undefined
   }
 
   set progress(progress: EpochWork) {
     this.#progress = progress
   }
 
-  get isUnderWay(): boolean {
-    return this.#works.length > 0
+  get isRunning(): boolean {
+    return this.#tasks.length > 0
   }
 
   /** Queues a task. It runs after all earlier tasks have finished. */
-  add(work: Work): void {
-    work.next()
-    this.#works.push(work)
+  add(task: IncrementalTask): void {
+    task.next()
+    this.#tasks.push(task)
   }
 
   /**
    * Queues a task, and runs its first slice in this turn if no other task is ahead of it.
    * @throws Any error that the task throws.
    */
-  start(work: Work, turn: Turn): void {
-    const isFirst = !this.isUnderWay
-    this.add(work)
-    if (isFirst) this.goOn(turn)
+  start(task: IncrementalTask, turn: Turn): void {
+    const isFirst = !this.isRunning
+    this.add(task)
+    if (isFirst) this.runSlice(turn)
   }
 
   /**
    * Runs one slice of the oldest task.
    * @throws Any error that the task throws, which also ends the task.
    */
-  goOn(turn: Turn): void {
-    const [work] = this.#works
-    if (work === undefined) return
+  runSlice(turn: Turn): void {
+    const [task] = this.#tasks
+    if (task === undefined) return
     let isDone = true
     try {
-      isDone = work.next(turn).done === true
+      isDone = task.next(turn).done === true
     } finally {
-      if (isDone) this.#works = this.#works.filter((one) => one !== work)
+      if (isDone) this.#tasks = this.#tasks.filter((one) => one !== task)
     }
   }
 
   clear(): void {
-    this.#works = []
+    this.#tasks = []
   }
 }

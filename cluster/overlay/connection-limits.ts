@@ -8,16 +8,16 @@ import { nodeIdOf } from './identity.js'
  * The maximum number of connections with strangers: nodes that are neither members nor dialled by this node, such as
  * mirrors that dial in.
  */
-export const strangersMax = 32
+export const strangerConnectionsMax = 32
 /**
  * The maximum number of connections per node. Two nodes may dial each other at once, and a lost connection may linger.
  */
 const connectionsPerNodeMax = 4
 /** The maximum number of inbound handshakes in progress, in which the peer's identity is not known yet. */
-export const pendingMax = 64
-export const connectionsMax = strangersMax + connectionsPerNodeMax * membersMax + pendingMax
+export const pendingHandshakesMax = 64
+export const connectionsMax = strangerConnectionsMax + connectionsPerNodeMax * membersMax + pendingHandshakesMax
 
-export interface ConnectionLimitsParts {
+export interface ConnectionLimitsDeps {
   /** Whether the node is a member, or one that this node dials itself. */
   readonly isExpected: (node: NodeId) => boolean
   /** Whether the node is blocked, or banned for misbehaviour. */
@@ -25,32 +25,32 @@ export interface ConnectionLimitsParts {
   readonly connections: () => readonly Connection[]
 }
 
-export function createConnectionLimits(parts: ConnectionLimitsParts): ConnectionGater {
+export function createConnectionLimits(deps: ConnectionLimitsDeps): ConnectionGater {
   function isRefused(peer: PeerId): boolean {
     const node = nodeIdOf(peer)
-    return node === undefined || parts.isRefused(node)
+    return node === undefined || deps.isRefused(node)
   }
 
-  function hasRoom(peer: PeerId): boolean {
+  function isWithinLimits(peer: PeerId): boolean {
     const node = nodeIdOf(peer)
     if (node === undefined) return false
-    const open = parts.connections()
+    const open = deps.connections()
     if (open.filter(({ remotePeer }) => remotePeer.equals(peer)).length >= connectionsPerNodeMax) {
       return false
     }
-    if (parts.isExpected(node)) return true
+    if (deps.isExpected(node)) return true
     const strangers = open.filter(({ remotePeer }) => {
       const other = nodeIdOf(remotePeer)
-      return other === undefined || !parts.isExpected(other)
+      return other === undefined || !deps.isExpected(other)
     })
-    return strangers.length < strangersMax
+    return strangers.length < strangerConnectionsMax
   }
 
   return {
     denyDialPeer: isRefused,
     denyOutboundEncryptedConnection: isRefused,
-    denyInboundEncryptedConnection: (peer) => isRefused(peer) || !hasRoom(peer),
+    denyInboundEncryptedConnection: (peer) => isRefused(peer) || !isWithinLimits(peer),
     // Check the limit again, because many handshakes may have passed the first check at the same time.
-    denyInboundUpgradedConnection: (peer) => !hasRoom(peer),
+    denyInboundUpgradedConnection: (peer) => !isWithinLimits(peer),
   }
 }

@@ -13,9 +13,9 @@ import type { KnownNode, OverlayLog } from './options.js'
 
 const retryDelays = { firstMs: 200, longestMs: 30_000 }
 /** How long the node with the higher key waits to be dialled. */
-const politeDelayMs = 1_000
+const higherKeyDelayMs = 1_000
 
-export interface DialerParts {
+export interface DialerDeps {
   readonly self: NodeId
   /** Whether other nodes may know an address of this node. If not, it has no reason to wait to be dialled. */
   readonly isDialled: boolean
@@ -31,7 +31,7 @@ export interface DialerParts {
   readonly log: OverlayLog
 }
 
-interface Kept {
+interface DialTarget {
   multiaddrs: readonly string[]
   attempts: number
   timer: NodeJS.Timeout | undefined
@@ -39,40 +39,40 @@ interface Kept {
 }
 
 export class Dialer {
-  readonly #parts: DialerParts
-  readonly #kept = new Map<NodeId, Kept>()
+  readonly #deps: DialerDeps
+  readonly #targets = new Map<NodeId, DialTarget>()
   #closed = false
 
-  constructor(parts: DialerParts) {
-    this.#parts = parts
+  constructor(deps: DialerDeps) {
+    this.#deps = deps
   }
 
-  keeps(node: NodeId): boolean {
-    return this.#kept.has(node)
+  isTarget(node: NodeId): boolean {
+    return this.#targets.has(node)
   }
 
   /** Reloads the known nodes: dials new ones and changed addresses, and stops dialling nodes that were removed. */
   update(): void {
     if (this.#closed) return
     const known = new Map(
-      this.#parts.known().map(({ nodeKey, multiaddrs }) => [bytesToHex(nodeKey), multiaddrs]),
+      this.#deps.known().map(({ nodeKey, multiaddrs }) => [bytesToHex(nodeKey), multiaddrs]),
     )
-    known.delete(this.#parts.self)
-    for (const [node, kept] of this.#kept) {
+    known.delete(this.#deps.self)
+    for (const [node, target] of this.#targets) {
       if (known.has(node)) continue
-      clearTimeout(kept.timer)
-      this.#kept.delete(node)
+      clearTimeout(target.timer)
+      this.#targets.delete(node)
     }
     for (const [node, multiaddrs] of known) {
-      const kept = this.#kept.get(node)
-      if (kept === undefined) {
+      const target = this.#targets.get(node)
+      if (target === undefined) {
         const fresh = { multiaddrs, attempts: 0, timer: undefined, isDialling: false }
-        this.#kept.set(node, fresh)
+        this.#targets.set(node, fresh)
         this.#schedule(node, fresh)
-      } else if (kept.multiaddrs.join() !== multiaddrs.join()) {
-        kept.multiaddrs = multiaddrs
-        kept.attempts = 0
-        this.#schedule(node, kept)
+      } else if (target.multiaddrs.join() !== multiaddrs.join()) {
+        target.multiaddrs = multiaddrs
+        target.attempts = 0
+        this.#schedule(node, target)
       }
     }
   }
@@ -82,43 +82,43 @@ export class Dialer {
    * @param wasOfUse Whether the connection was usable for a while. If so, the backoff is reset.
    */
   lost(node: NodeId, { wasOfUse }: { readonly wasOfUse: boolean }): void {
-    const kept = this.#kept.get(node)
-    if (kept === undefined) return
-    if (wasOfUse) kept.attempts = 0
-    this.#schedule(node, kept)
+    const target = this.#targets.get(node)
+    if (target === undefined) return
+    if (wasOfUse) target.attempts = 0
+    this.#schedule(node, target)
   }
 
   close(): void {
     this.#closed = true
-    for (const { timer } of this.#kept.values()) clearTimeout(timer)
-    this.#kept.clear()
+    for (const { timer } of this.#targets.values()) clearTimeout(timer)
+    this.#targets.clear()
   }
 
-  #schedule(node: NodeId, kept: Kept): void {
-    clearTimeout(kept.timer)
-    if (this.#closed || this.#kept.get(node) !== kept) return
-    const isPolite = this.#parts.isDialled && this.#parts.self > node
-    const backoff = kept.attempts === 0 ? 0 : retryDelayMs(kept.attempts, retryDelays)
-    const delay = (isPolite ? politeDelayMs : 0) + backoff
-    const jittered = delay * (0.5 + this.#parts.random())
-    kept.timer = setTimeout(() => void this.#dial(node, kept), jittered)
+  #schedule(node: NodeId, target: DialTarget): void {
+    clearTimeout(target.timer)
+    if (this.#closed || this.#targets.get(node) !== target) return
+    const waitsToBeDialled = this.#deps.isDialled && this.#deps.self > node
+    const backoff = target.attempts === 0 ? 0 : retryDelayMs(target.attempts, retryDelays)
+    const delay = (waitsToBeDialled ? higherKeyDelayMs : 0) + backoff
+    const jittered = delay * (0.5 + this.#deps.random())
+    target.timer = setTimeout(() => void this.#dial(node, target), jittered)
   }
 
-  async #dial(node: NodeId, kept: Kept): Promise<void> {
-    const { isConnected, isRefused, dial, log } = this.#parts
-    if (kept.isDialling || isConnected(node)) return
-    kept.attempts += 1
-    if (kept.multiaddrs.length > 0 && !isRefused(node)) {
-      kept.isDialling = true
+  async #dial(node: NodeId, target: DialTarget): Promise<void> {
+    const { isConnected, isRefused, dial, log } = this.#deps
+    if (target.isDialling || isConnected(node)) return
+    target.attempts += 1
+    if (target.multiaddrs.length > 0 && !isRefused(node)) {
+      target.isDialling = true
       try {
-        await dial(node, kept.multiaddrs)
+        await dial(node, target.multiaddrs)
         log.debug({ node }, 'dialled')
       } catch (error) {
-        log.debug({ node, attempts: kept.attempts, error }, 'not reached')
+        log.debug({ node, attempts: target.attempts, error }, 'not reached')
       } finally {
-        kept.isDialling = false
+        target.isDialling = false
       }
     }
-    if (!isConnected(node)) this.#schedule(node, kept)
+    if (!isConnected(node)) this.#schedule(node, target)
   }
 }

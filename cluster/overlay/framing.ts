@@ -2,7 +2,7 @@
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 
-export function framed(frame: Uint8Array): Uint8Array {
+export function withLengthPrefix(frame: Uint8Array): Uint8Array {
   const prefix: number[] = []
   let rest = frame.length
   while (rest >= 0x80) {
@@ -12,7 +12,7 @@ export function framed(frame: Uint8Array): Uint8Array {
   return concatBytes(Uint8Array.of(...prefix, rest), frame)
 }
 
-const roomBytesMin = 1_024
+const bufferBytesMin = 1_024
 
 /**
  * Creates a reader that splits incoming bytes into frames. It holds at most one frame and the bytes that arrived with
@@ -21,42 +21,42 @@ const roomBytesMin = 1_024
  * @returns A function that takes bytes and returns the frames that they complete.
  * @throws RefusedError `oversized` or `malformed`, from that function. The rest of the stream is then unusable.
  */
-export function frameReader(bytesMax: number): (bytes: Uint8Array) => Uint8Array[] {
-  let held: Uint8Array = new Uint8Array()
+export function createFrameReader(bytesMax: number): (bytes: Uint8Array) => Uint8Array[] {
+  let pending: Uint8Array = new Uint8Array()
   /**
    * The buffer that begins with `pending` and has spare capacity. Undefined if `pending` is a view that must not be
    * written to.
    */
-  let room: Uint8Array | undefined
+  let buffer: Uint8Array | undefined
   /** The length of the prefix, and of prefix and frame together. Undefined until the whole prefix has arrived. */
-  let wanted: { readonly prefix: number; readonly total: number } | undefined
+  let lengths: { readonly prefix: number; readonly total: number } | undefined
 
   function append(bytes: Uint8Array): void {
-    if (held.length === 0) {
-      held = bytes
-      room = undefined
+    if (pending.length === 0) {
+      pending = bytes
+      buffer = undefined
       return
     }
-    const length = held.length + bytes.length
-    if (room === undefined || room.length < length) {
-      room = new Uint8Array(Math.max(2 * length, roomBytesMin))
-      room.set(held)
+    const length = pending.length + bytes.length
+    if (buffer === undefined || buffer.length < length) {
+      buffer = new Uint8Array(Math.max(2 * length, bufferBytesMin))
+      buffer.set(pending)
     }
-    room.set(bytes, held.length)
-    held = room.subarray(0, length)
+    buffer.set(bytes, pending.length)
+    pending = buffer.subarray(0, length)
   }
 
   return (bytes) => {
     const frames: Uint8Array[] = []
     append(bytes)
     for (;;) {
-      wanted ??= readPrefix(held, bytesMax)
-      if (wanted === undefined || held.length < wanted.total) return frames
-      frames.push(held.subarray(wanted.prefix, wanted.total))
-      held = held.subarray(wanted.total)
+      lengths ??= readPrefix(pending, bytesMax)
+      if (lengths === undefined || pending.length < lengths.total) return frames
+      frames.push(pending.subarray(lengths.prefix, lengths.total))
+      pending = pending.subarray(lengths.total)
       // Frames that were returned share this buffer, so it must not be written to again.
-      room = undefined
-      wanted = undefined
+      buffer = undefined
+      lengths = undefined
     }
   }
 }

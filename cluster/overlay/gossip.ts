@@ -24,7 +24,7 @@ const heartbeatMs = 250
 const heartbeatsListed = 3
 const heartbeatsKept = 12
 /** The maximum size of one gossipsub RPC. All frames that answer an IWANT arrive in a single RPC. */
-const envelopeBytesMax = 8_388_608
+const rpcBytesMax = 8_388_608
 /** The maximum number of bytes queued for one peer before its stream is given up. */
 const waitingBytesMax = 8_388_608
 
@@ -64,7 +64,7 @@ export function gossipService(federationId: Uint8Array, appScore: (peer: string)
     heartbeatInterval: heartbeatMs,
     mcacheGossip: heartbeatsListed,
     mcacheLength: heartbeatsKept,
-    maxInboundDataLength: envelopeBytesMax,
+    maxInboundDataLength: rpcBytesMax,
     maxOutboundBufferSize: waitingBytesMax,
     maxInboundStreams: 2,
     maxOutboundStreams: 2,
@@ -139,25 +139,25 @@ type PeerIdOf = Parameters<
 >[0]
 
 /** The topic to which only non-members subscribe. Members reach decisions themselves, so they need no certificates. */
-const forFollowers: Topic = 'certificates'
+const mirrorsOnlyTopic: Topic = 'certificates'
 
 /**
  * Subscribes to all topics except `certificates`; call `updateCertificateSubscription` afterwards for that one. Each
  * frame is decoded and handled inside its topic validator, and only once unless the verdict is `undecided`.
  */
-export function listen(
+export function subscribeToTopics(
   gossip: GossipSub,
   federationId: Uint8Array,
-  take: (topic: Topic, from: PeerIdOf, frame: Uint8Array) => TopicVerdict,
+  handleFrame: (topic: Topic, from: PeerIdOf, frame: Uint8Array) => TopicVerdict,
 ): void {
   for (const topic of topics) {
     const name = topicName(federationId, topic)
     gossip.topicValidators.set(name, (from: PeerIdOf, { data }: Message) => {
-      const verdict = data.length > gossipFrameBytesMax ? 'reject' : take(topic, from, data)
-      if (verdict === 'undecided') forget(gossip, data)
+      const verdict = data.length > gossipFrameBytesMax ? 'reject' : handleFrame(topic, from, data)
+      if (verdict === 'undecided') removeFromSeenCache(gossip, data)
       return results[verdict]
     })
-    if (topic !== forFollowers) gossip.subscribe(name)
+    if (topic !== mirrorsOnlyTopic) gossip.subscribe(name)
   }
 }
 
@@ -165,8 +165,8 @@ export function listen(
  * Subscribes a mirror to the `certificates` topic, and unsubscribes a member.
  * @param isMember Whether this node makes certificates itself. A member requests those that it misses.
  */
-export function follow(gossip: GossipSub, federationId: Uint8Array, isMember: boolean): void {
-  const name = topicName(federationId, forFollowers)
+export function updateCertificateSubscription(gossip: GossipSub, federationId: Uint8Array, isMember: boolean): void {
+  const name = topicName(federationId, mirrorsOnlyTopic)
   if (isMember) gossip.unsubscribe(name)
   else gossip.subscribe(name)
 }
@@ -175,7 +175,7 @@ export function follow(gossip: GossipSub, federationId: Uint8Array, isMember: bo
  * Removes a frame from gossipsub's cache of seen messages, to which it was added before validation. The cache is not in
  * gossipsub's public interface, hence the cast.
  */
-function forget(gossip: GossipSub, frame: Uint8Array): void {
+function removeFromSeenCache(gossip: GossipSub, frame: Uint8Array): void {
   const { seenCache, msgIdToStrFn } = gossip as unknown as {
     readonly seenCache?: { readonly entries?: Map<string, unknown> }
     readonly msgIdToStrFn?: (id: Uint8Array) => string
@@ -196,7 +196,7 @@ export interface Publisher {
   readonly counts: PublisherCounts
 }
 
-interface Waiting {
+interface PendingBatch {
   messages: Uint8Array[]
   bytes: number
 }
@@ -210,16 +210,16 @@ export function createPublisher(
   firstNumber: number,
   send: (topic: string, frame: Uint8Array) => void,
 ): Publisher {
-  const waiting = new Map<Topic, Waiting>()
+  const waiting = new Map<Topic, PendingBatch>()
   const counts = { framesSent: 0, messagesSent: 0, bytesSent: 0 }
   let number = firstNumber
   let isScheduled = false
 
-  function flush(topic: Topic, one: Waiting): void {
-    const { messages } = one
+  function flush(topic: Topic, batch: PendingBatch): void {
+    const { messages } = batch
     if (messages.length === 0) return
-    one.messages = []
-    one.bytes = 0
+    batch.messages = []
+    batch.bytes = 0
     number += 1
     const frame = encodePeerFrame({ federationId, number, messages })
     counts.framesSent += 1
@@ -230,18 +230,18 @@ export function createPublisher(
 
   function flushAll(): void {
     isScheduled = false
-    for (const [topic, one] of waiting) flush(topic, one)
+    for (const [topic, batch] of waiting) flush(topic, batch)
   }
 
   return {
     counts,
     publish(topic, message) {
-      const one = waiting.get(topic) ?? { messages: [], bytes: 0 }
-      waiting.set(topic, one)
-      one.messages.push(message)
-      one.bytes += message.length
-      if (one.bytes >= frameBytesTarget || one.messages.length >= frameMessagesMax) {
-        flush(topic, one)
+      const batch = waiting.get(topic) ?? { messages: [], bytes: 0 }
+      waiting.set(topic, batch)
+      batch.messages.push(message)
+      batch.bytes += message.length
+      if (batch.bytes >= frameBytesTarget || batch.messages.length >= frameMessagesMax) {
+        flush(topic, batch)
       } else if (!isScheduled) {
         // The driver sends all messages of a turn synchronously, so one microtask later the batch is complete.
         isScheduled = true

@@ -5,7 +5,7 @@
 import { RefusedError } from '../../proto/errors.js'
 import { gossipFrameBytesMax, streamFrameBytesMax } from '../../proto/limits.js'
 import { decodeRelayFrame, type RelayFrame } from '../../proto/requests/relay.js'
-import { decodeRing } from '../../proto/requests/rings.js'
+import { decodePushFrame } from '../../proto/requests/rings.js'
 import { decodePeerFrame } from '../wire/peer-frame.js'
 import type { WireMessage } from '../wire/peer-message.js'
 import { type Topic, topicOf } from '../wire/topics.js'
@@ -15,14 +15,14 @@ import type { PeerScores } from './peer-scores.js'
 import type { Peer } from './peer-table.js'
 import {
   allStrangersRate,
-  createStrangerLimits,
+  createTokenBucket,
   messageCostBytes,
-  type StrangerLimits,
+  type TokenBucket,
 } from './stranger-limits.js'
 
-export interface InboundFramesParts
+export interface InboundFramesDeps
   extends Pick<OverlayOptions, 'federationId' | 'isMember' | 'receive' | 'log'> {
-  readonly conduct: PeerScores
+  readonly scores: PeerScores
   /** Returns the time in milliseconds, from any monotonic clock. */
   readonly now: () => number
   /** Whether the node is a member, or one that this node dials itself. Such nodes are not rate-limited. */
@@ -58,38 +58,38 @@ export interface InboundFrames {
   fault(peer: Peer): void
 }
 
-export function createInboundFrames(parts: InboundFramesParts): InboundFrames {
-  return new CheckedFrames(parts)
+export function createInboundFrames(deps: InboundFramesDeps): InboundFrames {
+  return new CheckedFrames(deps)
 }
 
 class CheckedFrames implements InboundFrames {
-  readonly #parts: InboundFramesParts
+  readonly #deps: InboundFramesDeps
   /** The rate limit that all strangers share. */
-  readonly #shared: StrangerLimits
+  readonly #sharedLimit: TokenBucket
 
-  constructor(parts: InboundFramesParts) {
-    this.#parts = parts
-    this.#shared = createStrangerLimits(parts.now, allStrangersRate)
+  constructor(deps: InboundFramesDeps) {
+    this.#deps = deps
+    this.#sharedLimit = createTokenBucket(deps.now, allStrangersRate)
   }
 
   take(topic: Topic | undefined, peer: Peer, frame: Uint8Array): Verdict {
-    const { conduct, log } = this.#parts
-    if (conduct.isCutOff(peer.node)) return 'ignore'
+    const { scores, log } = this.#deps
+    if (scores.isBanned(peer.node)) return 'ignore'
     if (!this.#isWithinAllowance(topic, peer, frame.length)) return 'ignore'
-    const messages = this.#decoded(topic, peer, frame)
+    const messages = this.#decodeMessages(topic, peer, frame)
     if (messages === undefined) {
       this.fault(peer)
       return 'reject'
     }
     if (topic === undefined) this.#charge(peer, messageCostBytes * messages.length)
-    count(peer, messages.length, frame)
-    const verdicts = messages.map((message) => this.#handOn(topic, peer, message))
+    countReceived(peer, messages.length, frame)
+    const verdicts = messages.map((message) => this.#deliver(topic, peer, message))
     if (verdicts.includes('reject')) {
       log.debug({ node: peer.node, topic }, 'rejected')
       this.fault(peer)
       return 'reject'
     }
-    conduct.good(peer.node)
+    scores.good(peer.node)
     // An ignored message may not have been verified, so do not forward the frame: this node could be blamed for it.
     return verdicts.includes('ignore') ? 'ignore' : 'accept'
   }
@@ -100,27 +100,27 @@ class CheckedFrames implements InboundFrames {
     frame: Uint8Array,
   ): Extract<RelayFrame, { kind: Kind }> | undefined {
     if (kind === 'message') this.#charge(peer, frame.length + messageCostBytes)
-    const open = () => this.#openRelayed(frame, kind) as Extract<RelayFrame, { kind: Kind }>
-    return this.#opened(peer, frame, open)
+    const decode = () => this.#decodeRelayOfKind(frame, kind) as Extract<RelayFrame, { kind: Kind }>
+    return this.#decodeAndScore(peer, frame, decode)
   }
 
   rung(peer: Peer, frame: Uint8Array): Uint8Array | undefined {
     this.#charge(peer, frame.length + messageCostBytes)
-    return this.#opened(peer, frame, () => decodeRing(frame))
+    return this.#decodeAndScore(peer, frame, () => decodePushFrame(frame))
   }
 
   /**
    * Runs `decode`, and scores the peer by the result.
    * @returns Undefined if the frame is refused or its sender is banned.
    */
-  #opened<One>(peer: Peer, frame: Uint8Array, open: () => One): One | undefined {
-    const { conduct, log } = this.#parts
-    if (conduct.isCutOff(peer.node)) return undefined
+  #decodeAndScore<One>(peer: Peer, frame: Uint8Array, decode: () => One): One | undefined {
+    const { scores, log } = this.#deps
+    if (scores.isBanned(peer.node)) return undefined
     try {
-      const one = open()
-      count(peer, 1, frame)
-      conduct.good(peer.node)
-      return one
+      const decoded = decode()
+      countReceived(peer, 1, frame)
+      scores.good(peer.node)
+      return decoded
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
       log.debug({ node: peer.node, refusal: error.message }, 'refused')
@@ -130,12 +130,12 @@ class CheckedFrames implements InboundFrames {
   }
 
   waitMs(peer: Peer): number {
-    if (this.#parts.isExpected(peer.node)) return 0
-    return Math.max(peer.allowance.waitMs, this.#shared.waitMs)
+    if (this.#deps.isExpected(peer.node)) return 0
+    return Math.max(peer.allowance.waitMs, this.#sharedLimit.waitMs)
   }
 
   fault(peer: Peer): void {
-    if (this.#parts.conduct.fault(peer.node)) this.#parts.cutOff(peer)
+    if (this.#deps.scores.fault(peer.node)) this.#deps.cutOff(peer)
   }
 
   // ---------------------------------------------------------------- rate limits for strangers
@@ -146,18 +146,18 @@ class CheckedFrames implements InboundFrames {
    * allowance.
    */
   #isWithinAllowance(topic: Topic | undefined, peer: Peer, bytes: number): boolean {
-    if (this.#parts.isExpected(peer.node)) return true
+    if (this.#deps.isExpected(peer.node)) return true
     const isOwnEnough = peer.allowance.take(bytes)
-    const isSharedEnough = this.#shared.take(bytes)
+    const isSharedEnough = this.#sharedLimit.take(bytes)
     if (topic === undefined || (isOwnEnough && isSharedEnough)) return true
     if (!isOwnEnough) this.fault(peer)
     return false
   }
 
   #charge(peer: Peer, bytes: number): void {
-    if (this.#parts.isExpected(peer.node)) return
+    if (this.#deps.isExpected(peer.node)) return
     peer.allowance.take(bytes)
-    this.#shared.take(bytes)
+    this.#sharedLimit.take(bytes)
   }
 
   // ---------------------------------------------------------------- decoding
@@ -166,12 +166,12 @@ class CheckedFrames implements InboundFrames {
    * Decodes the messages of a frame.
    * @returns Undefined if the frame is refused.
    */
-  #decoded(
+  #decodeMessages(
     topic: Topic | undefined,
     peer: Peer,
     frame: Uint8Array,
   ): readonly WireMessage[] | undefined {
-    const { federationId, log } = this.#parts
+    const { federationId, log } = this.#deps
     const bytesMax = topic === undefined ? streamFrameBytesMax : gossipFrameBytesMax
     try {
       const messages = decodePeerFrame(frame, federationId, bytesMax)
@@ -188,24 +188,24 @@ class CheckedFrames implements InboundFrames {
    * Decodes a relay frame.
    * @throws RefusedError if it is malformed or of another kind.
    */
-  #openRelayed(frame: Uint8Array, kind: RelayFrame['kind']): RelayFrame {
-    const one = decodeRelayFrame(frame, this.#parts.federationId)
-    if (one.kind === kind) return one
-    throw new RefusedError('malformed', `No ${one.kind} belongs here.`)
+  #decodeRelayOfKind(frame: Uint8Array, kind: RelayFrame['kind']): RelayFrame {
+    const decoded = decodeRelayFrame(frame, this.#deps.federationId)
+    if (decoded.kind === kind) return decoded
+    throw new RefusedError('malformed', `No ${decoded.kind} belongs here.`)
   }
 
-  #handOn(topic: Topic | undefined, peer: Peer, message: WireMessage): Verdict {
+  #deliver(topic: Topic | undefined, peer: Peer, message: WireMessage): Verdict {
     const whole = message.kind === 'cover-part' ? peer.joiner.take(message) : message
     if (whole === undefined) return 'ignore'
     const isDirect = (whole.kind === 'claim' || whole.kind === 'polka') && topic === undefined
-    return this.#parts.receive(peer.node, isDirect ? { ...whole, isDirect } : whole) ?? 'accept'
+    return this.#deps.receive(peer.node, isDirect ? { ...whole, isDirect } : whole) ?? 'accept'
   }
 }
 
-function count({ received: heard }: Peer, messages: number, frame: Uint8Array): void {
-  heard.frames += 1
-  heard.messages += messages
-  heard.bytes += frame.length
+function countReceived({ received }: Peer, messages: number, frame: Uint8Array): void {
+  received.frames += 1
+  received.messages += messages
+  received.bytes += frame.length
 }
 
 /**

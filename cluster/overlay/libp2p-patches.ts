@@ -9,7 +9,7 @@ import type { ConnectionEncrypter, MessageStream, SecuredConnection } from '@lib
 import { StreamState, YamuxStream } from '@libp2p/yamux/stream'
 
 /** Wraps noise so that it sends each message as one packet, and creates no error when it runs out of input. */
-export function thriftyNoise<Components>(
+export function withNoisePatches<Components>(
   create: (components: Components) => ConnectionEncrypter,
 ): (components: Components) => ConnectionEncrypter {
   return (components) => {
@@ -17,26 +17,26 @@ export function thriftyNoise<Components>(
     return {
       protocol: encrypter.protocol,
       secureInbound: async (stream, options) =>
-        readingCalmly(await encrypter.secureInbound(joining(stream), options)),
+        patchLengthDecoder(await encrypter.secureInbound(coalesceWrites(stream), options)),
       secureOutbound: async (stream, options) =>
-        readingCalmly(await encrypter.secureOutbound(joining(stream), options)),
+        patchLengthDecoder(await encrypter.secureOutbound(coalesceWrites(stream), options)),
     }
   }
 }
 
 /** Makes the stream send each list of buffers in one write: `subarray` of such a list copies them into one buffer. */
-function joining(stream: MessageStream): MessageStream {
+function coalesceWrites(stream: MessageStream): MessageStream {
   const send = stream.send.bind(stream)
   stream.send = (data) => send(data.subarray())
   return stream
 }
 
 /** The internals of noise's connection that are patched. They are not in its public interface. */
-interface Lengths {
-  readonly decoder?: { lengthDecoder?: (bytes: Pieces) => number }
+interface NoiseInternals {
+  readonly decoder?: { lengthDecoder?: (bytes: ByteList) => number }
 }
 
-interface Pieces {
+interface ByteList {
   readonly length: number
   getUint16(at: number): number
 }
@@ -45,13 +45,13 @@ interface Pieces {
  * The error that tells the decoder that the next length has not arrived. It is created once, because each new error
  * captures a stack trace.
  */
-const noLength = new RangeError('The next length has not come')
+const lengthMissingError = new RangeError('The next length has not come')
 
-function readingCalmly(secured: SecuredConnection): SecuredConnection {
-  const { decoder } = secured.connection as unknown as Lengths
+function patchLengthDecoder(secured: SecuredConnection): SecuredConnection {
+  const { decoder } = secured.connection as unknown as NoiseInternals
   if (decoder?.lengthDecoder === undefined) return secured
   decoder.lengthDecoder = (bytes) => {
-    if (bytes.length < lengthBytes) throw noLength
+    if (bytes.length < lengthBytes) throw lengthMissingError
     return bytes.getUint16(0)
   }
   return secured
@@ -61,7 +61,7 @@ function readingCalmly(secured: SecuredConnection): SecuredConnection {
 const lengthBytes = 2
 
 /** The internals of a yamux stream that the patch reads. They are not in its public interface. */
-interface Windows {
+interface YamuxInternals {
   readonly state: StreamState
   readonly recvWindow: number
   readonly recvWindowCapacity: number
@@ -71,11 +71,11 @@ interface Windows {
  * Patches yamux to send a window update only when half of the window is used, as go-yamux does. Frames that open,
  * accept or end a stream are not affected.
  */
-export function openWindowsSparingly(): void {
+export function patchYamuxWindowUpdates(): void {
   const { prototype } = YamuxStream
   const { sendWindowUpdate } = prototype
   prototype.sendWindowUpdate = function sendSparingly(this: YamuxStream): void {
-    const { state, recvWindow, recvWindowCapacity } = this as unknown as Windows
+    const { state, recvWindow, recvWindowCapacity } = this as unknown as YamuxInternals
     if (state === StreamState.Established && 2 * recvWindowCapacity > recvWindow) return
     sendWindowUpdate.call(this)
   }

@@ -10,13 +10,13 @@ import { tcp } from '@libp2p/tcp'
 import { yamux } from '@libp2p/yamux'
 import { createLibp2p } from 'libp2p'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { connectionsMax, createConnectionLimits, pendingMax } from './connection-limits.js'
+import { connectionsMax, createConnectionLimits, pendingHandshakesMax } from './connection-limits.js'
 import { gossipService } from './gossip.js'
 import { privateKeyOf } from './identity.js'
-import { openWindowsSparingly, thriftyNoise } from './libp2p-patches.js'
+import { patchYamuxWindowUpdates, withNoisePatches } from './libp2p-patches.js'
 import type { OpenOverlay, OverlayOptions } from './options.js'
 import { createPeerScores } from './peer-scores.js'
-import { type LibP2P, RunningOverlay } from './running-overlay.js'
+import { type LibP2P, Libp2pOverlay } from './running-overlay.js'
 
 export type {
   KnownNode,
@@ -28,13 +28,13 @@ export type {
 } from './options.js'
 
 /** How long a misbehaving peer is banned. The ban is shorter for members, because the federation needs them. */
-const memberCutOffMs = 10_000
-const strangerCutOffMs = 600_000
+const memberBanMs = 10_000
+const strangerBanMs = 600_000
 /** The maximum receive window of one stream. A stream that is not being read buffers this much. */
 const windowBytesMax = 4_194_304
 const readBufferBytesMax = 8_388_608
 
-openWindowsSparingly()
+patchYamuxWindowUpdates()
 
 /**
  * Starts libp2p, listens on the given addresses, and begins to dial the known nodes.
@@ -43,17 +43,17 @@ openWindowsSparingly()
 export async function openOverlay(options: OverlayOptions): Promise<OpenOverlay> {
   const privateKey = await privateKeyOf(options.nodeSeed)
   const self = bytesToHex(privateKey.publicKey.raw)
-  const conduct = createPeerScores(
+  const scores = createPeerScores(
     () => performance.now(),
-    (node) => (options.isMember(node) ? memberCutOffMs : strangerCutOffMs),
+    (node) => (options.isMember(node) ? memberBanMs : strangerBanMs),
   )
-  const overlay = new RunningOverlay(options, self, conduct)
+  const overlay = new Libp2pOverlay(options, self, scores)
   const libp2p: LibP2P = await createLibp2p({
     start: false,
     privateKey,
     addresses: { listen: [...options.listen], announce: [...(options.announce ?? [])] },
     transports: [tcp({ listenOpts: { noDelay: true }, dialOpts: { noDelay: true } })],
-    connectionEncrypters: [thriftyNoise(noise())],
+    connectionEncrypters: [withNoisePatches(noise())],
     streamMuxers: [
       yamux({
         maxInboundStreams: 64,
@@ -67,9 +67,9 @@ export async function openOverlay(options: OverlayOptions): Promise<OpenOverlay>
     connectionGater: createConnectionLimits(overlay),
     connectionManager: {
       maxConnections: connectionsMax,
-      maxIncomingPendingConnections: pendingMax,
+      maxIncomingPendingConnections: pendingHandshakesMax,
       // Allow many new connections from one host: nodes of a test cluster, or behind one address, start together.
-      inboundConnectionThreshold: pendingMax,
+      inboundConnectionThreshold: pendingHandshakesMax,
       inboundUpgradeTimeout: 5_000,
       // Our own dialer reconnects instead, and never gives up.
       reconnectRetries: 0,

@@ -17,7 +17,7 @@ export interface OverlayLog {
   warn(fields: object, text: string): void
 }
 
-export interface RelayTaking {
+export interface RelayHandler {
   /**
    * Handles a client message that a peer relayed, and resolves to its outcome. It rejects if this node is at fault; the
    * peer then sends the message again.
@@ -52,7 +52,7 @@ export interface OverlayOptions {
   /** Called when the connection to a peer has become usable in both directions. */
   readonly connected: (peer: NodeId) => void
   /** The handler for client messages that other nodes relay. Undefined if this node accepts none. */
-  readonly relay?: RelayTaking | undefined
+  readonly relay?: RelayHandler | undefined
   /**
    * Handles a peer's request to send a push notification; `number` is the push token. Undefined if this node accepts
    * none.

@@ -4,7 +4,7 @@
  */
 import { votesMax } from '../../proto/limits.js'
 import type { EncodedCertificate, MessageOf, PeerMessage } from '../messages.js'
-import { coverParts } from '../wire/cover-parts.js'
+import { splitCloseContent } from '../wire/cover-parts.js'
 import { encodePeerMessage, type WireMessage } from '../wire/peer-message.js'
 
 export interface OutboundMessage {
@@ -26,10 +26,10 @@ const pageBytesTarget = 262_144
  * @throws RangeError if it is too large to be sent.
  */
 export function outboundMessagesOf(message: PeerMessage): readonly OutboundMessage[] {
-  if (message.kind === 'votes') return votesApart(message).map(outboundMessageOf)
-  if (message.kind === 'certificates') return certificatesApart(message).map(outboundMessageOf)
+  if (message.kind === 'votes') return splitVotes(message).map(outboundMessageOf)
+  if (message.kind === 'certificates') return splitCertificates(message).map(outboundMessageOf)
   if (message.kind !== 'closing' || message.cover === undefined) return [outboundMessageOf(message)]
-  const parts = coverParts(message.closing, message.cover)
+  const parts = splitCloseContent(message.closing, message.cover)
   if (parts.length === 1) return parts.map(outboundMessageOf)
   return parts.map((part) => ({ bytes: partWaitingBytes, encode: () => encodePeerMessage(part) }))
 }
@@ -40,7 +40,7 @@ function outboundMessageOf(message: WireMessage): OutboundMessage {
 }
 
 /** Splits a list of votes, since a slot may have more known votes than one message can carry. */
-function votesApart({ kind, votes }: MessageOf<'votes'>): MessageOf<'votes'>[] {
+function splitVotes({ kind, votes }: MessageOf<'votes'>): MessageOf<'votes'>[] {
   return Array.from({ length: Math.ceil(votes.length / votesMax) }, (_, i) => ({
     kind,
     votes: votes.slice(i * votesMax, (i + 1) * votesMax),
@@ -50,7 +50,7 @@ function votesApart({ kind, votes }: MessageOf<'votes'>): MessageOf<'votes'>[] {
 /**
  * Splits a list of certificates by size. In a federation with many members, a full page exceeds the message size limit.
  */
-function certificatesApart(message: MessageOf<'certificates'>): MessageOf<'certificates'>[] {
+function splitCertificates(message: MessageOf<'certificates'>): MessageOf<'certificates'>[] {
   const { kind, certificates } = message
   const pages: EncodedCertificate[][] = [[]]
   let bytes = 0

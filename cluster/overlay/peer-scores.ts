@@ -5,23 +5,23 @@
 import type { NodeId } from '../ports.js'
 
 /** The number of faults that are tolerated when no good frames make up for them. */
-const faultsBorne = 16
+const toleratedFaultsMax = 16
 /**
  * The number of good frames that cancel one fault. Honest peers cause occasional faults too, through version
  * differences or bad memory.
  */
-const goodPerFault = 256
+const goodFramesPerFault = 256
 /**
  * The maximum number of peers tracked, since identities cost nothing. The peer that was silent longest is forgotten
  * first.
  */
-const peersRemembered = 4_096
+const trackedPeersMax = 4_096
 
-interface Record {
+interface PeerRecord {
   good: number
   faults: number
   /** The end of the peer's latest ban, or undefined if it was never banned. */
-  cutOffUntilMs: number | undefined
+  bannedUntilMs: number | undefined
 }
 
 export interface PeerScores {
@@ -32,7 +32,7 @@ export interface PeerScores {
    */
   fault(node: NodeId): boolean
   cutOff(node: NodeId, ms: number): void
-  isCutOff(node: NodeId): boolean
+  isBanned(node: NodeId): boolean
   faults(node: NodeId): number
 }
 
@@ -42,46 +42,46 @@ export interface PeerScores {
  */
 export function createPeerScores(
   now: () => number,
-  cutOffMs: (node: NodeId) => number,
+  banMs: (node: NodeId) => number,
 ): PeerScores {
-  const records = new Map<NodeId, Record>()
+  const records = new Map<NodeId, PeerRecord>()
 
-  function recordOf(node: NodeId): Record {
-    const record = records.get(node) ?? { good: 0, faults: 0, cutOffUntilMs: undefined }
+  function recordOf(node: NodeId): PeerRecord {
+    const record = records.get(node) ?? { good: 0, faults: 0, bannedUntilMs: undefined }
     records.delete(node)
     records.set(node, record)
-    if (records.size > peersRemembered) {
+    if (records.size > trackedPeersMax) {
       const [oldest] = records.keys()
       if (oldest !== undefined) records.delete(oldest)
     }
     return record
   }
 
-  function cutOff(node: NodeId, ms: number): void {
+  function ban(node: NodeId, ms: number): void {
     const record = recordOf(node)
-    record.cutOffUntilMs = now() + ms
+    record.bannedUntilMs = now() + ms
     record.good = 0
     record.faults = 0
   }
 
   return {
-    cutOff,
+    cutOff: ban,
     good(node) {
       const record = recordOf(node)
       record.good += 1
-      if (record.good < goodPerFault || record.faults === 0) return
+      if (record.good < goodFramesPerFault || record.faults === 0) return
       record.good = 0
       record.faults -= 1
     },
     fault(node) {
       const record = recordOf(node)
       record.faults += 1
-      if (record.faults <= faultsBorne) return false
-      cutOff(node, cutOffMs(node))
+      if (record.faults <= toleratedFaultsMax) return false
+      ban(node, banMs(node))
       return true
     },
-    isCutOff(node) {
-      const until = records.get(node)?.cutOffUntilMs
+    isBanned(node) {
+      const until = records.get(node)?.bannedUntilMs
       return until !== undefined && now() < until
     },
     faults: (node) => records.get(node)?.faults ?? 0,

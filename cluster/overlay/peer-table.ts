@@ -1,9 +1,9 @@
 /** The table of connected peers, with the state that is kept for each. */
 import type { Connection, PeerId } from '@libp2p/interface'
 import type { NodeId } from '../ports.js'
-import { type CoverJoiner, createCoverJoiner } from '../wire/cover-parts.js'
+import { type CloseContentJoiner, createCloseContentJoiner } from '../wire/cover-parts.js'
 import { nodeIdOf } from './identity.js'
-import { createStrangerLimits, type StrangerLimits, strangerRate } from './stranger-limits.js'
+import { createTokenBucket, type TokenBucket, strangerRate } from './stranger-limits.js'
 
 export interface Peer {
   readonly node: NodeId
@@ -21,8 +21,8 @@ export interface Peer {
    */
   isAwaited: boolean
   readonly received: { frames: number; messages: number; bytes: number }
-  readonly allowance: StrangerLimits
-  readonly joiner: CoverJoiner
+  readonly allowance: TokenBucket
+  readonly joiner: CloseContentJoiner
 }
 
 export interface PeerTable {
@@ -41,10 +41,10 @@ export interface PeerTable {
 
 export function createPeerTable(now: () => number): PeerTable {
   const byNode = new Map<NodeId, Peer>()
-  const byName = new Map<string, Peer>()
+  const byPeerId = new Map<string, Peer>()
   return {
     get: (node) => byNode.get(node),
-    named: (peerId) => byName.get(peerId),
+    named: (peerId) => byPeerId.get(peerId),
     get all() {
       return byNode.values()
     },
@@ -54,17 +54,17 @@ export function createPeerTable(now: () => number): PeerTable {
       if (node === undefined) return undefined
       const peer = byNode.get(node) ?? newPeer(node, peerId, now)
       byNode.set(node, peer)
-      byName.set(peerId.toString(), peer)
+      byPeerId.set(peerId.toString(), peer)
       peer.connections = [connection, ...peer.connections]
       return peer
     },
     closed(connection) {
-      const peer = byName.get(connection.remotePeer.toString())
+      const peer = byPeerId.get(connection.remotePeer.toString())
       if (peer === undefined) return undefined
       peer.connections = peer.connections.filter((one) => one !== connection)
       if (peer.connections.length > 0) return undefined
       byNode.delete(peer.node)
-      byName.delete(connection.remotePeer.toString())
+      byPeerId.delete(connection.remotePeer.toString())
       return peer
     },
   }
@@ -78,7 +78,7 @@ function newPeer(node: NodeId, peerId: PeerId, now: () => number): Peer {
     usableSinceMs: undefined,
     isAwaited: false,
     received: { frames: 0, messages: 0, bytes: 0 },
-    allowance: createStrangerLimits(now, strangerRate),
-    joiner: createCoverJoiner(),
+    allowance: createTokenBucket(now, strangerRate),
+    joiner: createCloseContentJoiner(),
   }
 }

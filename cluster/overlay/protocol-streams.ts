@@ -3,24 +3,24 @@
  * Each protocol defines its own payload, and what happens to it when a stream ends.
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
-import { frameReader } from './framing.js'
+import { createFrameReader } from './framing.js'
 import type { Peer } from './peer-table.js'
 
 const openTimeoutMs = 10_000
 
 /** Accepts the streams that other nodes open for a protocol. Streams from unknown peers are aborted. */
-export async function takeStreams(
+export async function acceptStreams(
   libp2p: Pick<Libp2p, 'handle'>,
   protocol: string,
   peerOf: (connection: Connection) => Peer | undefined,
-  take: (stream: Stream, from: Peer) => void,
+  handle: (stream: Stream, from: Peer) => void,
 ): Promise<void> {
   await libp2p.handle(
     protocol,
     (stream, connection) => {
       const from = peerOf(connection)
       if (from === undefined) stream.abort(new Error('Not a node'))
-      else take(stream, from)
+      else handle(stream, from)
     },
     // Allow the stream in use and one that replaces it.
     { maxInboundStreams: 2, maxOutboundStreams: 2 },
@@ -43,28 +43,28 @@ export function openStream(connection: Connection, protocol: string): Promise<St
 export function readFrames(
   stream: Stream,
   frameBytesMax: number,
-  take: (frame: Uint8Array) => boolean,
-  broken: (error: unknown) => void,
+  handle: (frame: Uint8Array) => boolean,
+  onViolation: (error: unknown) => void,
 ): void {
-  const cut = frameReader(frameBytesMax)
+  const splitFrames = createFrameReader(frameBytesMax)
   stream.addEventListener('message', ({ data }) => {
     try {
-      for (const frame of cut(data.subarray())) if (!take(frame)) return
+      for (const frame of splitFrames(data.subarray())) if (!handle(frame)) return
     } catch (error) {
-      abort(stream, error)
-      broken(error)
+      abortStream(stream, error)
+      onViolation(error)
     }
   })
 }
 
 /** Stops reading a stream for `ms` milliseconds. The sender's window fills up, which makes it wait. */
-export function pause(stream: Stream, ms: number): void {
+export function pauseStream(stream: Stream, ms: number): void {
   stream.pause()
   setTimeout(() => {
     if (stream.status === 'open') stream.resume()
   }, ms).unref()
 }
 
-export function abort(stream: Stream, error: unknown): void {
+export function abortStream(stream: Stream, error: unknown): void {
   stream.abort(error instanceof Error ? error : new Error(String(error)))
 }

@@ -6,21 +6,21 @@ import type { Stream } from '@libp2p/interface'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { relayFrameBytesMax } from '../../proto/limits.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
-import { framed, frameReader } from './framing.js'
-import { abort } from './protocol-streams.js'
+import { withLengthPrefix, createFrameReader } from './framing.js'
+import { abortStream } from './protocol-streams.js'
 
 /**
  * The maximum number of messages from one stream that are handled at once. This is about one transaction's worth for a
  * node that receives from several peers.
  */
-export const takingMax = 64
+export const concurrentMessagesMax = 64
 /**
  * The maximum number of bytes that are split into frames at once. The limit is needed because a frame may be one byte
  * long.
  */
-const cutBytesMax = 65_536
+const splitBytesMax = 65_536
 
-export interface IntakeParts {
+export interface IntakeDeps {
   /**
    * Decodes a frame.
    * @returns Undefined if the frame was refused and counted as a fault.
@@ -39,55 +39,55 @@ export interface IntakeParts {
   readonly failed: (error: unknown) => void
 }
 
-export function takeFrom(stream: Stream, parts: IntakeParts): void {
-  new RelayIntake(stream, parts)
+export function receiveRelayStream(stream: Stream, deps: IntakeDeps): void {
+  new RelayReceiver(stream, deps)
 }
 
-class RelayIntake {
+class RelayReceiver {
   readonly #stream: Stream
-  readonly #parts: IntakeParts
-  readonly #cut = frameReader(relayFrameBytesMax)
+  readonly #deps: IntakeDeps
+  readonly #splitFrames = createFrameReader(relayFrameBytesMax)
   /** The received bytes that are not yet split into frames. */
-  #rest: Uint8Array = new Uint8Array()
+  #unsplitBytes: Uint8Array = new Uint8Array()
   #frames: Uint8Array[] = []
   /** The index of the next frame to handle. */
-  #at = 0
-  #taking = 0
+  #nextFrame = 0
+  #inProgress = 0
   #hasEnded = false
   #timer: NodeJS.Timeout | undefined
 
-  constructor(stream: Stream, parts: IntakeParts) {
+  constructor(stream: Stream, deps: IntakeDeps) {
     this.#stream = stream
-    this.#parts = parts
+    this.#deps = deps
     stream.addEventListener('message', ({ data }) => {
       const bytes = data.subarray()
-      this.#rest = this.#rest.length === 0 ? bytes : concatBytes(this.#rest, bytes)
-      this.#work()
+      this.#unsplitBytes = this.#unsplitBytes.length === 0 ? bytes : concatBytes(this.#unsplitBytes, bytes)
+      this.#pump()
     })
-    stream.addEventListener('drain', () => this.#work())
+    stream.addEventListener('drain', () => this.#pump())
     stream.addEventListener('close', () => clearTimeout(this.#timer))
     stream.addEventListener('remoteCloseWrite', () => {
       this.#hasEnded = true
-      this.#work()
+      this.#pump()
     })
   }
 
   /** Handles as many received frames as the limits allow, and resumes reading once none are left. */
-  #work(): void {
+  #pump(): void {
     const stream = this.#stream
     if (stream.status !== 'open') return
     try {
-      while (this.#cutMore() && this.#isReady()) {
-        void this.#take(this.#frames[this.#at++] as Uint8Array)
+      while (this.#fillFrames() && this.#isReady()) {
+        void this.#handleFrame(this.#frames[this.#nextFrame++] as Uint8Array)
       }
     } catch (error) {
       this.#end(error)
-      this.#parts.broken(error)
+      this.#deps.broken(error)
     }
     if (stream.status !== 'open') return
-    const isDone = this.#at === this.#frames.length
+    const isDone = this.#nextFrame === this.#frames.length
     if (this.#hasEnded) {
-      if (isDone && this.#taking === 0) stream.close().catch(() => undefined)
+      if (isDone && this.#inProgress === 0) stream.close().catch(() => undefined)
     } else if (isDone && this.#isReady()) stream.resume()
     else stream.pause()
   }
@@ -96,21 +96,21 @@ class RelayIntake {
    * Splits more of the received bytes into frames if necessary.
    * @returns Whether there is a next frame to handle.
    */
-  #cutMore(): boolean {
-    while (this.#at === this.#frames.length && this.#rest.length > 0) {
-      this.#frames = this.#cut(this.#rest.subarray(0, cutBytesMax))
-      this.#at = 0
-      this.#rest = this.#rest.subarray(cutBytesMax)
+  #fillFrames(): boolean {
+    while (this.#nextFrame === this.#frames.length && this.#unsplitBytes.length > 0) {
+      this.#frames = this.#splitFrames(this.#unsplitBytes.subarray(0, splitBytesMax))
+      this.#nextFrame = 0
+      this.#unsplitBytes = this.#unsplitBytes.subarray(splitBytesMax)
     }
-    return this.#at < this.#frames.length
+    return this.#nextFrame < this.#frames.length
   }
 
   /** Whether another frame may be handled now. If the peer is rate-limited, this also schedules the next attempt. */
   #isReady(): boolean {
-    if (this.#timer !== undefined || this.#taking >= takingMax || this.#stream.writableNeedsDrain) {
+    if (this.#timer !== undefined || this.#inProgress >= concurrentMessagesMax || this.#stream.writableNeedsDrain) {
       return false
     }
-    const waitMs = this.#parts.waitMs()
+    const waitMs = this.#deps.waitMs()
     if (waitMs === undefined) {
       this.#end(new Error('Cut off'))
       return false
@@ -118,30 +118,30 @@ class RelayIntake {
     if (waitMs === 0) return true
     this.#timer = setTimeout(() => {
       this.#timer = undefined
-      this.#work()
+      this.#pump()
     }, waitMs)
     this.#timer.unref()
     return false
   }
 
-  async #take(frame: Uint8Array): Promise<void> {
-    const message = this.#parts.open(frame)
+  async #handleFrame(frame: Uint8Array): Promise<void> {
+    const message = this.#deps.open(frame)
     if (message === undefined) return
-    this.#taking += 1
+    this.#inProgress += 1
     try {
-      const outcome = await this.#parts.take(message)
-      if (this.#stream.status === 'open') this.#stream.send(framed(this.#parts.encode(outcome)))
+      const outcome = await this.#deps.take(message)
+      if (this.#stream.status === 'open') this.#stream.send(withLengthPrefix(this.#deps.encode(outcome)))
     } catch (error) {
-      this.#parts.failed(error)
+      this.#deps.failed(error)
       this.#end(error)
     } finally {
-      this.#taking -= 1
+      this.#inProgress -= 1
     }
-    this.#work()
+    this.#pump()
   }
 
   #end(error: unknown): void {
     clearTimeout(this.#timer)
-    abort(this.#stream, error)
+    abortStream(this.#stream, error)
   }
 }

@@ -11,21 +11,21 @@ import {
   type RelayOutcome,
 } from '../../proto/requests/relay.js'
 import type { NodeId } from '../ports.js'
-import { framed } from './framing.js'
+import { withLengthPrefix } from './framing.js'
 import type { Peer } from './peer-table.js'
-import { openStream, readFrames, takeStreams } from './protocol-streams.js'
-import { takeFrom } from './relay-intake.js'
+import { openStream, readFrames, acceptStreams } from './protocol-streams.js'
+import { receiveRelayStream } from './relay-intake.js'
 
 /**
  * The maximum number of messages, and of bytes, in flight to one peer: about a second's worth at a stranger's share of
  * the bandwidth.
  */
-export const onTheWayMax = 64
-export const onTheWayBytesMax = 1_048_576
+export const inFlightMax = 64
+export const inFlightBytesMax = 1_048_576
 /**
  * The default time after which pending messages fail if the peer has answered none, although it may have accepted them.
  */
-const silenceDefaultMs = 60_000
+const responseTimeoutDefaultMs = 60_000
 
 export function relayProtocol(federationId: Uint8Array): string {
   return `/rookery/${bytesToHex(federationId)}/relay/1`
@@ -42,14 +42,14 @@ export class RelayError extends Error {
   override readonly name = 'RelayError'
   constructor(
     readonly reason: 'not-connected' | 'not-supported' | 'busy' | 'cut' | 'silent',
-    sentence: string,
+    message: string,
     options?: ErrorOptions,
   ) {
-    super(sentence, options)
+    super(message, options)
   }
 }
 
-interface OnTheWay {
+interface InFlightMessage {
   readonly frame: Uint8Array
   readonly waiting: {
     readonly resolve: (outcome: RelayOutcome) => void
@@ -61,12 +61,12 @@ interface Outgoing {
   readonly to: NodeId
   stream: Stream | undefined
   /** The messages that await an outcome, by recipient and message id. */
-  readonly onTheWay: Map<string, OnTheWay>
+  readonly onTheWay: Map<string, InFlightMessage>
   bytes: number
   silence: NodeJS.Timeout | undefined
 }
 
-export interface RelayStreamParts {
+export interface RelayStreamDeps {
   readonly federationId: Uint8Array
   readonly connectionTo: (node: NodeId) => Connection | undefined
   readonly peerOf: (connection: Connection) => Peer | undefined
@@ -88,27 +88,27 @@ export interface RelayStreamParts {
 }
 
 export class RelayStreams {
-  readonly #parts: RelayStreamParts
+  readonly #deps: RelayStreamDeps
   readonly #outgoing = new Map<NodeId, Outgoing>()
   readonly #protocol: string
 
-  constructor(parts: RelayStreamParts) {
-    this.#parts = parts
-    this.#protocol = relayProtocol(parts.federationId)
+  constructor(deps: RelayStreamDeps) {
+    this.#deps = deps
+    this.#protocol = relayProtocol(deps.federationId)
   }
 
   /** Accepts the relay streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
-    const { take, peerOf } = this.#parts
+    const { take, peerOf } = this.#deps
     if (take === undefined) return
-    await takeStreams(libp2p, this.#protocol, peerOf, (stream, from) => {
-      this.#takeFrom(stream, from, take)
+    await acceptStreams(libp2p, this.#protocol, peerOf, (stream, from) => {
+      this.#receiveFrom(stream, from, take)
     })
   }
 
-  #takeFrom(stream: Stream, from: Peer, take: NonNullable<RelayStreamParts['take']>): void {
-    const { federationId, openMessage, waitMs, fault, failed } = this.#parts
-    takeFrom(stream, {
+  #receiveFrom(stream: Stream, from: Peer, take: NonNullable<RelayStreamDeps['take']>): void {
+    const { federationId, openMessage, waitMs, fault, failed } = this.#deps
+    receiveRelayStream(stream, {
       open: (frame) => openMessage(from, frame),
       take: (message) => take(from.node, message),
       encode: (outcome) => encodeRelayFrame(federationId, { kind: 'outcome', outcome }),
@@ -125,42 +125,42 @@ export class RelayStreams {
    */
   async relay(to: NodeId, message: RelayedMessage): Promise<RelayOutcome> {
     const key = keyOf(message)
-    const out = this.#outgoing.get(to) ?? this.#begin(to)
-    const one = out.onTheWay.get(key) ?? this.#put(out, key, message)
-    return new Promise((resolve, reject) => one.waiting.push({ resolve, reject }))
+    const out = this.#outgoing.get(to) ?? this.#createOutgoing(to)
+    const pending = out.onTheWay.get(key) ?? this.#enqueue(out, key, message)
+    return new Promise((resolve, reject) => pending.waiting.push({ resolve, reject }))
   }
 
   /**
    * Adds a message to those in flight, and sends it if the stream is open.
    * @throws RelayError `busy`
    */
-  #put(out: Outgoing, key: string, message: RelayedMessage): OnTheWay {
-    const { federationId } = this.#parts
-    const frame = framed(encodeRelayFrame(federationId, { kind: 'message', message }))
-    if (out.onTheWay.size >= onTheWayMax || out.bytes + frame.length > onTheWayBytesMax) {
+  #enqueue(out: Outgoing, key: string, message: RelayedMessage): InFlightMessage {
+    const { federationId } = this.#deps
+    const frame = withLengthPrefix(encodeRelayFrame(federationId, { kind: 'message', message }))
+    if (out.onTheWay.size >= inFlightMax || out.bytes + frame.length > inFlightBytesMax) {
       throw new RelayError('busy', 'Too much is on its way to this node.')
     }
-    const one: OnTheWay = { frame, waiting: [] }
-    out.onTheWay.set(key, one)
+    const pending: InFlightMessage = { frame, waiting: [] }
+    out.onTheWay.set(key, pending)
     out.bytes += frame.length
-    if (out.onTheWay.size === 1) this.#watch(out)
+    if (out.onTheWay.size === 1) this.#startResponseTimer(out)
     // No backpressure is needed here: the in-flight limits already bound what the stream buffers.
     if (out.stream?.status === 'open') out.stream.send(frame)
-    return one
+    return pending
   }
 
   /** Fails all messages in flight to a peer that has disconnected. */
   forget(node: NodeId): void {
     const out = this.#outgoing.get(node)
-    if (out !== undefined) this.#end(out, new RelayError('cut', 'The connection has ended.'))
+    if (out !== undefined) this.#failAll(out, new RelayError('cut', 'The connection has ended.'))
   }
 
   /**
    * Creates the outgoing state for a peer, and starts opening its stream.
    * @throws RelayError `not-connected`
    */
-  #begin(to: NodeId): Outgoing {
-    const connection = this.#parts.connectionTo(to)
+  #createOutgoing(to: NodeId): Outgoing {
+    const connection = this.#deps.connectionTo(to)
     if (connection === undefined) {
       throw new RelayError('not-connected', 'There is no connection to this node.')
     }
@@ -173,7 +173,7 @@ export class RelayStreams {
   async #open(out: Outgoing, connection: Connection): Promise<void> {
     try {
       const stream = await openStream(connection, this.#protocol)
-      const peer = this.#parts.peerOf(connection)
+      const peer = this.#deps.peerOf(connection)
       if (peer === undefined || this.#outgoing.get(out.to) !== out) {
         stream.abort(new Error('No longer wanted'))
         return
@@ -186,46 +186,46 @@ export class RelayStreams {
       const error = isUnsupported
         ? new RelayError('not-supported', 'This node does not relay messages.', { cause })
         : new RelayError('cut', 'No stream to this node could be opened.', { cause })
-      this.#end(out, error)
+      this.#failAll(out, error)
     }
   }
 
   #readOutcomes(out: Outgoing, stream: Stream, peer: Peer): void {
     const settle = (frame: Uint8Array) => {
-      this.#settle(out, peer, frame)
+      this.#handleOutcome(out, peer, frame)
       return true
     }
-    readFrames(stream, relayFrameBytesMax, settle, (error) => this.#parts.fault(peer, error))
-    const end = () => this.#end(out, new RelayError('cut', 'The stream has ended.'))
+    readFrames(stream, relayFrameBytesMax, settle, (error) => this.#deps.fault(peer, error))
+    const end = () => this.#failAll(out, new RelayError('cut', 'The stream has ended.'))
     stream.addEventListener('close', end)
     stream.addEventListener('remoteCloseWrite', end)
   }
 
-  #settle(out: Outgoing, peer: Peer, frame: Uint8Array): void {
-    const outcome = this.#parts.openOutcome(peer, frame)
+  #handleOutcome(out: Outgoing, peer: Peer, frame: Uint8Array): void {
+    const outcome = this.#deps.openOutcome(peer, frame)
     if (outcome === undefined) return
     const key = keyOf(outcome)
-    const one = out.onTheWay.get(key)
-    if (one === undefined) {
-      this.#parts.fault(peer, new Error('An outcome that nobody waits for.'))
+    const pending = out.onTheWay.get(key)
+    if (pending === undefined) {
+      this.#deps.fault(peer, new Error('An outcome that nobody waits for.'))
       return
     }
     out.onTheWay.delete(key)
-    out.bytes -= one.frame.length
+    out.bytes -= pending.frame.length
     if (out.onTheWay.size > 0) out.silence?.refresh()
     else clearTimeout(out.silence)
-    for (const { resolve } of one.waiting) resolve(outcome)
+    for (const { resolve } of pending.waiting) resolve(outcome)
   }
 
-  #watch(out: Outgoing): void {
+  #startResponseTimer(out: Outgoing): void {
     clearTimeout(out.silence)
     out.silence = setTimeout(() => {
-      this.#end(out, new RelayError('silent', 'This node does not answer.'))
-    }, this.#parts.silenceMs ?? silenceDefaultMs)
+      this.#failAll(out, new RelayError('silent', 'This node does not answer.'))
+    }, this.#deps.silenceMs ?? responseTimeoutDefaultMs)
     out.silence.unref()
   }
 
-  #end(out: Outgoing, error: RelayError): void {
+  #failAll(out: Outgoing, error: RelayError): void {
     if (this.#outgoing.get(out.to) !== out) return
     this.#outgoing.delete(out.to)
     clearTimeout(out.silence)

@@ -4,23 +4,23 @@
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { ringFrameBytes } from '../../proto/limits.js'
-import { encodeRing } from '../../proto/requests/rings.js'
+import { pushFrameBytes } from '../../proto/limits.js'
+import { encodePushFrame } from '../../proto/requests/rings.js'
 import type { NodeId } from '../ports.js'
-import { framed } from './framing.js'
+import { withLengthPrefix } from './framing.js'
 import type { Peer } from './peer-table.js'
-import { openStream, pause, readFrames, takeStreams } from './protocol-streams.js'
+import { openStream, pauseStream, readFrames, acceptStreams } from './protocol-streams.js'
 
-export function ringProtocol(federationId: Uint8Array): string {
+export function pushProtocol(federationId: Uint8Array): string {
   return `/rookery/${bytesToHex(federationId)}/ring/1`
 }
 
-export interface RingStreamParts {
+export interface RingStreamDeps {
   readonly federationId: Uint8Array
   readonly connectionTo: (node: NodeId) => Connection | undefined
   readonly peerOf: (connection: Connection) => Peer | undefined
   /** Handles a peer's push request for the given push token. Undefined if this node accepts none. */
-  readonly take: ((from: NodeId, number: Uint8Array) => void) | undefined
+  readonly take: ((from: NodeId, pushToken: Uint8Array) => void) | undefined
   /**
    * Decodes the push token in a frame.
    * @returns Undefined if the frame was refused and counted as a fault.
@@ -32,30 +32,30 @@ export interface RingStreamParts {
   readonly fault: (from: Peer, error: unknown) => void
 }
 
-export class RingStreams {
-  readonly #parts: RingStreamParts
+export class PushStreams {
+  readonly #deps: RingStreamDeps
   readonly #protocol: string
   readonly #outgoing = new Map<NodeId, Promise<Stream>>()
 
-  constructor(parts: RingStreamParts) {
-    this.#parts = parts
-    this.#protocol = ringProtocol(parts.federationId)
+  constructor(deps: RingStreamDeps) {
+    this.#deps = deps
+    this.#protocol = pushProtocol(deps.federationId)
   }
 
   /** Accepts the push streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
-    const { take, peerOf, open, waitMs, fault } = this.#parts
+    const { take, peerOf, open, waitMs, fault } = this.#deps
     if (take === undefined) return
-    await takeStreams(libp2p, this.#protocol, peerOf, (stream, from) => {
-      const ring = (frame: Uint8Array) => {
-        const number = open(from, frame)
-        if (number !== undefined) take(from.node, number)
+    await acceptStreams(libp2p, this.#protocol, peerOf, (stream, from) => {
+      const handleFrame = (frame: Uint8Array) => {
+        const pushToken = open(from, frame)
+        if (pushToken !== undefined) take(from.node, pushToken)
         const pauseMs = waitMs(from)
         if (pauseMs === undefined) stream.abort(new Error('Cut off'))
-        else if (pauseMs > 0) pause(stream, pauseMs)
+        else if (pauseMs > 0) pauseStream(stream, pauseMs)
         return pauseMs !== undefined
       }
-      readFrames(stream, ringFrameBytes, ring, (error) => fault(from, error))
+      readFrames(stream, pushFrameBytes, handleFrame, (error) => fault(from, error))
       stream.addEventListener('remoteCloseWrite', () => {
         stream.close().catch(() => undefined)
       })
@@ -66,11 +66,11 @@ export class RingStreams {
    * Sends a push request to a peer.
    * @returns False if the peer is unreachable, does not support the protocol, or is not reading its stream.
    */
-  async ring(to: NodeId, number: Uint8Array): Promise<boolean> {
+  async ring(to: NodeId, pushToken: Uint8Array): Promise<boolean> {
     try {
       const stream = await this.#streamTo(to)
       if (stream.status !== 'open' || stream.writableNeedsDrain) return false
-      stream.send(framed(encodeRing(number)))
+      stream.send(withLengthPrefix(encodePushFrame(pushToken)))
       return true
     } catch {
       return false
@@ -85,7 +85,7 @@ export class RingStreams {
   async #streamTo(to: NodeId): Promise<Stream> {
     const known = this.#outgoing.get(to)
     if (known !== undefined) return known
-    const connection = this.#parts.connectionTo(to)
+    const connection = this.#deps.connectionTo(to)
     if (connection === undefined) throw new Error('There is no connection to this node.')
     const opening = openStream(connection, this.#protocol)
     this.#outgoing.set(to, opening)

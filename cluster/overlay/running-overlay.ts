@@ -10,7 +10,7 @@ import type { PeerMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
 import { type Topic, topicOf } from '../wire/topics.js'
 import { Dialer } from './dialer.js'
-import { createPublisher, follow, listen, type Publisher, topicName } from './gossip.js'
+import { createPublisher, updateCertificateSubscription, subscribeToTopics, type Publisher, topicName } from './gossip.js'
 import { peerIdOf } from './identity.js'
 import { createInboundFrames, type InboundFrames } from './inbound-frames.js'
 import type { OpenOverlay, OverlayOptions, OverlayStats, PeerStats } from './options.js'
@@ -18,36 +18,36 @@ import { type OutboundMessage, outboundMessagesOf } from './outbound-messages.js
 import type { PeerScores } from './peer-scores.js'
 import { createPeerTable, type Peer } from './peer-table.js'
 import { RelayStreams } from './relay-streams.js'
-import { RingStreams } from './ring-streams.js'
-import { Streams, syncProtocol } from './streams.js'
+import { PushStreams } from './ring-streams.js'
+import { SyncStreams, syncProtocol } from './streams.js'
 
 export type LibP2P = Libp2p<{ gossip: GossipSub }>
 
 /** How long a node of another federation is banned. It is unlikely to change its federation. */
-const foreignCutOffMs = 60_000
+const foreignBanMs = 60_000
 const housekeepingMs = 1_000
 const dialTimeoutMs = 10_000
 /** The time after which a connection that has not become usable is closed. */
-const uselessAfterMs = 20_000
+const unusableTimeoutMs = 20_000
 /** The interval for polling whether gossipsub has opened its outbound stream, for which it emits no event. */
 const readyPollMs = 5
 const readyPollsMax = 200
 /** A connection is stale if a second one opens this much later: the peer evidently no longer knows of the first. */
 const staleAfterMs = 2_000
 /** A connection that was usable for this long counts as stable, and its loss resets the dial backoff. */
-const ofUseAfterMs = 5_000
+const stableAfterMs = 5_000
 /** The maximum number of gossip bytes queued for a non-member before it is disconnected. */
 const strangerWaitingBytesMax = 4_194_304
 /** The application score that members get in gossipsub, so that they are kept even if their gossip score is poor. */
 const memberScore = 50
-export class RunningOverlay implements OpenOverlay {
+export class Libp2pOverlay implements OpenOverlay {
   readonly #options: OverlayOptions
   readonly #self: NodeId
-  readonly #conduct: PeerScores
+  readonly #scores: PeerScores
   readonly #dialer: Dialer
-  readonly #streams: Streams
+  readonly #streams: SyncStreams
   readonly #relays: RelayStreams
-  readonly #rings: RingStreams
+  readonly #pushStreams: PushStreams
   readonly #inboundFrames: InboundFrames
   readonly #table = createPeerTable(() => performance.now())
   #libp2p: LibP2P | undefined
@@ -57,10 +57,10 @@ export class RunningOverlay implements OpenOverlay {
   #housekeeping: NodeJS.Timeout | undefined
   #isClosed = false
 
-  constructor(options: OverlayOptions, self: NodeId, conduct: PeerScores) {
+  constructor(options: OverlayOptions, self: NodeId, scores: PeerScores) {
     this.#options = options
     this.#self = self
-    this.#conduct = conduct
+    this.#scores = scores
     const { federationId, known, log } = options
     this.#dialer = new Dialer({
       self,
@@ -68,23 +68,23 @@ export class RunningOverlay implements OpenOverlay {
       log,
       random: Math.random,
       isDialled: options.listen.length > 0 || (options.announce ?? []).length > 0,
-      isConnected: (node) => this.#openTo(this.#table.get(node)).length > 0,
+      isConnected: (node) => this.#openConnectionsOf(this.#table.get(node)).length > 0,
       isRefused: (node) => this.isRefused(node),
       dial: (node, multiaddrs) => this.#dial(node, multiaddrs),
     })
     this.#inboundFrames = createInboundFrames({
       ...options,
-      conduct,
+      scores,
       now: () => performance.now(),
       isExpected: (node) => this.isExpected(node),
       cutOff: (peer) => {
         log.warn({ node: peer.node }, 'disconnected a node that sent invalid messages')
-        this.#drop(peer, 'Cut off')
+        this.#disconnect(peer, 'Cut off')
       },
     })
-    this.#streams = new Streams({
+    this.#streams = new SyncStreams({
       federationId,
-      connectionTo: (node) => this.#openTo(this.#table.get(node))[0],
+      connectionTo: (node) => this.#openConnectionsOf(this.#table.get(node))[0],
       peerOf: ({ remotePeer }) => this.#table.named(remotePeer.toString()),
       take: (peer, frame) => {
         if (this.#isClosed) return undefined
@@ -97,10 +97,10 @@ export class RunningOverlay implements OpenOverlay {
       },
       unreachable: (node, error) => log.debug({ node, error }, 'could not open a stream'),
     })
-    this.#relays = this.#relayStreams()
-    this.#rings = new RingStreams({
+    this.#relays = this.#createRelayStreams()
+    this.#pushStreams = new PushStreams({
       federationId,
-      connectionTo: (node) => this.#openTo(this.#table.get(node))[0],
+      connectionTo: (node) => this.#openConnectionsOf(this.#table.get(node))[0],
       peerOf: ({ remotePeer }) => this.#table.named(remotePeer.toString()),
       take: options.ring,
       open: (peer, frame) => this.#inboundFrames.rung(peer, frame),
@@ -112,11 +112,11 @@ export class RunningOverlay implements OpenOverlay {
     })
   }
 
-  #relayStreams(): RelayStreams {
+  #createRelayStreams(): RelayStreams {
     const { federationId, relay, log } = this.#options
     return new RelayStreams({
       federationId,
-      connectionTo: (node) => this.#openTo(this.#table.get(node))[0],
+      connectionTo: (node) => this.#openConnectionsOf(this.#table.get(node))[0],
       peerOf: ({ remotePeer }) => this.#table.named(remotePeer.toString()),
       take: relay && ((from, message) => relay.take(from, message)),
       silenceMs: relay?.silenceMs,
@@ -161,9 +161,9 @@ export class RunningOverlay implements OpenOverlay {
     })
     await this.#streams.listen(libp2p)
     await this.#relays.listen(libp2p)
-    await this.#rings.listen(libp2p)
+    await this.#pushStreams.listen(libp2p)
     await libp2p.start()
-    listen(gossip, federationId, (topic, from, frame) => {
+    subscribeToTopics(gossip, federationId, (topic, from, frame) => {
       const peer = this.#table.named(from.toString())
       if (peer === undefined || this.#isClosed) return 'undecided'
       const verdict = this.#inboundFrames.take(topic, peer, frame)
@@ -171,9 +171,9 @@ export class RunningOverlay implements OpenOverlay {
       // delivering them first.
       return verdict === 'ignore' && !this.isExpected(peer.node) ? 'undecided' : verdict
     })
-    this.#follow()
+    this.#updateSubscription()
     this.#dialer.update()
-    this.#housekeeping = setInterval(() => this.#keepHouse(), housekeepingMs)
+    this.#housekeeping = setInterval(() => this.#dropUnusablePeers(), housekeepingMs)
   }
 
   get multiaddrs(): readonly string[] {
@@ -191,16 +191,16 @@ export class RunningOverlay implements OpenOverlay {
       return
     }
     // Strip the stored time of a certificate: it holds only for this sender, and other nodes forward gossip.
-    const timeless =
+    const withoutStoredTime =
       message.kind === 'certificate'
         ? { kind: message.kind, certificate: message.certificate }
         : message
-    for (const { encode } of this.#outboundMessages(timeless))
+    for (const { encode } of this.#outboundMessages(withoutStoredTime))
       this.#publisher?.publish(topic, encode())
   }
 
   send(to: NodeId, message: PeerMessage): void {
-    if (message.kind === 'voucher' && !this.#takesPartIn('vouchers', to)) return
+    if (message.kind === 'voucher' && !this.#isSubscribed('vouchers', to)) return
     if (message.kind === 'want-cover') {
       this.#table.get(to)?.joiner.ask(message.epoch, message.member)
     }
@@ -211,7 +211,7 @@ export class RunningOverlay implements OpenOverlay {
    * Whether a peer subscribes to a topic. Nodes of older versions refuse a whole frame if it has a message that they do
    * not know.
    */
-  #takesPartIn(topic: Topic, node: NodeId): boolean {
+  #isSubscribed(topic: Topic, node: NodeId): boolean {
     const name = topicName(this.#options.federationId, topic)
     const subscribers = this.#libp2p?.services.gossip.getSubscribers(name) ?? []
     const peerId = this.#table.get(node)?.peerId
@@ -222,8 +222,8 @@ export class RunningOverlay implements OpenOverlay {
     return this.#relays.relay(to, message)
   }
 
-  ring(to: NodeId, number: Uint8Array): Promise<boolean> {
-    return this.#rings.ring(to, number)
+  ring(to: NodeId, pushToken: Uint8Array): Promise<boolean> {
+    return this.#pushStreams.ring(to, pushToken)
   }
 
   #outboundMessages(message: PeerMessage): readonly OutboundMessage[] {
@@ -245,11 +245,11 @@ export class RunningOverlay implements OpenOverlay {
   }
 
   isExpected(node: NodeId): boolean {
-    return this.#options.isMember(node) || this.#dialer.keeps(node)
+    return this.#options.isMember(node) || this.#dialer.isTarget(node)
   }
 
   isRefused(node: NodeId): boolean {
-    return this.#blocked.has(node) || this.#conduct.isCutOff(node)
+    return this.#blocked.has(node) || this.#scores.isBanned(node)
   }
 
   connections(): readonly Connection[] {
@@ -264,13 +264,13 @@ export class RunningOverlay implements OpenOverlay {
 
   knownChanged(): void {
     this.#dialer.update()
-    this.#follow()
+    this.#updateSubscription()
   }
 
-  #follow(): void {
+  #updateSubscription(): void {
     const { federationId, isMember } = this.#options
     const gossip = this.#libp2p?.services.gossip
-    if (gossip !== undefined) follow(gossip, federationId, isMember(this.#self))
+    if (gossip !== undefined) updateCertificateSubscription(gossip, federationId, isMember(this.#self))
   }
 
   setBlocked(nodes: readonly NodeId[]): void {
@@ -279,21 +279,21 @@ export class RunningOverlay implements OpenOverlay {
     this.#blocked = new Set(nodes)
     for (const node of nodes) {
       const peer = this.#table.get(node)
-      if (peer !== undefined) this.#drop(peer, 'Blocked')
+      if (peer !== undefined) this.#disconnect(peer, 'Blocked')
     }
     for (const node of before)
       if (!this.#blocked.has(node)) this.#dialer.lost(node, { wasOfUse: true })
   }
 
-  #openTo(peer: Peer | undefined): readonly Connection[] {
+  #openConnectionsOf(peer: Peer | undefined): readonly Connection[] {
     return peer?.connections.filter(({ status }) => status === 'open') ?? []
   }
 
-  async #dial(node: NodeId, texts: readonly string[]): Promise<void> {
+  async #dial(node: NodeId, multiaddrs: readonly string[]): Promise<void> {
     const suffix = `/p2p/${peerIdOf(node)}`
-    const own = texts.filter((text) => !text.includes('/p2p/') || text.endsWith(suffix))
-    if (own.length < texts.length) {
-      this.#options.log.warn({ node, multiaddrs: texts }, 'ignored addresses of another node')
+    const own = multiaddrs.filter((text) => !text.includes('/p2p/') || text.endsWith(suffix))
+    if (own.length < multiaddrs.length) {
+      this.#options.log.warn({ node, multiaddrs }, 'ignored addresses of another node')
     }
     if (own.length === 0) throw new Error('No address of its own')
     const addresses = own.map((text) => multiaddr(text.endsWith(suffix) ? text : text + suffix))
@@ -320,7 +320,7 @@ export class RunningOverlay implements OpenOverlay {
     )
     if (stale.length === 0) return
     // The peer has restarted or lost its connection to us, so messages sent to it may not have arrived.
-    this.#lose(peer)
+    this.#resetPeer(peer)
     for (const old of stale) old.abort(new Error('A newer connection has come'))
   }
 
@@ -328,20 +328,20 @@ export class RunningOverlay implements OpenOverlay {
     const peer = this.#table.closed(connection)
     if (peer === undefined) return
     const { usableSinceMs } = peer
-    this.#lose(peer)
+    this.#resetPeer(peer)
     if (this.#isClosed) return
-    const wasOfUse = usableSinceMs !== undefined && Date.now() - usableSinceMs >= ofUseAfterMs
+    const wasOfUse = usableSinceMs !== undefined && Date.now() - usableSinceMs >= stableAfterMs
     this.#dialer.lost(peer.node, { wasOfUse })
   }
 
-  #lose(peer: Peer): void {
+  #resetPeer(peer: Peer): void {
     if (peer.usableSinceMs !== undefined) {
       this.#options.log.info({ node: peer.node }, 'disconnected')
     }
     peer.usableSinceMs = undefined
     this.#streams.forget(peer.node)
     this.#relays.forget(peer.node)
-    this.#rings.forget(peer.node)
+    this.#pushStreams.forget(peer.node)
   }
 
   #onIdentified({ peerId, protocols }: IdentifyResult): void {
@@ -349,8 +349,8 @@ export class RunningOverlay implements OpenOverlay {
     const { federationId, log } = this.#options
     if (peer === undefined || protocols.includes(syncProtocol(federationId))) return
     log.info({ node: peer.node }, 'not a node of this federation')
-    this.#conduct.cutOff(peer.node, foreignCutOffMs)
-    this.#drop(peer, 'Not of this federation')
+    this.#scores.cutOff(peer.node, foreignBanMs)
+    this.#disconnect(peer, 'Not of this federation')
   }
 
   /**
@@ -359,7 +359,7 @@ export class RunningOverlay implements OpenOverlay {
    */
   #awaitUsable(peer: Peer, polls: number): void {
     peer.isAwaited = false
-    const isGone = this.#isClosed || this.#openTo(peer).length === 0 || this.isRefused(peer.node)
+    const isGone = this.#isClosed || this.#openConnectionsOf(peer).length === 0 || this.isRefused(peer.node)
     if (isGone || peer.usableSinceMs !== undefined) return
     if (this.#isUsable(peer)) {
       peer.usableSinceMs = Date.now()
@@ -376,7 +376,7 @@ export class RunningOverlay implements OpenOverlay {
     const subscribers = this.#libp2p?.services.gossip.getSubscribers(name) ?? []
     return (
       subscribers.some((one) => one.equals(peer.peerId)) &&
-      this.#openTo(peer).some((connection) => gossipStreamOf(connection) !== undefined)
+      this.#openConnectionsOf(peer).some((connection) => gossipStreamOf(connection) !== undefined)
     )
   }
 
@@ -384,28 +384,28 @@ export class RunningOverlay implements OpenOverlay {
    * Closes connections that libp2p would leave open: those that are not usable, and those of non-members that do not
    * read.
    */
-  #keepHouse(): void {
+  #dropUnusablePeers(): void {
     for (const peer of [...this.#table.all]) {
-      const connections = this.#openTo(peer)
+      const connections = this.#openConnectionsOf(peer)
       const waiting = connections.map((one) => gossipStreamOf(one)?.writeBufferLength ?? 0)
       const age = Date.now() - Math.max(0, ...connections.map(({ timeline }) => timeline.open))
       if (peer.usableSinceMs === undefined) {
-        if (age > uselessAfterMs) this.#drop(peer, 'Of no use')
+        if (age > unusableTimeoutMs) this.#disconnect(peer, 'Of no use')
         else if (!peer.isAwaited) this.#awaitUsable(peer, readyPollsMax)
       } else if (!this.#isUsable(peer)) {
-        this.#drop(peer, 'Its gossip has ended')
+        this.#disconnect(peer, 'Its gossip has ended')
       } else if (
         Math.max(...waiting) > strangerWaitingBytesMax &&
         !this.#options.isMember(peer.node)
       ) {
-        this.#drop(peer, 'It does not read')
+        this.#disconnect(peer, 'It does not read')
       }
     }
   }
 
-  #drop(peer: Peer, why: string): void {
-    this.#options.log.debug({ node: peer.node, why }, 'dropped')
-    for (const connection of peer.connections) connection.abort(new Error(why))
+  #disconnect(peer: Peer, reason: string): void {
+    this.#options.log.debug({ node: peer.node, why: reason }, 'dropped')
+    for (const connection of peer.connections) connection.abort(new Error(reason))
   }
 
   // ---------------------------------------------------------------- statistics and shutdown
@@ -422,7 +422,7 @@ export class RunningOverlay implements OpenOverlay {
     }
   }
 
-  #statsOf({ node, peerId, received: heard, usableSinceMs }: Peer): PeerStats {
+  #statsOf({ node, peerId, received, usableSinceMs }: Peer): PeerStats {
     const { sent, dropped, bytesWaiting } = this.#streams.counts(node)
     // `getScore` exists on gossipsub's class, but not in its public interface.
     const gossip = this.#libp2p?.services.gossip as
@@ -432,10 +432,10 @@ export class RunningOverlay implements OpenOverlay {
       nodeKey: node,
       isMember: this.#options.isMember(node),
       connectedSinceMs: usableSinceMs,
-      framesReceived: heard.frames,
-      messagesReceived: heard.messages,
-      bytesReceived: heard.bytes,
-      faults: this.#conduct.faults(node),
+      framesReceived: received.frames,
+      messagesReceived: received.messages,
+      bytesReceived: received.bytes,
+      faults: this.#scores.faults(node),
       score: gossip?.getScore?.(peerId.toString()) ?? 0,
       messagesSent: sent,
       messagesDropped: dropped,

@@ -6,14 +6,14 @@
  * shortest ones, and the machine must stay available for members.
  */
 
-export interface Rate {
+export interface ByteRate {
   readonly bytesPerSecond: number
-  readonly bytesAtOnce: number
+  readonly burstBytes: number
 }
 
 /** The rate for one stranger. A mirror receives much but sends little: requests, ranges and forwarded gossip. */
-export const strangerRate: Rate = { bytesPerSecond: 131_072, bytesAtOnce: 4_194_304 }
-export const allStrangersRate: Rate = { bytesPerSecond: 524_288, bytesAtOnce: 8_388_608 }
+export const strangerRate: ByteRate = { bytesPerSecond: 131_072, burstBytes: 4_194_304 }
+export const allStrangersRate: ByteRate = { bytesPerSecond: 524_288, burstBytes: 8_388_608 }
 
 /**
  * The surcharge for each message on a stream, in addition to its size. A request of 40 bytes is answered with
@@ -21,7 +21,7 @@ export const allStrangersRate: Rate = { bytesPerSecond: 524_288, bytesAtOnce: 8_
  */
 export const messageCostBytes = 512
 
-export interface StrangerLimits {
+export interface TokenBucket {
   /**
    * Charges bytes to the bucket even if it is empty, up to a debt of one full bucket.
    * @returns Whether the bucket had enough left.
@@ -31,19 +31,19 @@ export interface StrangerLimits {
   readonly waitMs: number
 }
 
-export function createStrangerLimits(now: () => number, rate: Rate): StrangerLimits {
-  const { bytesPerSecond, bytesAtOnce } = rate
-  let left = bytesAtOnce
+export function createTokenBucket(now: () => number, rate: ByteRate): TokenBucket {
+  const { bytesPerSecond, burstBytes } = rate
+  let left = burstBytes
   let filledAtMs = now()
   function fill(): void {
     const elapsedMs = now() - filledAtMs
     filledAtMs += elapsedMs
-    left = Math.min(bytesAtOnce, left + (elapsedMs / 1_000) * bytesPerSecond)
+    left = Math.min(burstBytes, left + (elapsedMs / 1_000) * bytesPerSecond)
   }
   return {
     take(bytes) {
       fill()
-      left = Math.max(-bytesAtOnce, left - bytes)
+      left = Math.max(-burstBytes, left - bytes)
       return left >= 0
     },
     get waitMs() {

@@ -8,10 +8,10 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { frameBytesTarget, frameMessagesMax, streamFrameBytesMax } from '../../proto/limits.js'
 import type { NodeId } from '../ports.js'
 import { encodePeerFrame } from '../wire/peer-frame.js'
-import { framed } from './framing.js'
+import { withLengthPrefix } from './framing.js'
 import type { OutboundMessage } from './outbound-messages.js'
 import type { Peer } from './peer-table.js'
-import { abort, openStream, pause, readFrames, takeStreams } from './protocol-streams.js'
+import { abortStream, openStream, pauseStream, readFrames, acceptStreams } from './protocol-streams.js'
 
 /** The maximum number of bytes, and of messages, queued for one peer. */
 const waitingBytesMax = 16_777_216
@@ -37,7 +37,7 @@ interface Outgoing {
   dropped: number
 }
 
-export interface StreamParts {
+export interface StreamDeps {
   readonly federationId: Uint8Array
   readonly connectionTo: (node: NodeId) => Connection | undefined
   readonly peerOf: (connection: Connection) => Peer | undefined
@@ -51,20 +51,20 @@ export interface StreamParts {
   readonly unreachable: (node: NodeId, error: unknown) => void
 }
 
-export class Streams {
-  readonly #parts: StreamParts
+export class SyncStreams {
+  readonly #deps: StreamDeps
   readonly #outgoing = new Map<NodeId, Outgoing>()
   readonly #protocol: string
 
-  constructor(parts: StreamParts) {
-    this.#parts = parts
-    this.#protocol = syncProtocol(parts.federationId)
+  constructor(deps: StreamDeps) {
+    this.#deps = deps
+    this.#protocol = syncProtocol(deps.federationId)
   }
 
   /** Accepts the sync streams that other nodes open. */
   async listen(libp2p: Pick<Libp2p, 'handle'>): Promise<void> {
-    const { peerOf } = this.#parts
-    await takeStreams(libp2p, this.#protocol, peerOf, (stream, from) => this.#read(stream, from))
+    const { peerOf } = this.#deps
+    await acceptStreams(libp2p, this.#protocol, peerOf, (stream, from) => this.#read(stream, from))
   }
 
   counts(node: NodeId): StreamCounts {
@@ -77,7 +77,7 @@ export class Streams {
     this.#outgoing.set(to, out)
     const isFull =
       out.bytes + outbound.bytes > waitingBytesMax || out.waiting.length >= waitingMessagesMax
-    if (isFull || this.#parts.connectionTo(to) === undefined) {
+    if (isFull || this.#deps.connectionTo(to) === undefined) {
       out.dropped += 1
       return
     }
@@ -96,7 +96,7 @@ export class Streams {
   forget(node: NodeId): void {
     const out = this.#outgoing.get(node)
     this.#outgoing.delete(node)
-    if (out !== undefined) lose(out)
+    if (out !== undefined) dropQueued(out)
   }
 
   #flush(to: NodeId, out: Outgoing): void {
@@ -108,23 +108,23 @@ export class Streams {
       while (out.waiting.length > 0 && !out.stream.writableNeedsDrain) {
         const messages = takeFrame(out)
         out.sent += messages.length
-        out.stream.send(framed(this.#frame(messages)))
+        out.stream.send(withLengthPrefix(this.#frame(messages)))
       }
     } catch (error) {
       // The stream is closing concurrently. Its `close` event has fired already, or will follow.
-      abort(out.stream, error)
+      abortStream(out.stream, error)
       out.stream = undefined
-      lose(out)
+      dropQueued(out)
     }
   }
 
   #frame(messages: readonly Uint8Array[]): Uint8Array {
-    return encodePeerFrame({ federationId: this.#parts.federationId, number: 0, messages })
+    return encodePeerFrame({ federationId: this.#deps.federationId, number: 0, messages })
   }
 
   async #open(to: NodeId, out: Outgoing): Promise<void> {
-    const connection = this.#parts.connectionTo(to)
-    if (connection === undefined) return lose(out)
+    const connection = this.#deps.connectionTo(to)
+    if (connection === undefined) return dropQueued(out)
     out.isOpening = true
     try {
       const stream = await openStream(connection, this.#protocol)
@@ -133,11 +133,11 @@ export class Streams {
       stream.addEventListener('close', () => {
         if (out.stream !== stream) return
         out.stream = undefined
-        lose(out)
+        dropQueued(out)
       })
     } catch (error) {
-      lose(out)
-      this.#parts.unreachable(to, error)
+      dropQueued(out)
+      this.#deps.unreachable(to, error)
     } finally {
       out.isOpening = false
     }
@@ -145,16 +145,16 @@ export class Streams {
   }
 
   #read(stream: Stream, from: Peer): void {
-    const take = (frame: Uint8Array): boolean => {
-      const pauseMs = this.#parts.take(from, frame)
+    const handleFrame = (frame: Uint8Array): boolean => {
+      const pauseMs = this.#deps.take(from, frame)
       if (pauseMs === undefined) {
         stream.abort(new Error('Cut off'))
         return false
       }
-      if (pauseMs > 0) pause(stream, pauseMs)
+      if (pauseMs > 0) pauseStream(stream, pauseMs)
       return true
     }
-    readFrames(stream, streamFrameBytesMax, take, (error) => this.#parts.broken(from, error))
+    readFrames(stream, streamFrameBytesMax, handleFrame, (error) => this.#deps.broken(from, error))
     stream.addEventListener('remoteCloseWrite', () => {
       stream.close().catch(() => undefined)
     })
@@ -173,7 +173,7 @@ function newOutgoing(): Outgoing {
   }
 }
 
-function lose(out: Outgoing): void {
+function dropQueued(out: Outgoing): void {
   out.dropped += out.waiting.length
   out.waiting = []
   out.bytes = 0

@@ -1,44 +1,44 @@
 /** The mutable state of a slot during one step of the rules, and the output of that step. */
-import { isHopeless, isNamed } from './opening.js'
+import { hasNoViableClaim, isReferenced } from './opening.js'
 import type {
-  Cast,
-  Context,
-  Decided,
+  UnsignedVote,
+  StepContext,
+  SlotDecision,
   Hex,
   KnownProposal,
   KnownVote,
   Polka,
-  Propose,
+  UnsignedProposal,
   Slot,
   Step,
-  Timer,
+  RoundTimer,
   ValidClaim,
-  Want,
+  ClaimRequest,
 } from './slot.js'
 import { keptVotes } from './tally.js'
 
 /** An equivocation: two statements by one member that no honest member would both make. */
-export type Conflict =
+export type Equivocation =
   | { readonly kind: 'votes'; readonly first: KnownVote; readonly second: KnownVote }
   | { readonly kind: 'proposals'; readonly first: KnownProposal; readonly second: KnownProposal }
 
 export interface StepOutput {
   readonly slot: Slot
-  readonly casts: readonly Cast[]
-  readonly proposes: readonly Propose[]
-  readonly timers: readonly Timer[]
+  readonly casts: readonly UnsignedVote[]
+  readonly proposes: readonly UnsignedProposal[]
+  readonly timers: readonly RoundTimer[]
   /** The claims that a vote or proposal references, but that this member does not have and must request. */
-  readonly wants: readonly Want[]
-  readonly conflicts: readonly Conflict[]
-  readonly decided: Decided | undefined
+  readonly wants: readonly ClaimRequest[]
+  readonly conflicts: readonly Equivocation[]
+  readonly decided: SlotDecision | undefined
   /** Whether the step's changes must be on disk before anything is sent. */
   readonly durable: boolean
 }
 
 /** A working copy of a slot that lives for one step. inputs.ts and rounds.ts modify it. */
-export class Draft {
+export class MutableSlot {
   readonly before: Slot
-  readonly context: Context
+  readonly context: StepContext
   round: number
   step: Step
   locked: Polka | undefined
@@ -53,15 +53,15 @@ export class Draft {
   proposals: readonly KnownProposal[]
   proposalsDropped = false
   timers: { prevote: boolean; precommit: boolean }
-  readonly casts: Cast[] = []
-  readonly proposes: Propose[] = []
-  readonly started: Timer[] = []
-  readonly wants: Want[] = []
-  readonly conflicts: Conflict[] = []
-  decided: Decided | undefined
+  readonly casts: UnsignedVote[] = []
+  readonly proposes: UnsignedProposal[] = []
+  readonly started: RoundTimer[] = []
+  readonly wants: ClaimRequest[] = []
+  readonly conflicts: Equivocation[] = []
+  decided: SlotDecision | undefined
   durable = false
 
-  constructor(slot: Slot, context: Context) {
+  constructor(slot: Slot, context: StepContext) {
     this.before = slot
     this.context = context
     this.round = slot.round
@@ -89,10 +89,10 @@ export class Draft {
   }
 
   /** Starts the timeout of a step in the current round. */
-  start(waiting: Step): void {
+  start(step: Step): void {
     const { firstMs, growthMs } = this.context.timeouts
     const afterMs = firstMs + growthMs * this.round
-    this.started.push({ ...this.now, step: waiting, afterMs })
+    this.started.push({ ...this.now, step, afterMs })
   }
 
   output(): StepOutput {
@@ -114,7 +114,7 @@ export class Draft {
     }
     const mayForget = this.#hasMoved || votes !== this.votes || this.proposalsDropped
     return {
-      slot: mayForget ? { ...next, claims: this.#namedClaims(next) } : next,
+      slot: mayForget ? { ...next, claims: this.#pruneClaims(next) } : next,
       casts: this.casts,
       proposes: this.proposes,
       timers: this.started,
@@ -133,19 +133,19 @@ export class Draft {
    * Drops the claims that nothing references any more. The first claim, for which this member voted, is always kept. If
    * none of the remaining claims can win, one that can is kept too.
    */
-  #namedClaims(slot: Slot): ReadonlyMap<Hex, ValidClaim> {
+  #pruneClaims(slot: Slot): ReadonlyMap<Hex, ValidClaim> {
     const { isTimely } = this.context
     // Keep the claims just proposed: the signed proposal that references them comes back only in a later step.
     const proposed = new Set(this.proposes.map(({ value }) => value))
     const kept = [...slot.claims].filter(
-      ([value], i) => i === 0 || proposed.has(value) || isNamed(slot, value),
+      ([value], i) => i === 0 || proposed.has(value) || isReferenced(slot, value),
     )
     if (kept.length === slot.claims.size) return slot.claims
     const claims = new Map(kept)
-    const hope =
-      isHopeless({ ...slot, claims }, isTimely) &&
+    const viable =
+      hasNoViableClaim({ ...slot, claims }, isTimely) &&
       [...slot.claims].find(([, claim]) => isTimely(claim))
-    return hope ? claims.set(...hope) : claims
+    return viable ? claims.set(...viable) : claims
   }
 }
 
@@ -155,8 +155,8 @@ export class Draft {
  */
 export function keptProposals(proposals: readonly KnownProposal[], round: number): KnownProposal[] {
   const newest = new Map<number, number>()
-  for (const { proposal, round: its } of proposals) {
-    newest.set(proposal.member, Math.max(its, newest.get(proposal.member) ?? 0))
+  for (const { proposal, round: proposalRound } of proposals) {
+    newest.set(proposal.member, Math.max(proposalRound, newest.get(proposal.member) ?? 0))
   }
   return proposals.filter(
     (one) =>

@@ -1,12 +1,12 @@
 /** The inputs to a slot, and how each is recorded. rounds.ts derives their consequences. */
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { type Draft, keptProposals } from './draft.js'
-import { adopt, cast, enter } from './rounds.js'
+import { type MutableSlot, keptProposals } from './draft.js'
+import { adoptPolka, castVote, enterRound } from './rounds.js'
 import {
   type KnownProposal,
   type KnownVote,
   type Polka,
-  type Timer,
+  type RoundTimer,
   type ValidClaim,
   valueOfClaim,
 } from './slot.js'
@@ -22,38 +22,38 @@ export type SlotInput =
    * A verified proposal by the proposer of its round. Its valid round is proved by a polka that was an earlier input.
    */
   | { readonly kind: 'proposal'; readonly proposal: KnownProposal }
-  | { readonly kind: 'timeout'; readonly timer: Timer }
+  | { readonly kind: 'timeout'; readonly timer: RoundTimer }
   /** A change outside the slot: this member has begun to vote, or was restarted. */
   | { readonly kind: 'wake' }
 
 /** Records one input in the slot's state. */
-export function take(draft: Draft, input: SlotInput): void {
+export function applyInput(state: MutableSlot, input: SlotInput): void {
   switch (input.kind) {
     case 'claim':
-      addClaim(draft, input.claim)
+      addClaim(state, input.claim)
       break
     case 'votes':
-      for (const vote of input.votes) addVote(draft, vote)
+      for (const vote of input.votes) addVote(state, vote)
       break
     case 'polka':
-      addPolka(draft, input.polka)
+      addPolka(state, input.polka)
       break
     case 'proposal':
-      addProposal(draft, input.proposal)
+      addProposal(state, input.proposal)
       break
     case 'timeout':
-      onTimeout(draft, input.timer)
+      onTimeout(state, input.timer)
       break
     case 'wake':
-      startTimerAgain(draft)
+      restartProposeTimer(state)
       break
   }
 }
 
-function addClaim(draft: Draft, claim: ValidClaim): void {
-  draft.claims ??= new Map(draft.before.claims)
-  draft.claims.set(valueOfClaim(claim), claim)
-  draft.durable = true
+function addClaim(state: MutableSlot, claim: ValidClaim): void {
+  state.claims ??= new Map(state.before.claims)
+  state.claims.set(valueOfClaim(claim), claim)
+  state.durable = true
 }
 
 /**
@@ -61,66 +61,66 @@ function addClaim(draft: Draft, claim: ValidClaim): void {
  * against the member. If only the first counted, the order of arrival would decide whether a quorum exists, and one
  * member could show q prevotes that another refuses. A third vote adds nothing, and is ignored.
  */
-function addVote(draft: Draft, vote: KnownVote): void {
+function addVote(state: MutableSlot, vote: KnownVote): void {
   let earlier: KnownVote | undefined
   let same = 0
-  for (const one of draft.votes) {
+  for (const one of state.votes) {
     if (one.member !== vote.member || one.round !== vote.round || one.phase !== vote.phase) continue
     if (one.value === vote.value) return
     earlier = one
     same += 1
   }
   if (same > 1) return
-  if (earlier !== undefined) draft.conflicts.push({ kind: 'votes', first: earlier, second: vote })
+  if (earlier !== undefined) state.conflicts.push({ kind: 'votes', first: earlier, second: vote })
   // Copy on first write, so that the input slot's array is not modified.
-  if (!draft.votesChanged) draft.votes = [...draft.votes]
-  draft.votesChanged = true
-  ;(draft.votes as KnownVote[]).push(vote)
+  if (!state.votesChanged) state.votes = [...state.votes]
+  state.votesChanged = true
+  ;(state.votes as KnownVote[]).push(vote)
   // Store our own vote, so that its proof is available after a restart. Votes of old rounds are not kept.
-  const isOwn = vote.member === draft.context.epoch.self
-  if (isOwn && vote.round >= draft.round - 1) draft.durable = true
-  draft.want(vote.value, vote.member)
+  const isOwn = vote.member === state.context.epoch.self
+  if (isOwn && vote.round >= state.round - 1) state.durable = true
+  state.want(vote.value, vote.member)
 }
 
-function addPolka(draft: Draft, polka: Polka): void {
-  if (polka.epoch === draft.before.epoch) {
+function addPolka(state: MutableSlot, polka: Polka): void {
+  if (polka.epoch === state.before.epoch) {
     for (const proof of polka.prevotes) {
       const { round, value } = polka
-      addVote(draft, { member: proof.member, round, phase: 'prevote', value, proof })
+      addVote(state, { member: proof.member, round, phase: 'prevote', value, proof })
     }
   }
   const [first] = polka.prevotes
-  if (first !== undefined) draft.want(polka.value, first.member)
-  adopt(draft, polka)
+  if (first !== undefined) state.want(polka.value, first.member)
+  adoptPolka(state, polka)
 }
 
-function addProposal(draft: Draft, one: KnownProposal): void {
-  const earlier = draft.proposals.find(({ round }) => round === one.round)
+function addProposal(state: MutableSlot, one: KnownProposal): void {
+  const earlier = state.proposals.find(({ round }) => round === one.round)
   if (earlier !== undefined) {
     const contradicts = !equalBytes(earlier.proposal.bytes, one.proposal.bytes)
-    if (contradicts) draft.conflicts.push({ kind: 'proposals', first: earlier, second: one })
+    if (contradicts) state.conflicts.push({ kind: 'proposals', first: earlier, second: one })
     return
   }
-  if (one.round < draft.round) return
-  const all = [...draft.proposals, one]
-  draft.proposals = keptProposals(all, draft.round)
-  draft.proposalsDropped ||= draft.proposals.length < all.length
-  if (one.proposal.member === draft.context.epoch.self) draft.durable = true
-  draft.want(one.value, one.proposal.member)
+  if (one.round < state.round) return
+  const all = [...state.proposals, one]
+  state.proposals = keptProposals(all, state.round)
+  state.proposalsDropped ||= state.proposals.length < all.length
+  if (one.proposal.member === state.context.epoch.self) state.durable = true
+  state.want(one.value, one.proposal.member)
 }
 
-function onTimeout(draft: Draft, { epoch, round, step: waiting }: Timer): void {
-  const { votes } = draft.context.epoch
-  if (!votes || epoch !== draft.before.epoch || round !== draft.round) return
-  if (waiting === 'propose' && draft.step === 'propose') cast(draft, 'prevote', undefined)
-  if (waiting === 'prevote' && draft.step === 'prevote') cast(draft, 'precommit', undefined)
-  if (waiting === 'precommit') enter(draft, round + 1)
+function onTimeout(state: MutableSlot, { epoch, round, step: timedOutStep }: RoundTimer): void {
+  const { votes } = state.context.epoch
+  if (!votes || epoch !== state.before.epoch || round !== state.round) return
+  if (timedOutStep === 'propose' && state.step === 'propose') castVote(state, 'prevote', undefined)
+  if (timedOutStep === 'prevote' && state.step === 'prevote') castVote(state, 'precommit', undefined)
+  if (timedOutStep === 'precommit') enterRound(state, round + 1)
 }
 
 /**
  * Restarts the propose timeout, since timers do not survive a restart. The prevote and precommit timers follow from the
  * votes.
  */
-function startTimerAgain(draft: Draft): void {
-  if (draft.round > 0 && draft.step === 'propose') draft.start('propose')
+function restartProposeTimer(state: MutableSlot): void {
+  if (state.round > 0 && state.step === 'propose') state.start('propose')
 }

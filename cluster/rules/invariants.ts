@@ -8,16 +8,16 @@
 import { assert } from '../../proto/basics/assert.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { Phase } from '../../proto/decisions/votes.js'
-import type { Draft, StepOutput } from './draft.js'
-import type { Decided, Epoch, Hex, Slot, Step } from './slot.js'
+import type { MutableSlot, StepOutput } from './draft.js'
+import type { SlotDecision, EpochInfo, Hex, Slot, Step } from './slot.js'
 
-const order: Record<Step, number> = { propose: 0, prevote: 1, precommit: 2 }
+const stepOrder: Record<Step, number> = { propose: 0, prevote: 1, precommit: 2 }
 
 /**
  * The maximum number of votes kept per member: two phases of three rounds and the prevotes of round 0, each for two
  * values (rule 8).
  */
-const votesOfMemberMax = 14
+const votesPerMemberMax = 14
 
 /** Asserts the invariants of a slot that is written to disk, reported in an epoch close, or stepped again. */
 export function assertSlot({ locked, valid, claims }: Slot): void {
@@ -31,11 +31,11 @@ export function assertSlot({ locked, valid, claims }: Slot): void {
   assert(above > 0 || valid.value === locked.value, 'no round has two locks')
 }
 
-export function assertStep(before: Slot, output: StepOutput, epoch: Epoch): void {
+export function assertStep(before: Slot, output: StepOutput, epoch: EpochInfo): void {
   const { slot, casts, proposes, decided } = output
   assertSlot(slot)
-  assertRise(before, slot)
-  assert(slot.votes.length <= votesOfMemberMax * epoch.members, 'votes of a slot are bounded')
+  assertMonotonic(before, slot)
+  assert(slot.votes.length <= votesPerMemberMax * epoch.members, 'votes of a slot are bounded')
   assert(slot.proposals.length <= epoch.members + 1, 'proposals of a slot are bounded')
   if (casts.length > 0 || proposes.length > 0) {
     assert(epoch.votes, 'a member that does not vote says nothing')
@@ -45,10 +45,10 @@ export function assertStep(before: Slot, output: StepOutput, epoch: Epoch): void
 }
 
 /** Asserts that the round, step and lock only move forward. A member that went back would vote twice in one step. */
-function assertRise(before: Slot, after: Slot): void {
+function assertMonotonic(before: Slot, after: Slot): void {
   const rounds = after.round - before.round
   assert(
-    rounds > 0 || (rounds === 0 && order[after.step] >= order[before.step]),
+    rounds > 0 || (rounds === 0 && stepOrder[after.step] >= stepOrder[before.step]),
     'a member never goes back to an earlier step',
   )
   if (after.locked === before.locked || before.locked === undefined) return
@@ -58,7 +58,7 @@ function assertRise(before: Slot, after: Slot): void {
   )
 }
 
-function assertDecision({ precommits }: Decided, quorum: number): void {
+function assertDecision({ precommits }: SlotDecision, quorum: number): void {
   assert(precommits.length === quorum, 'q precommits decide')
   let last = -1
   for (const { member } of precommits) {
@@ -68,16 +68,16 @@ function assertDecision({ precommits }: Decided, quorum: number): void {
 }
 
 /** Asserts that a vote may be cast. Call it before `state` advances to the step of that vote. */
-export function assertCast(draft: Draft, phase: Phase, value: Hex | undefined): void {
-  const { locked, step } = draft
+export function assertCast(state: MutableSlot, phase: Phase, value: Hex | undefined): void {
+  const { locked, step } = state
   const isFirst = step === (phase === 'prevote' ? 'propose' : 'prevote')
   assert(isFirst, 'a member casts each vote of a round once, and the prevote first')
   if (value === undefined) return
   if (phase === 'precommit') {
-    const isLocked = locked?.value === value && compareRounds(locked, draft.now) === 0
+    const isLocked = locked?.value === value && compareRounds(locked, state.now) === 0
     assert(isLocked, 'a member precommits only what it has locked in this round')
   } else if (locked !== undefined && locked.value !== value) {
-    const proof = draft.proposals.find(({ round }) => round === draft.round)?.validRound
+    const proof = state.proposals.find(({ round }) => round === state.round)?.validRound
     const isFreed = proof !== undefined && compareRounds(proof, locked) >= 0
     assert(isFreed, 'no prevote is cast against a lock without a later quorum')
   }

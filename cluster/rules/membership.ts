@@ -1,7 +1,7 @@
 /** The rules for closing an epoch and settling in the next. See docs/protocol/epochs.md. */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedSlot, ClosingCover, Lock } from '../../proto/decisions/closing.js'
+import type { CertifiedSlot, CloseContentPart, Lock } from '../../proto/decisions/closing.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import { isSortedBySlot } from '../../proto/decisions/sorted-tree.js'
@@ -10,7 +10,7 @@ import { verified } from '../../proto/signatures/signatures.js'
 import { assertSlot } from './invariants.js'
 import { openSlot, restartSlot } from './opening.js'
 import {
-  type Epoch,
+  type EpochInfo,
   type Hex,
   type Polka,
   type Slot,
@@ -22,7 +22,7 @@ import {
  * Summarises a manifest for the consensus rules.
  * @param self This node's index among the members, or undefined for a mirror.
  */
-export function epochOf(manifest: Manifest, self: number | undefined, votes: boolean): Epoch {
+export function epochOf(manifest: Manifest, self: number | undefined, votes: boolean): EpochInfo {
   const members = manifest.members.length
   return {
     number: manifest.epoch,
@@ -39,10 +39,10 @@ export function epochOf(manifest: Manifest, self: number | undefined, votes: boo
  * certificate. No lock on the next manifest remains, because it is decided before any member closes.
  * @param certified The certified slots in ascending order.
  */
-export function closingCover(
+export function closeContentOf(
   certified: readonly CertifiedSlot[],
   undecided: Iterable<Slot>,
-): ClosingCover {
+): CloseContentPart {
   const locks = [...undecided].flatMap(lockOf)
   locks.sort((a, b) => compareBytes(a.registration.slot, b.registration.slot))
   const isSorted = isSortedBySlot(locks.map(({ registration }) => registration))
@@ -59,7 +59,7 @@ function lockOf({ locked, claims }: Slot): Lock[] {
   return [{ registration: claim.registration, epoch, round, prevotes }]
 }
 
-export interface HeldLock {
+export interface LockWithClaim {
   readonly polka: Polka
   readonly claim: ValidClaim
 }
@@ -68,21 +68,21 @@ export interface HeldLock {
  * Returns, for each slot, the lock of the highest round in these epoch closes. Their contents must be verified. The
  * claims count as valid, because their q prevotes show that an honest member found them valid.
  */
-export function highestLocks(covers: Iterable<Pick<ClosingCover, 'locks'>>): Map<Hex, HeldLock> {
-  const highest = new Map<Hex, HeldLock>()
+export function highestLocks(covers: Iterable<Pick<CloseContentPart, 'locks'>>): Map<Hex, LockWithClaim> {
+  const highest = new Map<Hex, LockWithClaim>()
   for (const { locks } of covers) {
     for (const lock of locks) {
       const key = bytesToHex(lock.registration.slot)
       const before = highest.get(key)
       if (before === undefined || compareRounds(lock, before.polka) > 0) {
-        highest.set(key, heldLock(lock))
+        highest.set(key, toLockWithClaim(lock))
       }
     }
   }
   return highest
 }
 
-function heldLock({ registration, epoch, round, prevotes }: Lock): HeldLock {
+function toLockWithClaim({ registration, epoch, round, prevotes }: Lock): LockWithClaim {
   const claim = verified({ kind: 'registration', registration } as const)
   return { polka: { value: valueOfClaim(claim), epoch, round, prevotes }, claim }
 }
@@ -92,9 +92,9 @@ function heldLock({ registration, epoch, round, prevotes }: Lock): HeldLock {
  * `locks` and the member's own. Slots with nothing left to decide are dropped.
  * @param isDecided Whether this node has a certificate for the slot, in which case no lock is needed.
  */
-export function settledSlots(
+export function settleSlots(
   slots: ReadonlyMap<Hex, Slot>,
-  locks: ReadonlyMap<Hex, HeldLock>,
+  locks: ReadonlyMap<Hex, LockWithClaim>,
   epoch: number,
   isDecided: (slot: Uint8Array) => boolean,
   isTimely: (claim: ValidClaim) => boolean,
@@ -102,7 +102,7 @@ export function settledSlots(
   const restarted: Slot[] = []
   const dropped: Slot[] = []
   for (const slot of slots.values()) {
-    const next = restartSlot(slot, higher(slot, locks.get(slot.key)), epoch, isTimely)
+    const next = restartSlot(slot, lockIfHigher(slot, locks.get(slot.key)), epoch, isTimely)
     if (next === undefined) dropped.push(slot)
     else restarted.push(next)
   }
@@ -117,7 +117,7 @@ export function settledSlots(
   return { restarted, dropped }
 }
 
-function higher({ locked }: Slot, shown: HeldLock | undefined): HeldLock | undefined {
+function lockIfHigher({ locked }: Slot, shown: LockWithClaim | undefined): LockWithClaim | undefined {
   if (locked === undefined || shown === undefined) return shown
   return compareRounds(shown.polka, locked) > 0 ? shown : undefined
 }

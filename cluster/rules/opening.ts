@@ -33,9 +33,9 @@ export function openSlot(claim: ValidClaim, epoch: number): Slot {
  * Whether an unknown claim is worth verifying: a vote, proposal, lock or valid value references it, or this member has
  * not voted yet and has space for it (docs/protocol/deciding.md, "Bounds").
  */
-export function takesClaim(slot: Slot, value: Hex): boolean {
+export function acceptsClaim(slot: Slot, value: Hex): boolean {
   if (slot.claims.has(value)) return false
-  if (isNamed(slot, value)) return true
+  if (isReferenced(slot, value)) return true
   return isUnvoted(slot) && slot.claims.size < unvotedClaimsMax
 }
 
@@ -47,7 +47,7 @@ function isUnvoted(slot: Slot): boolean {
  * Whether none of the slot's claims can be voted for any more. This happens if names are by invitation and a voucher
  * turns out to be invalid. The slot must then accept another claim, or the name could not be registered in this epoch.
  */
-export function isHopeless(
+export function hasNoViableClaim(
   { locked, valid, claims }: Pick<Slot, 'locked' | 'valid' | 'claims'>,
   isTimely: (claim: ValidClaim) => boolean,
 ): boolean {
@@ -55,7 +55,7 @@ export function isHopeless(
 }
 
 /** Whether the slot needs a claim because its lock, its valid value, a vote or a proposal references it. */
-export function isNamed(slot: Slot, value: Hex): boolean {
+export function isReferenced(slot: Slot, value: Hex): boolean {
   return (
     slot.locked?.value === value ||
     slot.valid?.value === value ||

@@ -42,35 +42,35 @@ export const emptySummary: RangeSummary = { count: 0, digest: merkleRoot([]) }
 // ---------------------------------------------------------------- a set in memory
 
 /** An immutable range set in memory. Derived sets share their common subtrees, including the digests. */
-export interface GrowingRangeSet extends RangeSet {
+export interface InMemoryRangeSet extends RangeSet {
   /**
    * Returns a new set that also contains `pair`.
    * @throws RangeError if the slot is already in the set, with any id.
    */
-  with(pair: CertifiedSlot): GrowingRangeSet
+  with(pair: CertifiedSlot): InMemoryRangeSet
 }
 
 /**
  * Builds an in-memory range set.
  * @throws RangeError if a slot occurs twice.
  */
-export function rangeSetOf(pairs: Iterable<CertifiedSlot>): GrowingRangeSet {
+export function rangeSetOf(pairs: Iterable<CertifiedSlot>): InMemoryRangeSet {
   let tree: Tree | undefined
   for (const pair of pairs) tree = withPair(tree, pair)
   return setOf(tree)
 }
 
-function setOf(tree: Tree | undefined): GrowingRangeSet {
+function setOf(tree: Tree | undefined): InMemoryRangeSet {
   return {
     count: tree?.count ?? 0,
     with: (pair) => setOf(withPair(tree, pair)),
     summary(prefix) {
-      const below = treeBelow(tree, prefix)
+      const below = subtreeOf(tree, prefix)
       return below === undefined ? emptySummary : { count: below.count, digest: digestOf(below) }
     },
     pairs(prefix) {
       const found: CertifiedSlot[] = []
-      collect(treeBelow(tree, prefix), found)
+      collect(subtreeOf(tree, prefix), found)
       return found
     },
   }
@@ -110,20 +110,20 @@ function withPair(tree: Tree | undefined, pair: CertifiedSlot): Tree {
     pair.slot,
   )
   if (bit === undefined) throw new RangeError('A slot is decided once')
-  return grafted(tree, leaf, bit)
+  return insertLeaf(tree, leaf, bit)
 }
 
 /**
  * Returns a copy of the tree with the leaf inserted.
  * @param bit The first bit in which the leaf's slot differs from the nearest slot in the tree.
  */
-function grafted(tree: Tree, leaf: Leaf, bit: number): Tree {
+function insertLeaf(tree: Tree, leaf: Leaf, bit: number): Tree {
   const isRight = bitOf(leaf.pair.slot, 'pair' in tree ? bit : Math.min(bit, tree.bit)) === 1
   if ('pair' in tree || tree.bit > bit) return fork(bit, isRight ? [tree, leaf] : [leaf, tree])
   const { left, right } = tree
   return fork(
     tree.bit,
-    isRight ? [left, grafted(right, leaf, bit)] : [grafted(left, leaf, bit), right],
+    isRight ? [left, insertLeaf(right, leaf, bit)] : [insertLeaf(left, leaf, bit), right],
   )
 }
 
@@ -133,22 +133,22 @@ function fork(bit: number, [left, right]: readonly [Tree, Tree]): Fork {
 
 /** Follows the given bits down the tree, and returns the slot at the leaf. Only the bits at forks are read. */
 function nearestSlot(tree: Tree, bitAt: (bit: number) => number): Uint8Array {
-  let here = tree
-  while (!('pair' in here)) here = bitAt(here.bit) === 1 ? here.right : here.left
-  return here.pair.slot
+  let node = tree
+  while (!('pair' in node)) node = bitAt(node.bit) === 1 ? node.right : node.left
+  return node.pair.slot
 }
 
-function treeBelow(tree: Tree | undefined, prefix: RangePrefix): Tree | undefined {
-  let here = tree
-  while (here !== undefined && !('pair' in here) && here.bit < 4 * prefix.length) {
-    here = prefixBit(prefix, here.bit) === 1 ? here.right : here.left
+function subtreeOf(tree: Tree | undefined, prefix: RangePrefix): Tree | undefined {
+  let node = tree
+  while (node !== undefined && !('pair' in node) && node.bit < 4 * prefix.length) {
+    node = prefixBit(prefix, node.bit) === 1 ? node.right : node.left
   }
-  if (here === undefined) return undefined
+  if (node === undefined) return undefined
   return isInRange(
-    nearestSlot(here, () => 0),
+    nearestSlot(node, () => 0),
     prefix,
   )
-    ? here
+    ? node
     : undefined
 }
 

@@ -74,12 +74,12 @@ export interface RangeFindings {
  * Builds a request with this set's summary of each range.
  * @param prefixes Up to `askedRangesMax` prefixes in ascending order.
  */
-export function askAbout(set: RangeSet, prefixes: readonly RangePrefix[]): RangeMessage {
+export function buildRangeRequest(set: RangeSet, prefixes: readonly RangePrefix[]): RangeMessage {
   return { ranges: prefixes.map((prefix) => summaryRange(set, prefix)) }
 }
 
 /** Answers a range request from this set. The answer always fits one message, whatever the peer claims to have. */
-export function answer(set: RangeSet, asked: Verified<RangeMessage>): RangeMessage {
+export function answerRangeRequest(set: RangeSet, asked: Verified<RangeMessage>): RangeMessage {
   const ranges = asked.ranges.flatMap((range) => answerRange(set, range))
   assert(ranges.length <= messageRangesMax, 'an answer always fits one message')
   return { ranges }
@@ -90,8 +90,8 @@ function answerRange(set: RangeSet, theirs: SlotRange): SlotRange[] {
   const { prefix } = theirs
   const mine = summaryRange(set, prefix)
   if (theirs.kind === 'summary' && isSame(mine, theirs)) return [mine]
-  const askerHas = theirs.kind === 'pairs' ? theirs.pairs.length : theirs.count
-  if (mine.count <= (askerHas === 0 ? rangePairsMax : listedPairsMax)) {
+  const requesterCount = theirs.kind === 'pairs' ? theirs.pairs.length : theirs.count
+  if (mine.count <= (requesterCount === 0 ? rangePairsMax : listedPairsMax)) {
     return [{ kind: 'pairs', prefix, pairs: set.pairs(prefix) }]
   }
   return childrenOf(prefix).map((child) => summaryRange(set, child))
@@ -102,7 +102,7 @@ function answerRange(set: RangeSet, theirs: SlotRange): SlotRange[] {
  * skipped.
  * @throws RefusedError `malformed` if the answer does not match the request.
  */
-export function compare(
+export function compareRangeAnswer(
   set: RangeSet,
   asked: RangeMessage,
   answer: Verified<RangeMessage>,
@@ -218,7 +218,7 @@ function childrenOf(prefix: RangePrefix): RangePrefix[] {
  * Validates a peer's range request, which may contain only summaries.
  * @throws RefusedError `malformed`
  */
-export function readAskedRanges(message: RangeMessage): Verified<RangeMessage> {
+export function readRangeRequest(message: RangeMessage): Verified<RangeMessage> {
   if (message.ranges.length > askedRangesMax)
     throw malformed(`${message.ranges.length} asked about.`)
   if (message.ranges.some(({ kind }) => kind !== 'summary'))
@@ -258,7 +258,7 @@ export function readRangeMessage(message: RangeMessage): Verified<RangeMessage> 
 }
 
 function expectSummary({ count, digest }: RangeSummary, prefix: RangePrefix): void {
-  if (!Number.isSafeInteger(count) || count < 0 || count > mostSlots(prefix)) {
+  if (!Number.isSafeInteger(count) || count < 0 || count > slotCapacityOf(prefix)) {
     throw malformed('a count that no range can have.')
   }
   if (digest.length !== hashBytes) throw malformed('a digest is not of 32 bytes.')
@@ -267,7 +267,7 @@ function expectSummary({ count, digest }: RangeSummary, prefix: RangePrefix): vo
   }
 }
 
-function mostSlots(prefix: RangePrefix): number {
+function slotCapacityOf(prefix: RangePrefix): number {
   return fanOut ** (prefixDigitsMax - prefix.length)
 }
 
@@ -285,6 +285,6 @@ function expectPairs(pairs: readonly CertifiedSlot[], prefix: RangePrefix): void
   }
 }
 
-function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', `Ranges: ${sentence}`)
+function malformed(reason: string): RefusedError {
+  return new RefusedError('malformed', `Ranges: ${reason}`)
 }

@@ -1,20 +1,20 @@
 /** Selects the messages of an undecided slot that are sent again because they may have been lost. */
 import type {
-  Context,
+  StepContext,
   Hex,
   KnownProposal,
   KnownVote,
   Polka,
   Slot,
   ValidClaim,
-  Want,
+  ClaimRequest,
 } from './slot.js'
 
 /**
  * Returns requests for the claims that votes and proposals reference but the slot lacks. The answers to earlier
  * requests may have been lost.
  */
-export function unknownClaims(slot: Slot): Want[] {
+export function missingClaimRequests(slot: Slot): ClaimRequest[] {
   const wants = new Map<Hex, number>()
   for (const { value, member } of slot.votes) {
     if (value !== undefined && !slot.claims.has(value)) wants.set(value, member)
@@ -25,7 +25,7 @@ export function unknownClaims(slot: Slot): Want[] {
   return [...wants].map(([value, member]) => ({ value, member }))
 }
 
-export interface RepeatedMessages {
+export interface Retransmission {
   readonly votes: readonly KnownVote[]
   /** The claims that the votes or the valid value reference. */
   readonly claims: readonly ValidClaim[]
@@ -39,7 +39,7 @@ export interface RepeatedMessages {
  * of other members. If each member resent only its own latest vote, a slot could hang: B misses A's prevote, A moves on
  * to its precommit, and the prevote is never sent again.
  */
-export function repeatedMessages(slot: Slot, { epoch, planted }: Context): RepeatedMessages {
+export function messagesToResend(slot: Slot, { epoch, planted }: StepContext): Retransmission {
   if (planted === 'resends-own-latest-only') {
     const own = slot.votes.filter((vote) => vote.member === epoch.self)
     const votes = own.slice(-1)
@@ -55,9 +55,9 @@ export function repeatedMessages(slot: Slot, { epoch, planted }: Context): Repea
 }
 
 function claimsOf(slot: Slot, votes: readonly KnownVote[]): ValidClaim[] {
-  const named = new Set(votes.map(({ value }) => value))
-  if (slot.valid !== undefined) named.add(slot.valid.value)
-  const claims = [...slot.claims].filter(([value]) => named.has(value))
+  const referenced = new Set(votes.map(({ value }) => value))
+  if (slot.valid !== undefined) referenced.add(slot.valid.value)
+  const claims = [...slot.claims].filter(([value]) => referenced.has(value))
   // If all recent votes are nil, still send one claim, so that a peer that is new to the slot can open it.
   if (claims.length === 0) claims.push(...[...slot.claims].slice(0, 1))
   return claims.map(([, claim]) => claim)

@@ -5,73 +5,73 @@
 import { assert } from '../../proto/basics/assert.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { Phase } from '../../proto/decisions/votes.js'
-import { type Draft, keptProposals } from './draft.js'
+import { type MutableSlot, keptProposals } from './draft.js'
 import { assertCast } from './invariants.js'
 import { proposerOf } from './proposer.js'
-import type { Cast, Hex, KnownVote, Polka } from './slot.js'
-import { countFor, precommitQuorum, prevoteQuorum, votersOf } from './tally.js'
+import type { UnsignedVote, Hex, KnownVote, Polka } from './slot.js'
+import { countVotesFor, precommitQuorum, prevoteQuorum, countVoters } from './tally.js'
 
 /**
  * Applies the rules until none fires. The loop ends because each iteration advances the round, the step or the valid
  * value.
  */
-export function advance(draft: Draft): void {
-  decide(draft)
-  if (draft.decided !== undefined || !draft.context.epoch.votes) return
+export function advance(state: MutableSlot): void {
+  decide(state)
+  if (state.decided !== undefined || !state.context.epoch.votes) return
   let moved = true
   while (moved) {
-    adoptTallied(draft)
-    moved = skip(draft) || prevote(draft) || precommit(draft) || giveUp(draft)
+    adoptTalliedPolka(state)
+    moved = skipRounds(state) || prevote(state) || precommit(state) || leaveFailedRound(state)
   }
-  startTimers(draft)
+  startTimers(state)
 }
 
 /**
  * Rule 4, Decide: q precommits of one round decide their value, whatever round this member is in. If only its own round
  * counted, a member that has moved on would never learn from late votes that the name is taken.
  */
-function decide(draft: Draft): void {
-  const quorum = precommitQuorum(draft.votes, draft.context.epoch.quorum)
+function decide(state: MutableSlot): void {
+  const quorum = precommitQuorum(state.votes, state.context.epoch.quorum)
   if (quorum === undefined) return
-  const claim = draft.known.get(quorum.value)
+  const claim = state.known.get(quorum.value)
   if (claim === undefined) return
   const { round, precommits } = quorum
-  draft.decided = { claim, round, precommits }
+  state.decided = { claim, round, precommits }
 }
 
 /**
  * Rule 2, Lock, first half: q prevotes of any round make a valid value. If those of earlier rounds did not count, a
  * member that missed them could not propose the value on which others are locked, and they would prevote nil for ever.
  */
-function adoptTallied(draft: Draft): void {
-  const { quorum } = draft.context.epoch
-  const polka = prevoteQuorum(draft.votes, quorum, draft.before.epoch)
-  if (polka !== undefined) adopt(draft, polka)
+function adoptTalliedPolka(state: MutableSlot): void {
+  const { quorum } = state.context.epoch
+  const polka = prevoteQuorum(state.votes, quorum, state.before.epoch)
+  if (polka !== undefined) adoptPolka(state, polka)
 }
 
-export function adopt(draft: Draft, polka: Polka): void {
-  if (!draft.known.has(polka.value)) return
-  if (draft.valid === undefined || compareRounds(polka, draft.valid) > 0) {
-    draft.valid = polka
-    draft.durable = true
+export function adoptPolka(state: MutableSlot, polka: Polka): void {
+  if (!state.known.has(polka.value)) return
+  if (state.valid === undefined || compareRounds(polka, state.valid) > 0) {
+    state.valid = polka
+    state.durable = true
   }
-  plantLatePrecommit(draft, polka)
+  plantLatePrecommit(state, polka)
 }
 
 /**
  * A planted fault that never runs in production: it precommits on a late polka, which rule 2 forbids, for the simulator
  * to detect.
  */
-function plantLatePrecommit(draft: Draft, polka: Polka): void {
-  if (draft.context.planted !== 'late-quorum-precommits' || !draft.context.epoch.votes) return
-  if (polka.epoch !== draft.before.epoch || polka.round >= draft.round) return
-  const { self } = draft.context.epoch
-  const isSuch = (one: Cast | KnownVote) =>
+function plantLatePrecommit(state: MutableSlot, polka: Polka): void {
+  if (state.context.planted !== 'late-quorum-precommits' || !state.context.epoch.votes) return
+  if (polka.epoch !== state.before.epoch || polka.round >= state.round) return
+  const { self } = state.context.epoch
+  const isSamePrecommit = (one: UnsignedVote | KnownVote) =>
     one.round === polka.round && one.phase === 'precommit' && one.value === polka.value
-  if (draft.casts.some(isSuch)) return
-  if (draft.votes.some((vote) => vote.member === self && isSuch(vote))) return
-  draft.locked = polka
-  draft.casts.push({ round: polka.round, phase: 'precommit', value: polka.value })
+  if (state.casts.some(isSamePrecommit)) return
+  if (state.votes.some((vote) => vote.member === self && isSamePrecommit(vote))) return
+  state.locked = polka
+  state.casts.push({ round: polka.round, phase: 'precommit', value: polka.value })
 }
 
 /**
@@ -79,32 +79,32 @@ function plantLatePrecommit(draft: Draft, polka: Polka): void {
  * vote in rounds that the others have left, and no round would get q votes. With fewer than f+1, faulty members alone
  * could drive all others ahead.
  */
-function skip(draft: Draft): boolean {
-  const { faults, members } = draft.context.epoch
+function skipRounds(state: MutableSlot): boolean {
+  const { faults, members } = state.context.epoch
   const newest = new Array<number>(members).fill(0)
   let ahead = false
-  for (const { member, round } of draft.votes) {
-    if (round <= draft.round) continue
+  for (const { member, round } of state.votes) {
+    if (round <= state.round) continue
     ahead = true
     if (round > (newest[member] ?? 0)) newest[member] = round
   }
   if (!ahead) return false
   newest.sort((a, b) => b - a)
   const reached = newest[faults] ?? 0
-  if (reached <= draft.round) return false
-  enter(draft, reached)
+  if (reached <= state.round) return false
+  enterRound(state, reached)
   return true
 }
 
 /** Enters a later round. The lock and the valid value carry over. */
-export function enter(draft: Draft, round: number): void {
-  assert(round > draft.round, 'a member never enters a round again')
-  draft.round = round
-  draft.step = 'propose'
-  draft.timers = { prevote: false, precommit: false }
-  draft.proposals = keptProposals(draft.proposals, round)
-  propose(draft)
-  draft.start('propose')
+export function enterRound(state: MutableSlot, round: number): void {
+  assert(round > state.round, 'a member never enters a round again')
+  state.round = round
+  state.step = 'propose'
+  state.timers = { prevote: false, precommit: false }
+  state.proposals = keptProposals(state.proposals, round)
+  propose(state)
+  state.start('propose')
 }
 
 /**
@@ -112,24 +112,24 @@ export function enter(draft: Draft, round: number): void {
  * 0, with ties going to the lowest id. If it proposed only claims that have a prevote, a slot whose claims all arrived
  * too late for one would never get a proposal, and would hang.
  */
-function propose(draft: Draft): void {
-  const { epoch } = draft.context
-  if (proposerOf(draft.before.slot, draft.round, epoch.members) !== epoch.self) return
-  if (draft.proposals.some(({ round }) => round === draft.round)) return
+function propose(state: MutableSlot): void {
+  const { epoch } = state.context
+  if (proposerOf(state.before.slot, state.round, epoch.members) !== epoch.self) return
+  if (state.proposals.some(({ round }) => round === state.round)) return
   // A quorum of prevotes in this round shows that the round already had a proposal.
-  if (draft.valid !== undefined && compareRounds(draft.valid, draft.now) >= 0) return
-  const value = draft.valid?.value ?? favourite(draft)
-  const claim = value === undefined ? undefined : draft.known.get(value)
+  if (state.valid !== undefined && compareRounds(state.valid, state.now) >= 0) return
+  const value = state.valid?.value ?? mostPrevotedClaim(state)
+  const claim = value === undefined ? undefined : state.known.get(value)
   if (value === undefined || claim === undefined) return
-  draft.proposes.push({ round: draft.round, value, claim, polka: draft.valid })
-  draft.durable = true
+  state.proposes.push({ round: state.round, value, claim, polka: state.valid })
+  state.durable = true
 }
 
-function favourite(draft: Draft): Hex | undefined {
+function mostPrevotedClaim(state: MutableSlot): Hex | undefined {
   let best: { value: Hex; prevotes: number } | undefined
-  for (const [value, claim] of draft.known) {
-    if (!draft.context.isTimely(claim)) continue
-    const prevotes = countFor(draft.votes, 0, 'prevote', value)
+  for (const [value, claim] of state.known) {
+    if (!state.context.isTimely(claim)) continue
+    const prevotes = countVotesFor(state.votes, 0, 'prevote', value)
     const better =
       best === undefined ||
       prevotes > best.prevotes ||
@@ -143,11 +143,11 @@ function favourite(draft: Draft): Hex | undefined {
  * Casts a prevote by rule 1 or 5, at most once per round.
  * @returns Whether a prevote was cast.
  */
-function prevote(draft: Draft): boolean {
-  if (draft.step !== 'propose') return false
-  const prevote = draft.round === 0 ? openingPrevote(draft) : answerToProposal(draft)
+function prevote(state: MutableSlot): boolean {
+  if (state.step !== 'propose') return false
+  const prevote = state.round === 0 ? openingPrevote(state) : answerToProposal(state)
   if (prevote === undefined) return false
-  cast(draft, 'prevote', prevote === 'nil' ? undefined : prevote)
+  castVote(state, 'prevote', prevote === 'nil' ? undefined : prevote)
   return true
 }
 
@@ -156,12 +156,12 @@ function prevote(draft: Draft): boolean {
  * policy checks. After an epoch change all slots begin again in round 0. Without the lock, members that had decided `a`
  * would prevote a rival `b`, and `b` would get a second certificate.
  */
-function openingPrevote(draft: Draft): Hex | undefined {
-  const ignoresLock = draft.context.planted === 'round-zero-ignores-lock' && draft.before.epoch > 0
-  const bound = draft.locked ?? draft.valid
+function openingPrevote(state: MutableSlot): Hex | undefined {
+  const ignoresLock = state.context.planted === 'round-zero-ignores-lock' && state.before.epoch > 0
+  const bound = state.locked ?? state.valid
   if (bound !== undefined && !ignoresLock) return bound.value
-  for (const [value, claim] of draft.known) {
-    if (draft.context.isTimely(claim)) return value
+  for (const [value, claim] of state.known) {
+    if (state.context.isTimely(claim)) return value
   }
   return bound?.value
 }
@@ -172,18 +172,18 @@ function openingPrevote(draft: Draft): Hex | undefined {
  * owners.
  * @returns Undefined while the proposal or its claim is missing.
  */
-function answerToProposal(draft: Draft): Hex | 'nil' | undefined {
-  const proposed = draft.proposals.find(({ round }) => round === draft.round)
+function answerToProposal(state: MutableSlot): Hex | 'nil' | undefined {
+  const proposed = state.proposals.find(({ round }) => round === state.round)
   if (proposed === undefined) return undefined
   const { value, validRound } = proposed
-  const claim = draft.known.get(value)
+  const claim = state.known.get(value)
   if (claim === undefined) return undefined
   const hasQuorum =
-    validRound !== undefined || draft.valid?.value === value || draft.locked?.value === value
-  if (!hasQuorum && !draft.context.isTimely(claim)) return 'nil'
-  if (draft.locked === undefined || draft.locked.value === value) return value
-  if (validRound !== undefined && compareRounds(validRound, draft.locked) >= 0) return value
-  return draft.context.planted === 'no-lock-rule' ? value : 'nil'
+    validRound !== undefined || state.valid?.value === value || state.locked?.value === value
+  if (!hasQuorum && !state.context.isTimely(claim)) return 'nil'
+  if (state.locked === undefined || state.locked.value === value) return value
+  if (validRound !== undefined && compareRounds(validRound, state.locked) >= 0) return value
+  return state.context.planted === 'no-lock-rule' ? value : 'nil'
 }
 
 /**
@@ -195,19 +195,19 @@ function answerToProposal(draft: Draft): Hex | 'nil' | undefined {
  * between rivals would wait for ever for a quorum that cannot come.
  * @returns Whether a precommit was cast.
  */
-function precommit(draft: Draft): boolean {
-  if (draft.step !== 'prevote') return false
-  if (draft.valid !== undefined && compareRounds(draft.valid, draft.now) === 0) {
-    draft.locked = draft.valid
-    cast(draft, 'precommit', draft.valid.value)
+function precommit(state: MutableSlot): boolean {
+  if (state.step !== 'prevote') return false
+  if (state.valid !== undefined && compareRounds(state.valid, state.now) === 0) {
+    state.locked = state.valid
+    castVote(state, 'precommit', state.valid.value)
     return true
   }
-  const { quorum, members } = draft.context.epoch
-  const isHopeless = () =>
-    votersOf(draft.votes, draft.round, 'prevote', members) === members &&
-    !hasQuorum(draft, 'prevote')
-  if (countFor(draft.votes, draft.round, 'prevote', undefined) >= quorum || isHopeless()) {
-    cast(draft, 'precommit', undefined)
+  const { quorum, members } = state.context.epoch
+  const isSplit = () =>
+    countVoters(state.votes, state.round, 'prevote', members) === members &&
+    !hasQuorum(state, 'prevote')
+  if (countVotesFor(state.votes, state.round, 'prevote', undefined) >= quorum || isSplit()) {
+    castVote(state, 'precommit', undefined)
     return true
   }
   return false
@@ -218,61 +218,61 @@ function precommit(draft: Draft): boolean {
  * because others may have decided `a` by precommits that this member has not received. If a round of nil unlocked this
  * member, it would help to decide `b`.
  */
-function giveUp(draft: Draft): boolean {
-  const { members } = draft.context.epoch
-  if (votersOf(draft.votes, draft.round, 'precommit', members) < members) return false
-  if (hasQuorum(draft, 'precommit', (value) => value !== undefined)) return false
-  enter(draft, draft.round + 1)
+function leaveFailedRound(state: MutableSlot): boolean {
+  const { members } = state.context.epoch
+  if (countVoters(state.votes, state.round, 'precommit', members) < members) return false
+  if (hasQuorum(state, 'precommit', (value) => value !== undefined)) return false
+  enterRound(state, state.round + 1)
   return true
 }
 
 function hasQuorum(
-  draft: Draft,
+  state: MutableSlot,
   phase: Phase,
-  of: (value: Hex | undefined) => boolean = () => true,
+  matches: (value: Hex | undefined) => boolean = () => true,
 ): boolean {
-  const { quorum } = draft.context.epoch
-  return draft.votes.some(
+  const { quorum } = state.context.epoch
+  return state.votes.some(
     (vote) =>
-      vote.round === draft.round &&
+      vote.round === state.round &&
       vote.phase === phase &&
-      of(vote.value) &&
-      countFor(draft.votes, vote.round, phase, vote.value) >= quorum,
+      matches(vote.value) &&
+      countVotesFor(state.votes, vote.round, phase, vote.value) >= quorum,
   )
 }
 
-export function cast(draft: Draft, phase: Phase, value: Hex | undefined): void {
-  if (draft.context.planted === undefined) assertCast(draft, phase, value)
-  if (value !== undefined && phase === 'prevote') putFirst(draft, value)
-  draft.casts.push({ round: draft.round, phase, value })
-  draft.step = phase
-  draft.durable = true
+export function castVote(state: MutableSlot, phase: Phase, value: Hex | undefined): void {
+  if (state.context.planted === undefined) assertCast(state, phase, value)
+  if (value !== undefined && phase === 'prevote') moveClaimToFront(state, value)
+  state.casts.push({ round: state.round, phase, value })
+  state.step = phase
+  state.durable = true
 }
 
 /**
  * Moves a claim to the front, where it is never pruned. More inputs may follow before the vote is signed and references
  * it.
  */
-function putFirst(draft: Draft, value: Hex): void {
-  const [first] = draft.known.keys()
-  const claim = draft.known.get(value)
+function moveClaimToFront(state: MutableSlot, value: Hex): void {
+  const [first] = state.known.keys()
+  const claim = state.known.get(value)
   if (first === value || claim === undefined) return
-  draft.claims = new Map([[value, claim], ...draft.known])
+  state.claims = new Map([[value, claim], ...state.known])
 }
 
 /** Rules 3 and 4: q votes for any values start the timeout for the remaining votes, which might still form a quorum. */
-function startTimers(draft: Draft): void {
-  const { quorum, members } = draft.context.epoch
-  if (!draft.timers.prevote && draft.step === 'prevote') {
-    if (votersOf(draft.votes, draft.round, 'prevote', members) >= quorum) {
-      draft.timers = { ...draft.timers, prevote: true }
-      draft.start('prevote')
+function startTimers(state: MutableSlot): void {
+  const { quorum, members } = state.context.epoch
+  if (!state.timers.prevote && state.step === 'prevote') {
+    if (countVoters(state.votes, state.round, 'prevote', members) >= quorum) {
+      state.timers = { ...state.timers, prevote: true }
+      state.start('prevote')
     }
   }
-  if (!draft.timers.precommit) {
-    if (votersOf(draft.votes, draft.round, 'precommit', members) >= quorum) {
-      draft.timers = { ...draft.timers, precommit: true }
-      draft.start('precommit')
+  if (!state.timers.precommit) {
+    if (countVoters(state.votes, state.round, 'precommit', members) >= quorum) {
+      state.timers = { ...state.timers, precommit: true }
+      state.start('precommit')
     }
   }
 }

@@ -11,7 +11,7 @@ import type { Phase, VoteProof } from '../../proto/decisions/votes.js'
 import { type Claim, claimId } from '../../proto/names/claim.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
 import type { PlantedFault } from './planted-faults.js'
-import type { Timeouts } from './round-timeouts.js'
+import type { RoundTimeouts } from './round-timeouts.js'
 
 /** 32 bytes as 64 hex digits. */
 export type Hex = string
@@ -74,7 +74,7 @@ export interface Slot {
 }
 
 /** The parameters of an epoch that the rules need, and this node's role in it. */
-export interface Epoch {
+export interface EpochInfo {
   readonly number: number
   readonly members: number
   readonly quorum: number
@@ -90,9 +90,9 @@ export interface Epoch {
 }
 
 /** Everything besides the slot on which a step depends. */
-export interface Context {
-  readonly epoch: Epoch
-  readonly timeouts: Timeouts
+export interface StepContext {
+  readonly epoch: EpochInfo
+  readonly timeouts: RoundTimeouts
   /**
    * Whether the clock and the current policy allow a first prevote for a claim (docs/protocol/names.md, "What members
    * check"). The claim must name the current or the previous epoch, any quarantine must be over or not apply to its
@@ -103,14 +103,14 @@ export interface Context {
 }
 
 /** A vote that this member casts. The driver signs it and feeds it back as an input. */
-export interface Cast {
+export interface UnsignedVote {
   readonly round: number
   readonly phase: Phase
   readonly value: Hex | undefined
 }
 
 /** A proposal that this member makes. The driver signs it and feeds it back as an input. */
-export interface Propose {
+export interface UnsignedProposal {
   readonly round: number
   readonly value: Hex
   readonly claim: ValidClaim
@@ -118,21 +118,21 @@ export interface Propose {
   readonly polka: Polka | undefined
 }
 
-export interface Timer {
+export interface RoundTimer {
   readonly epoch: number
   readonly round: number
   readonly step: Step
   readonly afterMs: number
 }
 
-export interface Decided {
+export interface SlotDecision {
   readonly claim: ValidClaim
   readonly round: number
   /** Exactly q precommits, in ascending member order. */
   readonly precommits: readonly VoteProof[]
 }
 
-export interface Want {
+export interface ClaimRequest {
   readonly value: Hex
   /** The member whose vote or proposal references the claim, and which is asked for it. */
   readonly member: number

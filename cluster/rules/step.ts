@@ -3,21 +3,21 @@
  * is a pure function. The driver makes its output durable, signs the votes that it casts, and feeds them back as
  * inputs. See docs/protocol/deciding.md, "The rules".
  */
-import { Draft, type StepOutput } from './draft.js'
-import { type SlotInput, take } from './inputs.js'
+import { MutableSlot, type StepOutput } from './draft.js'
+import { type SlotInput, applyInput } from './inputs.js'
 import { assertStep } from './invariants.js'
 import { advance } from './rounds.js'
-import type { Context, Slot } from './slot.js'
+import type { StepContext, Slot } from './slot.js'
 
 /**
  * Applies one input to a slot, and then every rule that fires as a result.
  * @throws AssertionError if an invariant is violated, which stops the node.
  */
-export function step(slot: Slot, input: SlotInput, context: Context): StepOutput {
-  const draft = new Draft(slot, context)
-  take(draft, input)
-  advance(draft)
-  const output = draft.output()
+export function step(slot: Slot, input: SlotInput, context: StepContext): StepOutput {
+  const state = new MutableSlot(slot, context)
+  applyInput(state, input)
+  advance(state)
+  const output = state.output()
   if (context.planted === undefined) assertStep(slot, output, context.epoch)
   return output
 }

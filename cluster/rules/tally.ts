@@ -6,7 +6,7 @@ import type { Hex, KnownVote, Polka } from './slot.js'
  * Counts the members that cast exactly this vote. No member is listed twice with one value, but a member that votes for
  * two values counts for both (rule 8, Count double votes).
  */
-export function countFor(
+export function countVotesFor(
   votes: readonly KnownVote[],
   round: number,
   phase: Phase,
@@ -23,7 +23,7 @@ export function countFor(
  * Counts the members that voted for any value in a round and phase. A member that votes for two values counts once
  * (rule 8).
  */
-export function votersOf(
+export function countVoters(
   votes: readonly KnownVote[],
   round: number,
   phase: Phase,
@@ -88,7 +88,7 @@ function highestQuorum(
   for (const { round, phase: itsPhase, value } of votes) {
     if (itsPhase !== phase || value === undefined) continue
     if (best !== undefined && round <= best.round) continue
-    if (countFor(votes, round, phase, value) >= quorum) best = { value, round }
+    if (countVotesFor(votes, round, phase, value) >= quorum) best = { value, round }
   }
   return best
 }

@@ -32,18 +32,18 @@ export type NamedEpoch = Pick<Manifest, 'federationId' | 'epoch' | 'policy'>
  * @throws RefusedError `wrong-federation`, `insufficient-work`, `invalid-name`, `invalid-registration`, `not-owner` or
  *   `bad-signature`; `not-ready` while the predecessor is missing, which is temporary because it is then fetched.
  */
-export function expectValid(
+export function expectValidRegistration(
   claim: Registration,
   manifest: NamedEpoch,
   superseded: Registration | undefined,
   signatures: Signatures,
 ): Verified<Registration> {
   expectNamedEpoch(claim, manifest)
-  expectWork(claim, manifest)
-  expectFirstName(claim, manifest)
+  expectProofOfWork(claim, manifest)
+  expectNameGrammar(claim, manifest)
   expectSuccession(claim, superseded)
   const verified = verifyRegistration(claim, signatures)
-  expectOldOwner(claim, superseded, signatures)
+  expectOldOwnerSignature(claim, superseded, signatures)
   return verified
 }
 
@@ -64,7 +64,7 @@ function expectNamedEpoch(claim: Registration, manifest: NamedEpoch): void {
  * Checks the claim's proof of work against the policy.
  * @throws RefusedError `insufficient-work`
  */
-export function expectWork(claim: Registration, { policy }: NamedEpoch): void {
+export function expectProofOfWork(claim: Registration, { policy }: NamedEpoch): void {
   const bits = workBits(claim, claim.admissionCounter)
   if (bits >= policy.admissionBits) return
   throw new RefusedError(
@@ -74,7 +74,7 @@ export function expectWork(claim: Registration, { policy }: NamedEpoch): void {
 }
 
 /** Checks the name grammar for a name's first claim only, so that a later policy cannot take a name from its owner. */
-function expectFirstName(claim: Registration, { policy }: NamedEpoch): void {
+function expectNameGrammar(claim: Registration, { policy }: NamedEpoch): void {
   if (claim.sequence === 0) expectName(claim.name, policy.names)
 }
 
@@ -122,7 +122,7 @@ function isPredecessor(superseded: Registration, claim: Registration): boolean {
   )
 }
 
-function expectOldOwner(
+function expectOldOwnerSignature(
   claim: Registration,
   superseded: Registration | undefined,
   signatures: Signatures,
@@ -132,8 +132,8 @@ function expectOldOwner(
   throw new RefusedError('bad-signature', 'The rotation is not signed by the old owner key.')
 }
 
-function invalid(sentence: string): RefusedError {
-  return new RefusedError('invalid-registration', sentence)
+function invalid(reason: string): RefusedError {
+  return new RefusedError('invalid-registration', reason)
 }
 
 // ---------------------------------------------------------------- checks of time and current policy

@@ -29,8 +29,8 @@ export function expectVoucher(
   nowMs: number,
 ): void {
   if (voucher === undefined) {
-    const sentence = 'You need an invitation to register a name in this federation.'
-    throw new RefusedError('not-ready', sentence, missingRetryMs)
+    const reason = 'You need an invitation to register a name in this federation.'
+    throw new RefusedError('not-ready', reason, missingRetryMs)
   }
   expectVoucherDay(voucher, nowMs, voucherDays)
   if (manifest.members.some(({ nodeKey }) => equalBytes(nodeKey, voucher.nodeKey))) return
@@ -51,6 +51,6 @@ export function expectVoucherDay({ day }: Pick<Voucher, 'day'>, nowMs: number, d
   throw notInvited('The confirmation of the invitation has expired. Try again.')
 }
 
-export function notInvited(sentence: string): RefusedError {
-  return new RefusedError('not-invited', sentence)
+export function notInvited(reason: string): RefusedError {
+  return new RefusedError('not-invited', reason)
 }

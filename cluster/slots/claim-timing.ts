@@ -4,9 +4,9 @@
  */
 import { assert } from '../../proto/basics/assert.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { RefusedError, refusedBy } from '../../proto/errors.js'
+import { RefusedError, catchRefusal } from '../../proto/errors.js'
 import type { Claim } from '../../proto/names/claim.js'
-import type { DriverParts, StoredCertificate } from '../ports.js'
+import type { DriverDeps, StoredCertificate } from '../ports.js'
 import { expectLiveEpoch, expectQuarantineOver, isFormerOwner } from '../rules/validity.js'
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { OwnMembership } from '../state/own-membership.js'
@@ -17,18 +17,18 @@ export class ClaimTiming {
   readonly #membership: OwnMembership
   readonly #certified: CertifiedNames
   readonly #vouchers: Vouchers
-  readonly #parts: Pick<DriverParts, 'planted' | 'keepsOutFormerOwners'>
+  readonly #deps: Pick<DriverDeps, 'planted' | 'keepsOutFormerOwners'>
 
   constructor(
     membership: OwnMembership,
     certified: CertifiedNames,
     vouchers: Vouchers,
-    parts: Pick<DriverParts, 'planted' | 'keepsOutFormerOwners'>,
+    deps: Pick<DriverDeps, 'planted' | 'keepsOutFormerOwners'>,
   ) {
     this.#membership = membership
     this.#certified = certified
     this.#vouchers = vouchers
-    this.#parts = parts
+    this.#deps = deps
   }
 
   /**
@@ -43,7 +43,7 @@ export class ClaimTiming {
     }
     expectLiveEpoch(claim.registration, epoch)
     const retired = this.#retirementBefore(claim, turn)
-    if (retired !== undefined && !this.#mayComeBack(claim, retired)) {
+    if (retired !== undefined && !this.#isReclaimByFormerOwner(claim, retired)) {
       expectQuarantineOver(retired.storedAtMs, policy.quarantineMs, turn.nowMs)
     }
     if (this.#needsVoucher(claim, turn)) this.#vouchers.expect(claim.registration, turn.nowMs)
@@ -62,20 +62,20 @@ export class ClaimTiming {
   #needsVoucher(claim: Claim, turn: Turn): boolean {
     if (claim.kind === 'manifest' || claim.registration.action !== 'claim') return false
     if (this.#membership.current.policy.isByInvitation !== true) return false
-    if (this.#parts.planted === 'nobody-asks-for-vouchers') return false
+    if (this.#deps.planted === 'nobody-asks-for-vouchers') return false
     const retired = this.#retirementBefore(claim, turn)
-    return retired === undefined || !this.#mayComeBack(claim, retired)
+    return retired === undefined || !this.#isReclaimByFormerOwner(claim, retired)
   }
 
   /**
    * Whether the claimed name is still in quarantine, so that only its former owner can claim it. Members of older
    * versions would not accept such a claim yet.
    */
-  isEarly(claim: Claim, turn: Turn): boolean {
+  isDuringQuarantine(claim: Claim, turn: Turn): boolean {
     const retired = this.#retirementBefore(claim, turn)
     if (retired === undefined) return false
     const { quarantineMs } = this.#membership.current.policy
-    const refusal = refusedBy(() => {
+    const refusal = catchRefusal(() => {
       expectQuarantineOver(retired.storedAtMs, quarantineMs, turn.nowMs)
     })
     return refusal !== undefined
@@ -90,13 +90,13 @@ export class ClaimTiming {
     return before
   }
 
-  #mayComeBack(claim: Claim, { certificate }: StoredCertificate): boolean {
-    if (claim.kind === 'manifest' || this.#parts.keepsOutFormerOwners === true) return false
-    if (this.#parts.planted === 'anyone-claims-back') return true
+  #isReclaimByFormerOwner(claim: Claim, { certificate }: StoredCertificate): boolean {
+    if (claim.kind === 'manifest' || this.#deps.keepsOutFormerOwners === true) return false
+    if (this.#deps.planted === 'anyone-claims-back') return true
     return isFormerOwner(claim.registration, certificate.registration)
   }
 
   isTimely(claim: Claim, turn: Turn): boolean {
-    return refusedBy(() => this.expect(claim, turn)) === undefined
+    return catchRefusal(() => this.expect(claim, turn)) === undefined
   }
 }

@@ -12,7 +12,7 @@ import { proposerOf } from '../rules/proposer.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
 import type { OwnMembership } from '../state/own-membership.js'
 
-export interface FirstQuorumParts {
+export interface FirstQuorumDeps {
   readonly membership: OwnMembership
   readonly evidencePool: Pick<EvidencePool, 'exposed'>
   readonly overlay: Pick<Overlay, 'peers'>
@@ -25,38 +25,38 @@ export interface FirstQuorumParts {
 export function firstQuorum(
   slot: Uint8Array,
   coordinator: NodeId,
-  parts: FirstQuorumParts,
+  deps: FirstQuorumDeps,
 ): readonly NodeId[] | undefined {
-  const { membership, overlay } = parts
+  const { membership, overlay } = deps
   const { quorum } = membership.current
-  const voters = votersFrom(slot, parts)
+  const voters = votersInSlotOrder(slot, deps)
   if (!voters.includes(coordinator)) return undefined
   const chosen = [coordinator, ...voters.filter((node) => node !== coordinator)].slice(0, quorum)
   const peers = overlay.peers()
-  const areThere = chosen.every((node) => node === membership.nodeId || peers.includes(node))
-  return areThere && chosen.length === quorum ? chosen : undefined
+  const areReachable = chosen.every((node) => node === membership.nodeId || peers.includes(node))
+  return areReachable && chosen.length === quorum ? chosen : undefined
 }
 
 /**
  * Returns the q - 1 reachable members that this member asks for their votes. Recently silent members are chosen last.
  * @returns Undefined if too few are reachable.
  */
-export function othersToAsk(
+export function selectVotersToAsk(
   slot: Uint8Array,
   isSilent: (node: NodeId) => boolean,
-  parts: FirstQuorumParts,
+  deps: FirstQuorumDeps,
 ): readonly NodeId[] | undefined {
-  const peers = new Set(parts.overlay.peers())
-  const others = votersFrom(slot, parts).filter((node) => peers.has(node))
+  const peers = new Set(deps.overlay.peers())
+  const others = votersInSlotOrder(slot, deps).filter((node) => peers.has(node))
   const inOrder = [...others.filter((node) => !isSilent(node)), ...others.filter(isSilent)]
-  const count = parts.membership.current.quorum - 1
+  const count = deps.membership.current.quorum - 1
   return inOrder.length < count ? undefined : inOrder.slice(0, count)
 }
 
 /** Returns all members that have a voting key and no evidence against them, in the slot's order. */
-function votersFrom(
+function votersInSlotOrder(
   slot: Uint8Array,
-  { membership, evidencePool }: FirstQuorumParts,
+  { membership, evidencePool }: FirstQuorumDeps,
 ): readonly NodeId[] {
   const { epoch, members } = membership.current
   const { exposed } = evidencePool

@@ -1,10 +1,10 @@
 /** Handles incoming claims: those that owners submit to this node and wait on, and those that peers send. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import { claimSlot } from '../../proto/names/claim.js'
 import type { MessageOf } from '../messages.js'
-import type { Answer, NodeId } from '../ports.js'
+import type { ClaimOutcome, NodeId } from '../ports.js'
 import { type Hex, type ValidClaim, valueOfClaim } from '../rules/slot.js'
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { OwnMembership } from '../state/own-membership.js'
@@ -15,7 +15,7 @@ import type { SlotMessages } from './slot-messages.js'
 import type { VoteRecipients } from './vote-recipients.js'
 import type { WaitingOwners } from './waiting-owners.js'
 
-export interface IncomingClaimsParts {
+export interface IncomingClaimsDeps {
   readonly membership: OwnMembership
   readonly certified: CertifiedNames
   readonly vouchers: Vouchers
@@ -26,47 +26,47 @@ export interface IncomingClaimsParts {
 }
 
 export class IncomingClaims {
-  readonly #parts: IncomingClaimsParts
+  readonly #deps: IncomingClaimsDeps
 
-  constructor(parts: IncomingClaimsParts) {
-    this.#parts = parts
+  constructor(deps: IncomingClaimsDeps) {
+    this.#deps = deps
   }
 
   /** Handles a claim that an owner submitted to this node, and calls `answer` once its outcome is known. */
   submit(
     claim: ValidClaim,
-    answer: (answer: Answer) => void,
+    answer: (answer: ClaimOutcome) => void,
     voucher: Voucher | undefined,
     turn: Turn,
   ): void {
-    const { membership, openSlots, voteRecipients, waitingOwners, vouchers } = this.#parts
+    const { membership, openSlots, voteRecipients, waitingOwners, vouchers } = this.#deps
     const slot = claimSlot(claim)
     const key = bytesToHex(slot)
     const value = valueOfClaim(claim)
-    const decided = this.#answerDecided(slot, value, turn)
+    const decided = this.#outcomeIfDecided(slot, value, turn)
     if (decided !== undefined) {
       turn.afterDurable.push(() => answer(decided))
       return
     }
-    const wrong =
+    const voucherRefusal =
       voucher &&
-      refusedBy(() => {
+      catchRefusal(() => {
         vouchers.take(voucher, turn)
-        vouchers.expectOnce(voucher)
+        vouchers.expectNumberUsedOnce(voucher)
       })
-    if (wrong !== undefined) {
-      turn.afterDurable.push(() => answer({ outcome: 'refused', refusal: wrong }))
+    if (voucherRefusal !== undefined) {
+      turn.afterDurable.push(() => answer({ outcome: 'refused', refusal: voucherRefusal }))
       return
     }
-    const refusal = refusedBy(() => {
+    const refusal = catchRefusal(() => {
       const open = openSlots.get(key)
       // Register the owner before adding the claim, because the slot may be decided within this turn.
       waitingOwners.add(key, { value, answer })
       if (open !== undefined && !openSlots.takes(open, claim, turn)) {
-        this.#takeOver(key, membership.nodeId, turn)
+        this.#broadcastIfCoordinatorDiffers(key, membership.nodeId, turn)
         return
       }
-      openSlots.takeClaim(claim, turn)
+      openSlots.addClaim(claim, turn)
       const isFirst = open === undefined && claim.kind === 'registration'
       const recipients = isFirst ? voteRecipients.begin(slot) : undefined
       turn.sendToEach({ kind: 'claim', claim, isDirect: recipients !== undefined }, recipients)
@@ -78,13 +78,13 @@ export class IncomingClaims {
    * Broadcasts a slot if an owner has also asked a member other than its coordinator, since the coordinator may be
    * unresponsive.
    */
-  #takeOver(key: Hex, asked: NodeId, turn: Turn): void {
-    const { openSlots, voteRecipients } = this.#parts
-    if (voteRecipients.forgetOther(key, asked)) openSlots.sendAgain(key, turn)
+  #broadcastIfCoordinatorDiffers(key: Hex, asked: NodeId, turn: Turn): void {
+    const { openSlots, voteRecipients } = this.#deps
+    if (voteRecipients.forgetIfCoordinatorDiffers(key, asked)) openSlots.broadcastSlot(key, turn)
   }
 
-  #answerDecided(slot: Uint8Array, value: Hex, turn: Turn): Answer | undefined {
-    const { certified } = this.#parts
+  #outcomeIfDecided(slot: Uint8Array, value: Hex, turn: Turn): ClaimOutcome | undefined {
+    const { certified } = this.#deps
     const certificate = certified.of(slot, turn)?.certificate
     if (certificate !== undefined) {
       const won = bytesToHex(certificate.registration.id) === value
@@ -100,15 +100,15 @@ export class IncomingClaims {
    * @throws RefusedError
    */
   onClaim({ claim, isDirect = false }: MessageOf<'claim'>, from: NodeId, turn: Turn): void {
-    const { openSlots, slotMessages, voteRecipients } = this.#parts
+    const { openSlots, slotMessages, voteRecipients } = this.#deps
     const slot = claimSlot(claim)
     const key = bytesToHex(slot)
     const open = openSlots.get(key)
     const [first] = open?.claims.keys() ?? []
     if (first !== undefined && first !== valueOfClaim(claim) && voteRecipients.forget(key)) {
-      openSlots.sendAgain(key, turn)
+      openSlots.broadcastSlot(key, turn)
     }
-    if (isDirect) this.#takeOver(key, from, turn)
+    if (isDirect) this.#broadcastIfCoordinatorDiffers(key, from, turn)
     // If a vote has already referenced the claim, it may have been sent to any node, not only to the first quorum.
     const isFirst = open === undefined && !openSlots.hasOrphans(key)
     slotMessages.onClaim(claim, from, turn)

@@ -10,9 +10,9 @@ import type { NodeId } from '../ports.js'
 import type { BatchNumbers } from '../state/batch-numbers.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
-import { expectVote } from './signature-checks.js'
+import { verifyPeerVote } from './signature-checks.js'
 
-export interface LastVotesParts {
+export interface LastVotesDeps {
   readonly membership: OwnMembership
   readonly numbers: BatchNumbers
   readonly signatures: Signatures
@@ -20,11 +20,11 @@ export interface LastVotesParts {
   readonly onSure: (asked: Manifest, turn: Turn) => void
 }
 
-export class LastVotes {
-  readonly #parts: LastVotesParts
+export class RestartCheck {
+  readonly #deps: LastVotesDeps
 
-  constructor(parts: LastVotesParts) {
-    this.#parts = parts
+  constructor(deps: LastVotesDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -32,7 +32,7 @@ export class LastVotes {
    * @param to One peer, or undefined for all.
    */
   ask(turn: Turn, to?: NodeId): void {
-    const { membership } = this.#parts
+    const { membership } = this.#deps
     for (const manifest of membership.asking) {
       const member = membership.self(manifest)
       const { epoch } = manifest
@@ -41,8 +41,8 @@ export class LastVotes {
   }
 
   /** Answers another member's request with the last vote that this node has seen from it. */
-  onQuestion({ epoch, member }: MessageOf<'want-batch-number'>, from: NodeId, turn: Turn): void {
-    const vote = this.#parts.numbers.of(epoch, member)?.vote
+  onRequest({ epoch, member }: MessageOf<'want-batch-number'>, from: NodeId, turn: Turn): void {
+    const vote = this.#deps.numbers.of(epoch, member)?.vote
     turn.send({ kind: 'batch-number', epoch, member, vote }, from)
   }
 
@@ -51,11 +51,11 @@ export class LastVotes {
    * @throws RefusedError if the vote is invalid.
    */
   onAnswer({ epoch, member, vote }: MessageOf<'batch-number'>, from: NodeId, turn: Turn): void {
-    const { membership, numbers, signatures, onSure } = this.#parts
+    const { membership, numbers, signatures, onSure } = this.#deps
     const asked = membership.asking.find((manifest) => manifest.epoch === epoch)
     if (asked === undefined || member !== membership.self(asked)) return
     if (vote !== undefined && vote.proof.member === member && vote.vote.epoch === epoch) {
-      expectVote(vote, { chain: membership.chain, signatures })
+      verifyPeerVote(vote, { chain: membership.chain, signatures })
       const theirs = vote.proof.batchNumber
       const ours = numbers.of(epoch, member)?.number ?? 0
       if (theirs > ours) {
@@ -64,6 +64,6 @@ export class LastVotes {
       }
     }
     membership.onAnswered(epoch, from)
-    if (membership.isSure(epoch)) onSure(asked, turn)
+    if (membership.isSureOfOwnVotes(epoch)) onSure(asked, turn)
   }
 }

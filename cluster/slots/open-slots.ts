@@ -12,19 +12,19 @@ import { batchVotesMax } from '../../proto/limits.js'
 import { manifestOf } from '../../proto/members/manifest.js'
 import { type Claim, claimSlot } from '../../proto/names/claim.js'
 import { verified } from '../../proto/signatures/signatures.js'
-import type { DriverParts, NameContest, NodeId } from '../ports.js'
+import type { DriverDeps, NameContest, NodeId } from '../ports.js'
 import type { SlotInput } from '../rules/inputs.js'
-import { isHopeless, openSlot, takesClaim } from '../rules/opening.js'
-import { repeatedMessages, unknownClaims } from '../rules/repeated-messages.js'
+import { hasNoViableClaim, openSlot, acceptsClaim } from '../rules/opening.js'
+import { messagesToResend, missingClaimRequests } from '../rules/repeated-messages.js'
 import {
-  type Cast,
-  type Context,
-  type Decided,
+  type UnsignedVote,
+  type StepContext,
+  type SlotDecision,
   type Hex,
   type KnownVote,
   type Polka,
   type Slot,
-  type Timer,
+  type RoundTimer,
   type ValidClaim,
   valueOfClaim,
 } from '../rules/slot.js'
@@ -32,23 +32,23 @@ import { step } from '../rules/step.js'
 import type { BatchNumbers } from '../state/batch-numbers.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
 import type { OwnMembership } from '../state/own-membership.js'
-import { provenVote, signedVote } from '../state/signed-votes.js'
+import { toProvenVote, toVoteContent } from '../state/signed-votes.js'
 import type { Turn } from '../state/turn.js'
 import type { ClaimTiming } from './claim-timing.js'
 import { OrphanVotes } from './orphan-votes.js'
-import { knownVote } from './signature-checks.js'
+import { toKnownVote } from './signature-checks.js'
 
 /**
  * The maximum number of open slots in which a former owner reclaims a quarantined name by a claim that has no votes
  * yet. If a quorum needs members of older versions, such slots stay open for long, and they must not fill the table.
  */
-const comingBackMax = 64
+const reclaimsMax = 64
 
 /** The maximum number of slots that are resent in one tick. */
 const slotsPerTick = 128
 
-export interface OpenSlotsParts {
-  readonly driver: Pick<DriverParts, 'store' | 'settings' | 'planted'>
+export interface OpenSlotsDeps {
+  readonly driver: Pick<DriverDeps, 'store' | 'settings' | 'planted'>
   readonly membership: OwnMembership
   readonly claimTiming: ClaimTiming
   readonly evidencePool: EvidencePool
@@ -56,27 +56,27 @@ export interface OpenSlotsParts {
   /** Returns the recipients of our own votes, or undefined to broadcast them. */
   readonly recipientsOf: (votes: readonly Vote[]) => ReadonlySet<NodeId> | undefined
   /** Returns the coordinator if it is the only recipient of a vote, and otherwise undefined. */
-  readonly gathererOf: (key: Hex, vote: Cast) => NodeId | undefined
+  readonly gathererOf: (key: Hex, vote: UnsignedVote) => NodeId | undefined
   /** Returns the members that get the polka behind one of our own precommits. */
   readonly polkaRecipientsOf: (vote: Vote) => readonly NodeId[]
   /** Called when the rules decide a slot. The slot is still open during the call. */
-  readonly onDecided: (slot: Slot, decided: Decided, turn: Turn) => void
+  readonly onDecided: (slot: Slot, decided: SlotDecision, turn: Turn) => void
 }
 
 export class OpenSlots {
-  readonly #parts: OpenSlotsParts
+  readonly #deps: OpenSlotsDeps
   readonly #slots = new Map<Hex, Slot>()
   readonly #orphans = new OrphanVotes()
   /** For each voter, the slots that were opened beyond the limit because of its vote. */
   readonly #sponsored = new Map<number, Set<Hex>>()
   #sponsoredEpoch = 0
-  readonly #comingBack = new Set<Hex>()
+  readonly #reclaims = new Set<Hex>()
   /** The slots that remain to be resent in the current cycle of ticks. */
-  #toSendAgain: Hex[] = []
+  #resendQueue: Hex[] = []
 
-  constructor(parts: OpenSlotsParts) {
-    this.#parts = parts
-    for (const slot of parts.driver.store.slots()) this.#slots.set(slot.key, slot)
+  constructor(deps: OpenSlotsDeps) {
+    this.#deps = deps
+    for (const slot of deps.driver.store.slots()) this.#slots.set(slot.key, slot)
   }
 
   get size(): number {
@@ -129,8 +129,8 @@ export class OpenSlots {
 
   // ---------------------------------------------------------------- stepping
 
-  #context(epoch: number, turn: Turn): Context {
-    const { driver, membership, claimTiming } = this.#parts
+  #context(epoch: number, turn: Turn): StepContext {
+    const { driver, membership, claimTiming } = this.#deps
     return {
       epoch: membership.epoch(epoch),
       timeouts: driver.settings.timeouts,
@@ -151,17 +151,17 @@ export class OpenSlots {
     for (const statement of output.proposes) turn.proposes.push({ key, epoch, statement })
     for (const statement of output.timers) turn.timers.push({ key, epoch, statement })
     for (const conflict of output.conflicts)
-      this.#parts.evidencePool.onConflict(slot, conflict, turn)
+      this.#deps.evidencePool.onConflict(slot, conflict, turn)
     for (const { value, member } of output.wants) {
-      const to = this.#parts.membership.nodeOf(member, epoch)
+      const to = this.#deps.membership.nodeOf(member, epoch)
       if (to !== undefined) this.want(slot.slot, value, to, turn)
     }
-    if (output.decided !== undefined) this.#parts.onDecided(output.slot, output.decided, turn)
+    if (output.decided !== undefined) this.#deps.onDecided(output.slot, output.decided, turn)
   }
 
   /** Requests a claim from the peer that referenced it. */
-  want(slot: Uint8Array, value: Hex, of: NodeId, turn: Turn): void {
-    turn.send({ kind: 'want-claim', slot, value: hexToBytes(value) }, of)
+  want(slot: Uint8Array, value: Hex, peer: NodeId, turn: Turn): void {
+    turn.send({ kind: 'want-claim', slot, value: hexToBytes(value) }, peer)
   }
 
   /**
@@ -170,22 +170,22 @@ export class OpenSlots {
    */
   takes(slot: Slot, claim: Claim, turn: Turn): boolean {
     const value = valueOfClaim(claim)
-    if (takesClaim(slot, value)) return true
+    if (acceptsClaim(slot, value)) return true
     if (slot.claims.has(value)) return false
-    const isTimely = (one: Claim) => this.#parts.claimTiming.isTimely(one, turn)
-    return this.hasPolka(claim) || (isHopeless(slot, isTimely) && isTimely(claim))
+    const isTimely = (one: Claim) => this.#deps.claimTiming.isTimely(one, turn)
+    return this.hasPolka(claim) || (hasNoViableClaim(slot, isTimely) && isTimely(claim))
   }
 
   /**
    * Checks what a claim needs besides validity to open a slot: time, policy and free space. No signature is verified.
    * @throws RefusedError `old-epoch`, `unknown-epoch`, `quarantined`, `not-ready`, `not-invited` or `busy`
    */
-  expectOpening(claim: Claim, turn: Turn): void {
-    const { driver, claimTiming } = this.#parts
+  expectMayOpen(claim: Claim, turn: Turn): void {
+    const { driver, claimTiming } = this.#deps
     const key = bytesToHex(claimSlot(claim))
     if (!this.hasPolka(claim)) {
       claimTiming.expect(claim, turn)
-      if (claimTiming.isEarly(claim, turn)) this.#expectFewComingBack(key)
+      if (claimTiming.isDuringQuarantine(claim, turn)) this.#reserveReclaim(key)
     }
     if (this.#slots.size >= driver.settings.slotsMax) this.#expectSponsor(key, claim)
   }
@@ -194,23 +194,23 @@ export class OpenSlots {
    * Counts a slot against the limit on names that former owners reclaim.
    * @throws RefusedError `busy`
    */
-  #expectFewComingBack(key: Hex): void {
-    const { epoch } = this.#parts.membership.current
-    if (this.#comingBack.has(key) || this.#orphans.votersOf(key, epoch).length > 0) return
-    if (this.#comingBack.size >= comingBackMax) {
-      for (const one of this.#comingBack) if (!this.#slots.has(one)) this.#comingBack.delete(one)
+  #reserveReclaim(key: Hex): void {
+    const { epoch } = this.#deps.membership.current
+    if (this.#reclaims.has(key) || this.#orphans.votersOf(key, epoch).length > 0) return
+    if (this.#reclaims.size >= reclaimsMax) {
+      for (const one of this.#reclaims) if (!this.#slots.has(one)) this.#reclaims.delete(one)
     }
-    if (this.#comingBack.size >= comingBackMax) {
+    if (this.#reclaims.size >= reclaimsMax) {
       throw new RefusedError('busy', 'Too many names go back to their former owners now.', 1_000)
     }
-    this.#comingBack.add(key)
+    this.#reclaims.add(key)
   }
 
   /**
    * Opens a slot for a claim, or adds the claim to an open slot that accepts it.
    * @throws RefusedError if the claim may not open a slot.
    */
-  takeClaim(claim: ValidClaim, turn: Turn): void {
+  addClaim(claim: ValidClaim, turn: Turn): void {
     const key = bytesToHex(claimSlot(claim))
     if (this.#slots.has(key)) {
       this.feed(key, { kind: 'claim', claim }, turn)
@@ -218,8 +218,8 @@ export class OpenSlots {
       if (polka !== undefined) this.feed(key, { kind: 'polka', polka }, turn)
       return
     }
-    this.expectOpening(claim, turn)
-    this.put(openSlot(claim, this.#parts.membership.current.epoch), turn)
+    this.expectMayOpen(claim, turn)
+    this.put(openSlot(claim, this.#deps.membership.current.epoch), turn)
     this.#wakeSlot(key, turn)
   }
 
@@ -231,13 +231,13 @@ export class OpenSlots {
    */
   #expectSponsor(key: Hex, claim: Claim): void {
     if (claim.kind === 'manifest' || this.#orphans.hasPolka(key, valueOfClaim(claim))) return
-    const { epoch } = this.#parts.membership.current
+    const { epoch } = this.#deps.membership.current
     if (epoch !== this.#sponsoredEpoch) this.#sponsored.clear()
     this.#sponsoredEpoch = epoch
     for (const voter of this.#orphans.votersOf(key, epoch)) {
       const sponsored = this.#sponsored.get(voter) ?? new Set()
       this.#sponsored.set(voter, sponsored)
-      const { slotsMax } = this.#parts.driver.settings
+      const { slotsMax } = this.#deps.driver.settings
       if (sponsored.size >= slotsMax) {
         for (const one of sponsored) if (!this.#slots.has(one)) sponsored.delete(one)
       }
@@ -254,22 +254,22 @@ export class OpenSlots {
 
   /** Resumes the slots of the current epoch once this member may vote, and feeds them the votes that were waiting. */
   wake(turn: Turn): void {
-    if (this.#parts.membership.voting !== true) return
+    if (this.#deps.membership.voting !== true) return
     for (const { key, epoch } of this.all) {
-      if (epoch === this.#parts.membership.current.epoch) this.#wakeSlot(key, turn)
+      if (epoch === this.#deps.membership.current.epoch) this.#wakeSlot(key, turn)
     }
   }
 
   #wakeSlot(key: Hex, turn: Turn): void {
     this.feed(key, { kind: 'wake' }, turn)
-    const { votes, polka } = this.#orphans.take(key, this.#parts.membership.current.epoch)
+    const { votes, polka } = this.#orphans.take(key, this.#deps.membership.current.epoch)
     if (polka !== undefined) this.feed(key, { kind: 'polka', polka }, turn)
     if (votes.length > 0) this.feed(key, { kind: 'votes', votes }, turn)
   }
 
   /** Buffers votes for a slot that no claim has opened on this node, and requests the claims that they reference. */
-  keepVotes(from: NodeId, slot: Uint8Array, votes: readonly KnownVote[], turn: Turn): void {
-    this.#orphans.addVotes(bytesToHex(slot), this.#parts.membership.current.epoch, votes)
+  bufferVotes(from: NodeId, slot: Uint8Array, votes: readonly KnownVote[], turn: Turn): void {
+    this.#orphans.addVotes(bytesToHex(slot), this.#deps.membership.current.epoch, votes)
     for (const value of new Set(votes.map((vote) => vote.value))) {
       if (value !== undefined) this.want(slot, value, from, turn)
     }
@@ -277,7 +277,7 @@ export class OpenSlots {
 
   /** Whether votes are buffered for a slot that is not open yet. */
   hasOrphans(key: Hex): boolean {
-    return this.#orphans.votersOf(key, this.#parts.membership.current.epoch).length > 0
+    return this.#orphans.votersOf(key, this.#deps.membership.current.epoch).length > 0
   }
 
   /**
@@ -288,19 +288,19 @@ export class OpenSlots {
   }
 
   /** Runs the rules again for the slots that hold this claim, because it may pass checks that it failed before. */
-  lookAgainAt(value: Hex, turn: Turn): void {
+  reevaluateClaim(value: Hex, turn: Turn): void {
     for (const { key, claims } of this.all) {
       const claim = claims.get(value)
       if (claim !== undefined) this.feed(key, { kind: 'claim', claim }, turn)
     }
   }
 
-  keepPolka(slot: Uint8Array, polka: Polka): void {
+  bufferPolka(slot: Uint8Array, polka: Polka): void {
     this.#orphans.addPolka(bytesToHex(slot), polka)
   }
 
   /** Whether a timer still applies: its slot is open, and in the epoch and round in which the timer was started. */
-  awaits(key: Hex, { epoch, round }: Timer): boolean {
+  isTimerCurrent(key: Hex, { epoch, round }: RoundTimer): boolean {
     const slot = this.#slots.get(key)
     return slot?.epoch === epoch && slot.round === round
   }
@@ -311,7 +311,7 @@ export class OpenSlots {
   signAll(turn: Turn): void {
     while (turn.casts.length > 0 || turn.proposes.length > 0) {
       // An input in this turn may have shown that this member must not vote.
-      const mayVote = ({ epoch }: { epoch: number }) => this.#parts.membership.epoch(epoch).votes
+      const mayVote = ({ epoch }: { epoch: number }) => this.#deps.membership.epoch(epoch).votes
       turn.casts = turn.casts.filter(mayVote)
       turn.proposes = turn.proposes.filter(mayVote)
       this.#signProposals(turn)
@@ -325,7 +325,7 @@ export class OpenSlots {
     const { epoch } = first
     // Batch only votes for the same coordinator. A member that receives a vote for an unknown slot requests the claim
     // and votes too.
-    const gathererOf = ({ key, statement }: typeof first) => this.#parts.gathererOf(key, statement)
+    const gathererOf = ({ key, statement }: typeof first) => this.#deps.gathererOf(key, statement)
     const gatherer = gathererOf(first)
     const batch = turn.casts
       .filter((one) => one.epoch === epoch && gathererOf(one) === gatherer)
@@ -333,27 +333,27 @@ export class OpenSlots {
     const taken = new Set(batch)
     turn.casts = turn.casts.filter((one) => !taken.has(one))
     const { self, signer } = this.#voter(epoch)
-    const { federationId } = this.#parts.membership
+    const { federationId } = this.#deps.membership
     const votes = batch.map(({ key, statement }) =>
-      signedVote(statement, hexToBytes(key), epoch, federationId),
+      toVoteContent(statement, hexToBytes(key), epoch, federationId),
     )
-    const number = this.#parts.numbers.next(epoch, self)
+    const number = this.#deps.numbers.next(epoch, self)
     const signed = signBatch(votes, self, number, signer)
     turn.hasVoted = true
-    turn.sendToEach({ kind: 'batch', batch: signed.batch }, this.#parts.recipientsOf(votes))
+    turn.sendToEach({ kind: 'batch', batch: signed.batch }, this.#deps.recipientsOf(votes))
     for (const [i, vote] of votes.entries()) {
       const proof = signed.proofs[i]
       const key = batch[i]?.key
       assert(proof !== undefined && key !== undefined, 'a batch proves all its votes')
-      this.#sendPolka(key, this.#parts.polkaRecipientsOf(vote), turn)
-      this.feed(key, { kind: 'votes', votes: [knownVote({ vote, proof })] }, turn)
+      this.#sendPolka(key, this.#deps.polkaRecipientsOf(vote), turn)
+      this.feed(key, { kind: 'votes', votes: [toKnownVote({ vote, proof })] }, turn)
     }
   }
 
   /**
    * Asks further members for their votes by sending them the slot's first claim and the polka behind its valid value.
    */
-  askMore(key: Hex, members: readonly NodeId[], turn: Turn): void {
+  requestMoreVotes(key: Hex, members: readonly NodeId[], turn: Turn): void {
     const [claim] = this.#slots.get(key)?.claims.values() ?? []
     if (claim === undefined) return
     turn.sendToEach({ kind: 'claim', claim, isDirect: true }, members)
@@ -368,7 +368,7 @@ export class OpenSlots {
   }
 
   #signProposals(turn: Turn): void {
-    const { federationId } = this.#parts.membership
+    const { federationId } = this.#deps.membership
     for (const { key, epoch, statement } of turn.proposes.splice(0)) {
       const { self, signer } = this.#voter(epoch)
       const { round, value, claim, polka } = statement
@@ -383,9 +383,9 @@ export class OpenSlots {
   }
 
   #voter(epoch: number) {
-    const manifest = manifestOf(this.#parts.membership.chain, epoch)
-    const self = this.#parts.membership.self(manifest)
-    const signer = this.#parts.membership.signer(manifest)
+    const manifest = manifestOf(this.#deps.membership.chain, epoch)
+    const self = this.#deps.membership.self(manifest)
+    const signer = this.#deps.membership.signer(manifest)
     assert(
       self !== undefined && signer !== undefined,
       'only a member with its voting key casts votes',
@@ -396,41 +396,41 @@ export class OpenSlots {
   // ---------------------------------------------------------------- resending
 
   /** Rule 7, Send again: resends all open slots to a peer that has just connected. */
-  sendAllAgain(turn: Turn, to: NodeId): void {
-    for (const slot of this.all) this.#sendSlotAgain(slot, turn, to)
+  resendAllTo(turn: Turn, to: NodeId): void {
+    for (const slot of this.all) this.#resendSlot(slot, turn, to)
   }
 
   /**
    * Rule 7, Send again: rebroadcasts slots at the resend tick. Only slots that were open at an earlier tick are sent,
    * since most are decided long before. The number per tick is limited, or many open slots would flood the network.
    */
-  sendSomeAgain(turn: Turn): void {
-    for (const key of this.#toSendAgain.splice(0, slotsPerTick)) {
+  resendOnTick(turn: Turn): void {
+    for (const key of this.#resendQueue.splice(0, slotsPerTick)) {
       const slot = this.#slots.get(key)
-      if (slot !== undefined) this.#sendSlotAgain(slot, turn, undefined)
+      if (slot !== undefined) this.#resendSlot(slot, turn, undefined)
     }
-    if (this.#toSendAgain.length === 0) this.#toSendAgain = [...this.#slots.keys()]
+    if (this.#resendQueue.length === 0) this.#resendQueue = [...this.#slots.keys()]
   }
 
   /** Rule 7, Send again: broadcasts one slot without waiting for the next tick. */
-  sendAgain(key: Hex, turn: Turn): void {
+  broadcastSlot(key: Hex, turn: Turn): void {
     const slot = this.#slots.get(key)
-    if (slot !== undefined) this.#sendSlotAgain(slot, turn, undefined)
+    if (slot !== undefined) this.#resendSlot(slot, turn, undefined)
   }
 
-  #sendSlotAgain(slot: Slot, turn: Turn, to: NodeId | undefined): void {
-    const { federationId } = this.#parts.membership
-    for (const { value, member } of unknownClaims(slot)) {
-      const voter = this.#parts.membership.nodeOf(member, slot.epoch)
-      if (voter !== undefined && member !== this.#parts.membership.epoch(slot.epoch).self) {
+  #resendSlot(slot: Slot, turn: Turn, to: NodeId | undefined): void {
+    const { federationId } = this.#deps.membership
+    for (const { value, member } of missingClaimRequests(slot)) {
+      const voter = this.#deps.membership.nodeOf(member, slot.epoch)
+      if (voter !== undefined && member !== this.#deps.membership.epoch(slot.epoch).self) {
         this.want(slot.slot, value, voter, turn)
       }
     }
-    const again = repeatedMessages(slot, this.#context(slot.epoch, turn))
-    const votes = again.votes.map((vote) => provenVote(vote, slot.slot, slot.epoch, federationId))
+    const toResend = messagesToResend(slot, this.#context(slot.epoch, turn))
+    const votes = toResend.votes.map((vote) => toProvenVote(vote, slot.slot, slot.epoch, federationId))
     if (votes.length > 0) turn.send({ kind: 'votes', votes }, to)
-    for (const claim of again.claims) turn.send({ kind: 'claim', claim }, to)
-    const { polka, proposal } = again
+    for (const claim of toResend.claims) turn.send({ kind: 'claim', claim }, to)
+    const { polka, proposal } = toResend
     if (polka !== undefined) {
       const value = hexToBytes(polka.value)
       turn.send({ ...polka, kind: 'polka', slot: slot.slot, value }, to)

@@ -19,7 +19,7 @@ export class OrphanVotes {
   readonly #polkas = new Map<Hex, Polka>()
 
   addVotes(key: Hex, epoch: number, votes: readonly KnownVote[]): void {
-    this.#enter(epoch)
+    this.#switchEpoch(epoch)
     for (const vote of votes) {
       const slots = this.#votes.get(vote.member) ?? new Map<Hex, KnownVote[]>()
       this.#votes.set(vote.member, slots)
@@ -27,7 +27,7 @@ export class OrphanVotes {
       if (known.some((one) => isSame(one, vote))) continue
       // Keep the newest rounds, so that resent votes of old rounds cannot evict them.
       const kept = [...known, vote].sort((a, b) => b.round - a.round).slice(0, votesPerSlotMax)
-      put(slots, key, kept, slotsPerVoterMax)
+      putBounded(slots, key, kept, slotsPerVoterMax)
     }
   }
 
@@ -35,10 +35,10 @@ export class OrphanVotes {
   addPolka(key: Hex, polka: Polka): void {
     const known = this.#polkas.get(key)
     if (known !== undefined && compareRounds(known, polka) >= 0) return
-    put(this.#polkas, key, polka, polkasMax)
+    putBounded(this.#polkas, key, polka, polkasMax)
   }
 
-  #enter(epoch: number): void {
+  #switchEpoch(epoch: number): void {
     if (epoch !== this.#epoch) this.#votes.clear()
     this.#epoch = epoch
   }
@@ -50,7 +50,7 @@ export class OrphanVotes {
 
   /** Returns the members that have buffered votes for a slot. */
   votersOf(key: Hex, epoch: number): number[] {
-    this.#enter(epoch)
+    this.#switchEpoch(epoch)
     return [...this.#votes].flatMap(([member, slots]) => (slots.has(key) ? [member] : []))
   }
 
@@ -62,7 +62,7 @@ export class OrphanVotes {
 
   /** Removes and returns everything that was buffered for a slot that has just opened. */
   take(key: Hex, epoch: number): { votes: readonly KnownVote[]; polka: Polka | undefined } {
-    this.#enter(epoch)
+    this.#switchEpoch(epoch)
     const votes = [...this.#votes.values()].flatMap((slots) => slots.get(key) ?? [])
     const polka = this.#polkas.get(key)
     this.forget(key)
@@ -79,7 +79,7 @@ function isSame(one: KnownVote, other: KnownVote): boolean {
   return one.round === other.round && one.phase === other.phase && one.value === other.value
 }
 
-function put<Value>(map: Map<Hex, Value>, key: Hex, value: Value, sizeMax: number): void {
+function putBounded<Value>(map: Map<Hex, Value>, key: Hex, value: Value, sizeMax: number): void {
   map.delete(key)
   map.set(key, value)
   if (map.size <= sizeMax) return

@@ -7,7 +7,7 @@ import type { NodeId } from '../ports.js'
 /**
  * A timeout that doubles each time it was too short, and shrinks by one each time less than a quarter of it was needed.
  */
-export class Patience {
+export class AdaptiveTimeout {
   readonly #min: number
   readonly #max: number
   #length: number
@@ -26,13 +26,13 @@ export class Patience {
     this.#length = Math.min(this.#max, 2 * this.#length)
   }
 
-  wasEnough(taken: number): void {
-    if (4 * taken < this.#length) this.#length = Math.max(this.#min, this.#length - 1)
+  wasEnough(elapsed: number): void {
+    if (4 * elapsed < this.#length) this.#length = Math.max(this.#min, this.#length - 1)
   }
 }
 
 /** The number of slots for which a silent member is not asked, provided that enough other members are available. */
-const slotsWithout = 32
+const skippedSlots = 32
 
 /** The members that are reachable but recently did not answer when asked for their votes. */
 export class SilentMembers {
@@ -52,7 +52,7 @@ export class SilentMembers {
   }
 
   add(node: NodeId): void {
-    this.#untilSlot.set(node, this.#slots + slotsWithout + 1)
+    this.#untilSlot.set(node, this.#slots + skippedSlots + 1)
   }
 
   clear(): void {

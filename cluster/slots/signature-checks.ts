@@ -11,7 +11,7 @@ import {
   type ProvenVote,
   type VoteBatch,
 } from '../../proto/decisions/votes.js'
-import { RefusedError, refusedBy } from '../../proto/errors.js'
+import { RefusedError, catchRefusal } from '../../proto/errors.js'
 import {
   expectFederation,
   expectQuorum,
@@ -26,9 +26,9 @@ import { type Signatures, verified } from '../../proto/signatures/signatures.js'
 import type { PolkaMessage } from '../messages.js'
 import { proposerOf } from '../rules/proposer.js'
 import type { KnownProposal, KnownVote, Polka, ValidClaim } from '../rules/slot.js'
-import { expectValid } from '../rules/validity.js'
+import { expectValidRegistration } from '../rules/validity.js'
 
-export interface CheckParts {
+export interface CheckDeps {
   readonly chain: ManifestChain
   readonly signatures: Signatures
 }
@@ -37,10 +37,10 @@ export interface CheckParts {
  * Verifies a signed batch and returns its votes with their proofs.
  * @throws RefusedError `wrong-federation`, `unknown-epoch` or `bad-signature`
  */
-export function openBatch(batch: VoteBatch, { chain, signatures }: CheckParts): ProvenVote[] {
+export function verifyPeerBatch(batch: VoteBatch, { chain, signatures }: CheckDeps): ProvenVote[] {
   expectFederation(batch.federationId, chain, 'vote batch')
   const key = votingKeyOf(manifestOf(chain, batch.epoch), batch.member)
-  if (key === undefined) throw notVoting(batch.member, batch.epoch)
+  if (key === undefined) throw noVotingKeyError(batch.member, batch.epoch)
   return openVotes(batch, key, signatures)
 }
 
@@ -48,19 +48,19 @@ export function openBatch(batch: VoteBatch, { chain, signatures }: CheckParts): 
  * Verifies a single vote by its proof.
  * @throws RefusedError `wrong-federation`, `unknown-epoch` or `bad-signature`
  */
-export function expectVote({ vote, proof }: ProvenVote, { chain, signatures }: CheckParts): void {
+export function verifyPeerVote({ vote, proof }: ProvenVote, { chain, signatures }: CheckDeps): void {
   expectFederation(vote.federationId, chain, 'vote')
   const key = votingKeyOf(manifestOf(chain, vote.epoch), proof.member)
-  if (key === undefined) throw notVoting(proof.member, vote.epoch)
+  if (key === undefined) throw noVotingKeyError(proof.member, vote.epoch)
   if (isProven(vote, proof, key, signatures)) return
   throw new RefusedError('bad-signature', `The vote of member ${proof.member} is not valid.`)
 }
 
-function notVoting(member: number, epoch: number): RefusedError {
+function noVotingKeyError(member: number, epoch: number): RefusedError {
   return new RefusedError('bad-signature', `Member ${member} has no voting key in epoch ${epoch}.`)
 }
 
-export function knownVote({ vote, proof }: ProvenVote): KnownVote {
+export function toKnownVote({ vote, proof }: ProvenVote): KnownVote {
   const value = vote.value && bytesToHex(vote.value)
   return { member: proof.member, round: vote.round, phase: vote.phase, value, proof }
 }
@@ -69,7 +69,7 @@ export function knownVote({ vote, proof }: ProvenVote): KnownVote {
  * Verifies that a polka has a quorum of valid prevotes.
  * @throws RefusedError `unknown-epoch`, `bad-signature` or `malformed`
  */
-export function openPolka(message: PolkaMessage, { chain, signatures }: CheckParts): Polka {
+export function verifyPeerPolka(message: PolkaMessage, { chain, signatures }: CheckDeps): Polka {
   const { slot, value, epoch, round, prevotes } = message
   const manifest = manifestOf(chain, epoch)
   const { federationId } = manifest
@@ -79,7 +79,7 @@ export function openPolka(message: PolkaMessage, { chain, signatures }: CheckPar
 }
 
 /** A verified proposal by its round's proposer, with the polka that proves its valid round if it names one. */
-export interface OpenedProposal {
+export interface VerifiedProposal {
   readonly known: KnownProposal
   readonly polka: Polka | undefined
 }
@@ -88,16 +88,16 @@ export interface OpenedProposal {
  * Verifies a proposal's proposer, signature and polka.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature` or `malformed`
  */
-export function openProposal(offer: ProposalOffer, parts: CheckParts): OpenedProposal {
+export function verifyPeerProposal(offer: ProposalOffer, deps: CheckDeps): VerifiedProposal {
   const { proposal, prevotes } = offer
   const { slot, round, value, validRound, epoch, member } = proposal
-  const { members } = manifestOf(parts.chain, epoch)
+  const { members } = manifestOf(deps.chain, epoch)
   if (proposerOf(slot, round, members.length) !== member) {
     throw new RefusedError('malformed', `Member ${member} does not propose in round ${round}.`)
   }
-  const checked = verifyProposal(proposal, parts.chain, parts.signatures)
+  const checked = verifyProposal(proposal, deps.chain, deps.signatures)
   const polka =
-    validRound && openPolka({ kind: 'polka', slot, value, ...validRound, prevotes }, parts)
+    validRound && verifyPeerPolka({ kind: 'polka', slot, value, ...validRound, prevotes }, deps)
   return { known: { round, value: bytesToHex(value), validRound, proposal: checked }, polka }
 }
 
@@ -107,16 +107,16 @@ export function openProposal(offer: ProposalOffer, parts: CheckParts): OpenedPro
  * @throws RefusedError as `expectValidRegistration` and `verifyApprovedManifest` do; `not-ready` while the predecessor
  *   is missing; `unknown-epoch`.
  */
-export function openClaim(
+export function validateClaim(
   claim: Claim,
   superseded: Registration | undefined,
-  { chain, signatures }: CheckParts,
+  { chain, signatures }: CheckDeps,
 ): ValidClaim {
   if (claim.kind === 'manifest') verifyApprovedManifest(claim, chain, signatures)
   else {
     const { registration } = claim
     expectFederation(registration.federationId, chain, 'registration')
-    expectValid(registration, manifestOf(chain, registration.epoch), superseded, signatures)
+    expectValidRegistration(registration, manifestOf(chain, registration.epoch), superseded, signatures)
   }
   return verified(claim)
 }
@@ -125,10 +125,10 @@ export function openClaim(
  * Like `validateClaim`, but returns false instead of throwing, so that one bad claim among many does not affect the
  * others.
  */
-export function isValid(
+export function isValidClaim(
   claim: Claim,
   superseded: Registration | undefined,
-  parts: CheckParts,
+  deps: CheckDeps,
 ): boolean {
-  return refusedBy(() => openClaim(claim, superseded, parts)) === undefined
+  return catchRefusal(() => validateClaim(claim, superseded, deps)) === undefined
 }

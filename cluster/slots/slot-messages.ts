@@ -5,7 +5,7 @@
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { ProvenVote, VoteProof } from '../../proto/decisions/votes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import { expectFederation, manifestOf } from '../../proto/members/manifest.js'
 import { type Certificate, certifiedVote } from '../../proto/names/certificate.js'
 import { type Claim, claimSlot } from '../../proto/names/claim.js'
@@ -15,7 +15,7 @@ import type { MessageOf, PolkaMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
 import type { PlantedFault } from '../rules/planted-faults.js'
 import type { Hex } from '../rules/slot.js'
-import { expectWork } from '../rules/validity.js'
+import { expectProofOfWork } from '../rules/validity.js'
 import type { BatchNumbers } from '../state/batch-numbers.js'
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { OwnMembership } from '../state/own-membership.js'
@@ -24,16 +24,16 @@ import type { Vouchers } from '../state/vouchers.js'
 import type { ClaimTiming } from './claim-timing.js'
 import type { OpenSlots } from './open-slots.js'
 import {
-  expectVote,
-  knownVote,
-  openBatch,
-  openClaim,
-  openPolka,
-  openProposal,
+  verifyPeerVote,
+  toKnownVote,
+  verifyPeerBatch,
+  validateClaim,
+  verifyPeerPolka,
+  verifyPeerProposal,
 } from './signature-checks.js'
 import { WaitingClaims } from './waiting-claims.js'
 
-export interface SlotMessagesParts {
+export interface SlotMessagesDeps {
   readonly membership: OwnMembership
   readonly certified: CertifiedNames
   readonly claimTiming: ClaimTiming
@@ -49,11 +49,11 @@ export interface SlotMessagesParts {
  * changed nothing.
  */
 export class SlotMessages {
-  readonly #parts: SlotMessagesParts
+  readonly #deps: SlotMessagesDeps
   readonly #waitingClaims = new WaitingClaims()
 
-  constructor(parts: SlotMessagesParts) {
-    this.#parts = parts
+  constructor(deps: SlotMessagesDeps) {
+    this.#deps = deps
   }
 
   /** Retries the claims that were waiting for this slot's certificate as their predecessor. */
@@ -69,10 +69,10 @@ export class SlotMessages {
    */
   onClaim(claim: Claim, from: NodeId | undefined, turn: Turn): void {
     const slot = claimSlot(claim)
-    const open = this.#parts.openSlots.get(bytesToHex(slot))
+    const open = this.#deps.openSlots.get(bytesToHex(slot))
     if (open === undefined) {
       if (this.sendDecision(slot, from, turn)) return
-    } else if (!this.#parts.openSlots.takes(open, claim, turn)) return
+    } else if (!this.#deps.openSlots.takes(open, claim, turn)) return
     const superseded =
       claim.kind === 'manifest' ? undefined : this.#superseded(claim.registration, turn)
     if (superseded === 'missing') {
@@ -81,18 +81,18 @@ export class SlotMessages {
     }
     if (open === undefined && this.#awaitVoucher(claim, from, turn)) return
     // Verify the signature last, because it is the most expensive check.
-    if (open === undefined) this.#parts.openSlots.expectOpening(claim, turn)
-    this.#parts.openSlots.takeClaim(openClaim(claim, superseded, this.#door), turn)
+    if (open === undefined) this.#deps.openSlots.expectMayOpen(claim, turn)
+    this.#deps.openSlots.addClaim(validateClaim(claim, superseded, this.#verifier), turn)
   }
 
   /** Handles a claim and ignores a refusal, so that the rest of the message or list that it came with still counts. */
   #tryClaim(claim: Claim, from: NodeId | undefined, turn: Turn): void {
-    refusedBy(() => this.onClaim(claim, from, turn))
+    catchRefusal(() => this.onClaim(claim, from, turn))
   }
 
   #superseded({ name, sequence }: Registration, turn: Turn): Registration | 'missing' | undefined {
     if (sequence === 0) return undefined
-    return this.#parts.certified.at(name, sequence - 1, turn)?.certificate.registration ?? 'missing'
+    return this.#deps.certified.at(name, sequence - 1, turn)?.certificate.registration ?? 'missing'
   }
 
   /**
@@ -103,8 +103,8 @@ export class SlotMessages {
     if (claim.kind === 'manifest' || from === undefined) return
     const { registration } = claim
     const { name, sequence } = registration
-    this.#expectWork(registration)
-    const slot = nameSlot(this.#parts.membership.federationId, name, sequence - 1)
+    this.#expectProofOfWork(registration)
+    const slot = nameSlot(this.#deps.membership.federationId, name, sequence - 1)
     this.#waitingClaims.add(from, bytesToHex(slot), registration)
     turn.send({ kind: 'want-certificate', slot }, from)
   }
@@ -115,31 +115,31 @@ export class SlotMessages {
    * @throws RefusedError
    */
   #awaitVoucher(claim: Claim, from: NodeId | undefined, turn: Turn): boolean {
-    const { claimTiming, openSlots } = this.#parts
+    const { claimTiming, openSlots } = this.#deps
     if (claim.kind === 'manifest' || from === undefined) return false
     if (!claimTiming.lacksVoucher(claim, turn) || openSlots.hasPolka(claim)) return false
     const { registration } = claim
-    this.#expectWork(registration)
+    this.#expectProofOfWork(registration)
     this.#waitingClaims.add(from, bytesToHex(registration.id), registration)
     return true
   }
 
-  #expectWork(registration: Registration): void {
-    const { chain } = this.#parts.membership
+  #expectProofOfWork(registration: Registration): void {
+    const { chain } = this.#deps.membership
     expectFederation(registration.federationId, chain, 'registration')
-    expectWork(registration, manifestOf(chain, registration.epoch))
+    expectProofOfWork(registration, manifestOf(chain, registration.epoch))
   }
 
   /**
    * Stores a voucher, retries the claims that were waiting for it, and re-evaluates the open slots that hold its claim.
    */
   onVoucher({ voucher }: MessageOf<'voucher'>, turn: Turn): void {
-    if (!this.#parts.vouchers.take(voucher, turn)) return
+    if (!this.#deps.vouchers.take(voucher, turn)) return
     const value = bytesToHex(voucher.registrationId)
     for (const registration of this.#waitingClaims.take(value)) {
       this.#tryClaim({ kind: 'registration', registration }, undefined, turn)
     }
-    this.#parts.openSlots.lookAgainAt(value, turn)
+    this.#deps.openSlots.reevaluateClaim(value, turn)
   }
 
   /**
@@ -147,28 +147,28 @@ export class SlotMessages {
    * @returns Whether the slot is decided.
    */
   sendDecision(slot: Uint8Array, to: NodeId | undefined, turn: Turn): boolean {
-    const decision = this.#parts.certified.decision(slot, turn)
+    const decision = this.#deps.certified.decision(slot, turn)
     if (decision === undefined) return false
     if (to !== undefined) turn.send(decision, to)
     return true
   }
 
-  get #door() {
-    const { membership, signatures } = this.#parts
+  get #verifier() {
+    const { membership, signatures } = this.#deps
     return { chain: membership.chain, signatures }
   }
 
   onBatch({ batch }: MessageOf<'batch'>, from: NodeId, turn: Turn): void {
-    if (!this.#parts.membership.knowsEpoch(batch.epoch, from, turn)) return
-    this.#onVotes(openBatch(batch, this.#door), from, { again: false }, turn)
+    if (!this.#deps.membership.knowsEpoch(batch.epoch, from, turn)) return
+    this.#onVotes(verifyPeerBatch(batch, this.#verifier), from, { again: false }, turn)
   }
 
-  onVotesAgain(votes: readonly ProvenVote[], from: NodeId, turn: Turn): void {
+  onResentVotes(votes: readonly ProvenVote[], from: NodeId, turn: Turn): void {
     const fresh: ProvenVote[] = []
     for (const one of votes) {
-      if (!this.#parts.membership.knowsEpoch(one.vote.epoch, from, turn)) return
+      if (!this.#deps.membership.knowsEpoch(one.vote.epoch, from, turn)) return
       if (this.#isKnown(one)) continue
-      expectVote(one, this.#door)
+      verifyPeerVote(one, this.#verifier)
       fresh.push(one)
     }
     this.#onVotes(fresh, from, { again: true }, turn)
@@ -176,7 +176,7 @@ export class SlotMessages {
 
   /** Whether a vote is in its slot already, so that it need not be verified again. */
   #isKnown({ vote, proof }: ProvenVote): boolean {
-    const slot = this.#parts.openSlots.get(bytesToHex(vote.slot))
+    const slot = this.#deps.openSlots.get(bytesToHex(vote.slot))
     if (slot === undefined || slot.epoch !== vote.epoch) return false
     const value = vote.value && bytesToHex(vote.value)
     return slot.votes.some(
@@ -191,38 +191,38 @@ export class SlotMessages {
   #onVotes(
     votes: readonly ProvenVote[],
     from: NodeId,
-    { again }: { readonly again: boolean },
+    { again: isResent }: { readonly again: boolean },
     turn: Turn,
   ): void {
     const bySlot = new Map<Hex, ProvenVote[]>()
     for (const one of votes) {
-      this.#onNumber(one)
+      this.#recordBatchNumber(one)
       const key = bytesToHex(one.vote.slot)
       const list = bySlot.get(key)
       if (list === undefined) bySlot.set(key, [one])
       else list.push(one)
     }
-    for (const [key, ofSlot] of bySlot) this.#onSlotVotes(key, ofSlot, from, again, turn)
+    for (const [key, slotVotes] of bySlot) this.#onSlotVotes(key, slotVotes, from, isResent, turn)
   }
 
   /**
    * Records the batch number of a verified vote. If the vote is our own and later than any on our disk, the disk is an
    * old copy.
    */
-  #onNumber(one: ProvenVote): void {
-    const { membership, numbers } = this.#parts
+  #recordBatchNumber(one: ProvenVote): void {
+    const { membership, numbers } = this.#deps
     const { epoch } = one.vote
     const { member } = one.proof
     if (member !== membership.self(manifestOf(membership.chain, epoch))) {
       numbers.onVote(one)
       return
     }
-    this.onOwnProofs(epoch, [one.proof])
+    this.checkOwnProofs(epoch, [one.proof])
   }
 
   /** Searches verified vote proofs for one by this member that is later than any on its disk. */
-  onOwnProofs(epoch: number, proofs: readonly VoteProof[]): void {
-    const { membership, numbers } = this.#parts
+  checkOwnProofs(epoch: number, proofs: readonly VoteProof[]): void {
+    const { membership, numbers } = this.#deps
     const self = membership.self(manifestOf(membership.chain, epoch))
     for (const { member, batchNumber } of proofs) {
       if (member !== self) continue
@@ -237,89 +237,89 @@ export class SlotMessages {
    */
   onCertificate(certificate: Certificate): void {
     const vote = certifiedVote(certificate)
-    for (const proof of certificate.precommits) this.#onNumber({ vote, proof })
+    for (const proof of certificate.precommits) this.#recordBatchNumber({ vote, proof })
   }
 
   #onSlotVotes(
     key: Hex,
     votes: readonly ProvenVote[],
     from: NodeId,
-    again: boolean,
+    isResent: boolean,
     turn: Turn,
   ): void {
     const [first] = votes
     if (first === undefined) return
     const { slot } = first.vote
-    const open = this.#parts.openSlots.get(key)
-    if (open === undefined && this.#parts.certified.isDecided(slot, turn)) {
+    const open = this.#deps.openSlots.get(key)
+    if (open === undefined && this.#deps.certified.isDecided(slot, turn)) {
       // Only a member that has missed the decision resends votes, so reply with the decision.
-      if (again) this.sendDecision(slot, from, turn)
+      if (isResent) this.sendDecision(slot, from, turn)
       return
     }
-    const epoch = open?.epoch ?? this.#parts.membership.current.epoch
-    const addedUp = this.#parts.planted === 'epochs-added-up'
-    const live = votes.filter(({ vote }) => vote.epoch === epoch || addedUp).map(knownVote)
+    const epoch = open?.epoch ?? this.#deps.membership.current.epoch
+    const addedUp = this.#deps.planted === 'epochs-added-up'
+    const live = votes.filter(({ vote }) => vote.epoch === epoch || addedUp).map(toKnownVote)
     if (live.length === 0) return
-    if (open === undefined) this.#parts.openSlots.keepVotes(from, slot, live, turn)
-    else this.#parts.openSlots.feed(key, { kind: 'votes', votes: live }, turn)
+    if (open === undefined) this.#deps.openSlots.bufferVotes(from, slot, live, turn)
+    else this.#deps.openSlots.feed(key, { kind: 'votes', votes: live }, turn)
   }
 
   onPolka(message: PolkaMessage, from: NodeId, turn: Turn): void {
-    if (!this.#parts.membership.knowsEpoch(message.epoch, from, turn)) return
+    if (!this.#deps.membership.knowsEpoch(message.epoch, from, turn)) return
     const { slot } = message
     const key = bytesToHex(slot)
-    const open = this.#parts.openSlots.get(key)
+    const open = this.#deps.openSlots.get(key)
     // A slot that is still in the old epoch ignores a polka of a later one. The polka will be resent.
     if (open !== undefined && message.epoch > open.epoch) return
     if (open?.valid !== undefined && compareRounds(open.valid, message) >= 0) return
     if (open === undefined && this.sendDecision(slot, from, turn)) return
     const polka =
-      this.#parts.planted === 'unchecked-prevotes'
+      this.#deps.planted === 'unchecked-prevotes'
         ? { ...message, value: bytesToHex(message.value) }
-        : openPolka(message, this.#door)
-    this.#onPolkaNumbers(message)
+        : verifyPeerPolka(message, this.#verifier)
+    this.#recordPolkaBatchNumbers(message)
     if (open?.claims.has(polka.value)) {
-      this.#parts.openSlots.feed(key, { kind: 'polka', polka }, turn)
+      this.#deps.openSlots.feed(key, { kind: 'polka', polka }, turn)
       return
     }
-    this.#parts.openSlots.keepPolka(slot, polka)
-    this.#parts.openSlots.want(slot, polka.value, from, turn)
+    this.#deps.openSlots.bufferPolka(slot, polka)
+    this.#deps.openSlots.want(slot, polka.value, from, turn)
   }
 
   /**
    * Records the batch numbers in a polka. The voters may have sent these prevotes only to the coordinator, but after a
    * restart they ask other members for their last votes too.
    */
-  #onPolkaNumbers({ slot, value, epoch, round, prevotes }: PolkaMessage): void {
-    const { federationId } = this.#parts.membership
+  #recordPolkaBatchNumbers({ slot, value, epoch, round, prevotes }: PolkaMessage): void {
+    const { federationId } = this.#deps.membership
     const vote = { federationId, epoch, slot, round, phase: 'prevote', value } as const
-    for (const proof of prevotes) this.#onNumber({ vote, proof })
+    for (const proof of prevotes) this.#recordBatchNumber({ vote, proof })
   }
 
   onProposal({ offer }: MessageOf<'proposal'>, from: NodeId, turn: Turn): void {
     const { slot, epoch, round, value } = offer.proposal
     if (
-      !this.#parts.membership.knowsEpoch(epoch, from, turn) ||
-      epoch < this.#parts.membership.current.epoch
+      !this.#deps.membership.knowsEpoch(epoch, from, turn) ||
+      epoch < this.#deps.membership.current.epoch
     )
       return
     const key = bytesToHex(slot)
-    const open = this.#parts.openSlots.get(key)
+    const open = this.#deps.openSlots.get(key)
     if (open !== undefined && (open.epoch !== epoch || round < open.round)) return
     if (open === undefined && this.sendDecision(slot, from, turn)) return
-    const { known, polka } = openProposal(offer, this.#door)
-    if (polka !== undefined) this.onOwnProofs(polka.epoch, polka.prevotes)
-    if (open === undefined && polka !== undefined) this.#parts.openSlots.keepPolka(slot, polka)
+    const { known, polka } = verifyPeerProposal(offer, this.#verifier)
+    if (polka !== undefined) this.checkOwnProofs(polka.epoch, polka.prevotes)
+    if (open === undefined && polka !== undefined) this.#deps.openSlots.bufferPolka(slot, polka)
     if (open === undefined && offer.claim !== undefined) this.#tryClaim(offer.claim, from, turn)
-    this.#parts.openSlots.feed(key, { kind: 'proposal', proposal: known }, turn)
+    this.#deps.openSlots.feed(key, { kind: 'proposal', proposal: known }, turn)
     // Now that the proposal references the claim, the slot accepts it regardless of earlier votes.
     if (offer.claim !== undefined) this.#tryClaim(offer.claim, from, turn)
-    else if (open === undefined) this.#parts.openSlots.want(slot, bytesToHex(value), from, turn)
-    if (polka !== undefined) this.#parts.openSlots.feed(key, { kind: 'polka', polka }, turn)
+    else if (open === undefined) this.#deps.openSlots.want(slot, bytesToHex(value), from, turn)
+    if (polka !== undefined) this.#deps.openSlots.feed(key, { kind: 'polka', polka }, turn)
   }
 
   onWantClaim(slot: Uint8Array, value: Hex, from: NodeId, turn: Turn): void {
-    const claim = this.#parts.openSlots.get(bytesToHex(slot))?.claims.get(value)
+    const claim = this.#deps.openSlots.get(bytesToHex(slot))?.claims.get(value)
     if (claim !== undefined) turn.send({ kind: 'claim', claim }, from)
     else this.sendDecision(slot, from, turn)
   }

@@ -17,10 +17,10 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { ProvenVote, Vote } from '../../proto/decisions/votes.js'
 import type { PolkaMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
-import type { Cast, Hex, Slot } from '../rules/slot.js'
-import { type FirstQuorumParts, firstQuorum, othersToAsk } from './first-quorum.js'
+import type { UnsignedVote, Hex, Slot } from '../rules/slot.js'
+import { type FirstQuorumDeps, firstQuorum, selectVotersToAsk } from './first-quorum.js'
 import type { OpenSlots } from './open-slots.js'
-import { Patience, SilentMembers } from './patience.js'
+import { AdaptiveTimeout, SilentMembers } from './patience.js'
 
 /** With more open slots than this, everything is broadcast, because the votes for many slots then share a frame. */
 const slotsOpenMax = 8
@@ -34,24 +34,24 @@ const gatheredQuorumMin = 4
  * The bounds, in half intervals, of the time until a gathering coordinator also asks the members outside the first
  * quorum.
  */
-const firstPatience = { min: 2, max: 16 }
+const askMoreTimeoutBounds = { min: 2, max: 16 }
 /**
  * The bounds, in half intervals, of the time without progress by its coordinator after which any member broadcasts a
  * slot.
  */
-const wholePatience = { min: 40, max: 100 }
+const broadcastTimeoutBounds = { min: 40, max: 100 }
 
 /** The time, in half intervals, after which a slot is broadcast in a small federation. */
-const smallPatience = 2
+const smallFederationTimeout = 2
 /**
  * In a small federation, this node falls back to broadcasting after this many consecutive slots that it coordinated
  * were late.
  */
-const lateMax = 3
+const lateInRowMax = 3
 /** The number of slots that are broadcast after such a fallback, or after a moment with many open slots. */
-const toEveryoneNext = 32
+const fallbackSlots = 32
 
-export interface VoteRecipientsParts extends FirstQuorumParts {
+export interface VoteRecipientsDeps extends FirstQuorumDeps {
   readonly openSlots: Pick<OpenSlots, 'size' | 'get'>
   /** Whether the optimisation is disabled, so that everything is broadcast immediately. */
   readonly isOff: boolean
@@ -77,24 +77,24 @@ interface UnannouncedSlot {
 }
 
 /** The members outside the first quorum that are also asked for their votes in a slot. */
-export interface MoreMembers {
+export interface ExtraVoters {
   readonly key: Hex
   readonly members: readonly NodeId[]
 }
 
 export class VoteRecipients {
-  readonly #parts: VoteRecipientsParts
+  readonly #deps: VoteRecipientsDeps
   readonly #slots = new Map<Hex, UnannouncedSlot>()
   #lateInRow = 0
-  #toEveryone = 0
+  #fallbackSlotsLeft = 0
   /** The coordinators that failed to distribute a polka in time. */
   readonly #withoutPolka = new Set<NodeId>()
   readonly #silent = new SilentMembers()
-  readonly #firstPatience = new Patience(firstPatience.min, firstPatience.max)
-  readonly #wholePatience = new Patience(wholePatience.min, wholePatience.max)
+  readonly #askMoreTimeout = new AdaptiveTimeout(askMoreTimeoutBounds.min, askMoreTimeoutBounds.max)
+  readonly #broadcastTimeout = new AdaptiveTimeout(broadcastTimeoutBounds.min, broadcastTimeoutBounds.max)
 
-  constructor(parts: VoteRecipientsParts) {
-    this.#parts = parts
+  constructor(deps: VoteRecipientsDeps) {
+    this.#deps = deps
   }
 
   /** The number of slots that have not been broadcast. */
@@ -109,24 +109,24 @@ export class VoteRecipients {
    * @returns The initial recipients of the claim, or undefined to broadcast it.
    */
   begin(slot: Uint8Array): ReadonlySet<NodeId> | undefined {
-    if (this.#isLarge) return this.#gather(slot)
-    if (this.#isBusy) this.#toEveryone = toEveryoneNext
-    if (this.#toEveryone > 0) {
-      this.#toEveryone -= 1
+    if (this.#gathersVotes) return this.#gather(slot)
+    if (this.#isBusy) this.#fallbackSlotsLeft = fallbackSlots
+    if (this.#fallbackSlotsLeft > 0) {
+      this.#fallbackSlotsLeft -= 1
       return undefined
     }
-    const { nodeId } = this.#parts.membership
-    const recipients = this.#some(firstQuorum(slot, nodeId, this.#parts))
+    const { nodeId } = this.#deps.membership
+    const recipients = this.#subsetOrBroadcast(firstQuorum(slot, nodeId, this.#deps))
     if (recipients !== undefined) this.#add(slot, nodeId, { isGathered: false })
     return recipients
   }
 
   #gather(slot: Uint8Array): ReadonlySet<NodeId> | undefined {
-    const { membership } = this.#parts
+    const { membership } = this.#deps
     // A member distributes the polka when it precommits, so one that does not vote cannot gather.
     if (this.#isBusy || membership.voting !== true) return undefined
     this.#silent.count()
-    const asked = othersToAsk(slot, (node) => this.#silent.has(node), this.#parts)
+    const asked = selectVotersToAsk(slot, (node) => this.#silent.has(node), this.#deps)
     if (asked === undefined) return undefined
     this.#add(slot, membership.nodeId, { isGathered: true }, asked)
     return new Set(asked)
@@ -135,12 +135,12 @@ export class VoteRecipients {
   /** Tracks a slot that was opened by a claim that its coordinator sent to only a few members. */
   follow(slot: Uint8Array, coordinator: NodeId): void {
     if (this.#isBusy) return
-    const { membership } = this.#parts
-    if (this.#isLarge && membership.isMember(coordinator) && !this.#withoutPolka.has(coordinator)) {
+    const { membership } = this.#deps
+    if (this.#gathersVotes && membership.isMember(coordinator) && !this.#withoutPolka.has(coordinator)) {
       this.#add(slot, coordinator, { isGathered: true })
       return
     }
-    const first = firstQuorum(slot, coordinator, this.#parts)
+    const first = firstQuorum(slot, coordinator, this.#deps)
     if (first?.includes(membership.nodeId)) this.#add(slot, coordinator, { isGathered: false })
   }
 
@@ -163,7 +163,7 @@ export class VoteRecipients {
       if (ofVote === undefined) return undefined
       for (const node of ofVote) recipients.add(node)
     }
-    return this.#some(recipients)
+    return this.#subsetOrBroadcast(recipients)
   }
 
   #recipientsOf({ slot, round, phase, value }: Vote): readonly NodeId[] | undefined {
@@ -171,11 +171,11 @@ export class VoteRecipients {
     if (unannounced === undefined || round > 0 || value === undefined) return undefined
     const { coordinator, isGathered } = unannounced
     if (isGathered || phase === 'precommit') return [coordinator]
-    return firstQuorum(slot, coordinator, this.#parts)
+    return firstQuorum(slot, coordinator, this.#deps)
   }
 
   /** Returns the coordinator that gathers this vote and is its only recipient, if there is one. */
-  gathererOf(key: Hex, { round, value }: Cast): NodeId | undefined {
+  gathererOf(key: Hex, { round, value }: UnsignedVote): NodeId | undefined {
     const slot = this.#slots.get(key)
     return slot?.isGathered && round === 0 && value !== undefined ? slot.coordinator : undefined
   }
@@ -187,19 +187,19 @@ export class VoteRecipients {
   }
 
   /** Returns the given nodes without this one, or undefined if they are all our peers anyway. */
-  #some(nodes: Iterable<NodeId> | undefined): ReadonlySet<NodeId> | undefined {
-    const { membership, overlay } = this.#parts
+  #subsetOrBroadcast(nodes: Iterable<NodeId> | undefined): ReadonlySet<NodeId> | undefined {
+    const { membership, overlay } = this.#deps
     const others = new Set(nodes)
     others.delete(membership.nodeId)
     return nodes === undefined || others.size >= overlay.peers().length ? undefined : others
   }
 
   get #isBusy(): boolean {
-    return this.#parts.isOff || this.#parts.openSlots.size > slotsOpenMax
+    return this.#deps.isOff || this.#deps.openSlots.size > slotsOpenMax
   }
 
-  get #isLarge(): boolean {
-    const { membership, gathersVotes } = this.#parts
+  get #gathersVotes(): boolean {
+    const { membership, gathersVotes } = this.#deps
     return gathersVotes && membership.current.quorum >= gatheredQuorumMin
   }
 
@@ -225,9 +225,9 @@ export class VoteRecipients {
    */
   takeAnnounced(votes: readonly ProvenVote[]): readonly Hex[] {
     // This is not needed in small federations, where all members time out at the same moment.
-    if (this.#slots.size === 0 || !this.#isLarge) return []
+    if (this.#slots.size === 0 || !this.#gathersVotes) return []
     const keys = new Set(votes.map(({ vote }) => bytesToHex(vote.slot)))
-    return this.#take((key, slot) => {
+    return this.#removeWhere((key, slot) => {
       if (!keys.has(key)) return false
       this.#noteWithoutPolka(slot)
       return true
@@ -238,8 +238,8 @@ export class VoteRecipients {
    * Stops tracking a slot if its owner has also asked a member other than its coordinator, which may be unresponsive.
    * @returns Whether the slot was tracked and must now be broadcast.
    */
-  forgetOther(key: Hex, coordinator: NodeId): boolean {
-    const slot = this.#isLarge ? this.#slots.get(key) : undefined
+  forgetIfCoordinatorDiffers(key: Hex, coordinator: NodeId): boolean {
+    const slot = this.#gathersVotes ? this.#slots.get(key) : undefined
     return slot !== undefined && slot.coordinator !== coordinator && this.forget(key)
   }
 
@@ -253,19 +253,19 @@ export class VoteRecipients {
     const slot = this.#slots.get(key)
     if (slot === undefined) return false
     this.#slots.delete(key)
-    const isOwn = slot.coordinator === this.#parts.membership.nodeId
-    this.#wholePatience.wasEnough(slot.quiet)
+    const isOwn = slot.coordinator === this.#deps.membership.nodeId
+    this.#broadcastTimeout.wasEnough(slot.quiet)
     if (!isOwn) return false
     this.heard(slot.coordinator)
-    this.#firstPatience.wasEnough(slot.age)
+    this.#askMoreTimeout.wasEnough(slot.age)
     this.#lateInRow = 0
     return true
   }
 
   /** Returns the contested slots, which must now be broadcast, and stops tracking them. */
   takeContested(): readonly Hex[] {
-    return this.#take((key) => {
-      const slot = this.#parts.openSlots.get(key)
+    return this.#removeWhere((key) => {
+      const slot = this.#deps.openSlots.get(key)
       return slot === undefined || isContested(slot)
     })
   }
@@ -275,16 +275,16 @@ export class VoteRecipients {
    * @returns The slots that have timed out and must be broadcast. They are no longer tracked.
    */
   takeLate(): readonly Hex[] {
-    const patience = this.#isLarge ? this.#wholePatience.length : smallPatience
-    const late = this.#take((_, slot) => {
+    const timeout = this.#gathersVotes ? this.#broadcastTimeout.length : smallFederationTimeout
+    const late = this.#removeWhere((_, slot) => {
       slot.age += 1
       slot.quiet += 1
-      if (slot.quiet < patience) return false
+      if (slot.quiet < timeout) return false
       this.#noteWithoutPolka(slot)
-      if (slot.coordinator === this.#parts.membership.nodeId) this.#wasLate()
+      if (slot.coordinator === this.#deps.membership.nodeId) this.#countLateSlot()
       return true
     })
-    if (late.length > 0) this.#wholePatience.wasTooShort()
+    if (late.length > 0) this.#broadcastTimeout.wasTooShort()
     return late
   }
 
@@ -292,13 +292,13 @@ export class VoteRecipients {
    * Returns further members to ask, for slots whose votes this node gathers and that the first quorum has not decided
    * in time. Members that stayed silent are left out of the next slots.
    */
-  takeMoreMembers(): readonly MoreMembers[] {
-    const { overlay, membership } = this.#parts
-    const patience = this.#firstPatience.length
-    const found: MoreMembers[] = []
+  takeExtraVoters(): readonly ExtraVoters[] {
+    const { overlay, membership } = this.#deps
+    const timeout = this.#askMoreTimeout.length
+    const found: ExtraVoters[] = []
     for (const [key, slot] of this.#slots) {
-      if (slot.areAllAsked || slot.age < patience) continue
-      for (const node of this.#silentOf(key, slot)) this.#silent.add(node)
+      if (slot.areAllAsked || slot.age < timeout) continue
+      for (const node of this.#silentMembersOf(key, slot)) this.#silent.add(node)
       const members = overlay
         .peers()
         .filter((node) => membership.isMember(node) && !slot.asked.includes(node))
@@ -306,17 +306,17 @@ export class VoteRecipients {
       slot.areAllAsked = true
       found.push({ key, members })
     }
-    if (found.length > 0) this.#firstPatience.wasTooShort()
+    if (found.length > 0) this.#askMoreTimeout.wasTooShort()
     return found
   }
 
   /** Returns the members that were asked and whose vote for the current step has not arrived. */
-  #silentOf(key: Hex, { asked }: UnannouncedSlot): readonly NodeId[] {
-    const slot = this.#parts.openSlots.get(key)
+  #silentMembersOf(key: Hex, { asked }: UnannouncedSlot): readonly NodeId[] {
+    const slot = this.#deps.openSlots.get(key)
     if (slot === undefined) return []
     const { epoch, step, votes } = slot
     const voters = votes.flatMap(({ member, phase }) =>
-      phase === step ? [this.#parts.membership.nodeOf(member, epoch)] : [],
+      phase === step ? [this.#deps.membership.nodeOf(member, epoch)] : [],
     )
     return asked.filter((node) => !voters.includes(node))
   }
@@ -342,14 +342,14 @@ export class VoteRecipients {
     if (!hasPolka) this.#withoutPolka.add(coordinator)
   }
 
-  #wasLate(): void {
+  #countLateSlot(): void {
     this.#lateInRow += 1
-    if (this.#lateInRow >= lateMax) this.#toEveryone = toEveryoneNext
+    if (this.#lateInRow >= lateInRowMax) this.#fallbackSlotsLeft = fallbackSlots
   }
 
-  #take(isMeant: (key: Hex, slot: UnannouncedSlot) => boolean): readonly Hex[] {
+  #removeWhere(matches: (key: Hex, slot: UnannouncedSlot) => boolean): readonly Hex[] {
     const taken: Hex[] = []
-    for (const [key, slot] of this.#slots) if (isMeant(key, slot)) taken.push(key)
+    for (const [key, slot] of this.#slots) if (matches(key, slot)) taken.push(key)
     for (const key of taken) this.#slots.delete(key)
     return taken
   }

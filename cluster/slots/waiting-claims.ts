@@ -11,23 +11,23 @@ import type { Hex } from '../rules/slot.js'
  * The maximum number of buffered claims per sender. The oldest is evicted first; a member that references it will
  * resend it.
  */
-const waitingMax = 128
+const claimsPerSenderMax = 128
 /** The maximum number of senders. The one that was added first is evicted first. */
 const sendersMax = 256
 
-interface Waiting {
+interface WaitingClaim {
   /** The slot of the missing predecessor, or the id of the registration whose voucher is missing. */
   readonly missing: Hex
   readonly claim: Registration
 }
 
 export class WaitingClaims {
-  readonly #bySender = new Map<NodeId, Waiting[]>()
+  readonly #bySender = new Map<NodeId, WaitingClaim[]>()
 
   add(from: NodeId, missing: Hex, claim: Registration): void {
     const waiting = this.#bySender.get(from) ?? []
     if (waiting.some((one) => equalBytes(one.claim.id, claim.id))) return
-    this.#bySender.set(from, [...waiting, { missing, claim }].slice(-waitingMax))
+    this.#bySender.set(from, [...waiting, { missing, claim }].slice(-claimsPerSenderMax))
     if (this.#bySender.size <= sendersMax) return
     const [oldest] = this.#bySender.keys()
     if (oldest !== undefined) this.#bySender.delete(oldest)

@@ -1,13 +1,13 @@
 /** Tracks the owners that submitted a claim to this node and wait for the decision of its slot. */
 import type { RefusedError } from '../../proto/errors.js'
-import type { Answer } from '../ports.js'
+import type { ClaimOutcome } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
 import type { Turn } from '../state/turn.js'
 
 export interface Waiter {
   /** The id of the claim that the owner submitted. */
   readonly value: Hex
-  readonly answer: (answer: Answer) => void
+  readonly answer: (answer: ClaimOutcome) => void
 }
 
 export class WaitingOwners {
@@ -20,7 +20,7 @@ export class WaitingOwners {
   }
 
   /** Answers all owners that wait for a slot, once the turn is durable. */
-  answer(key: Hex, turn: Turn, answerTo: (waiter: Waiter) => Answer): void {
+  answer(key: Hex, turn: Turn, answerTo: (waiter: Waiter) => ClaimOutcome): void {
     const waiters = this.#bySlot.get(key) ?? []
     this.#bySlot.delete(key)
     for (const waiter of waiters) turn.afterDurable.push(() => waiter.answer(answerTo(waiter)))

@@ -8,7 +8,7 @@ import type { BatchNumber, MemberStore } from '../ports.js'
 export class BatchNumbers {
   readonly #store: Pick<MemberStore, 'batchNumber'>
   readonly #known = new Map<string, BatchNumber>()
-  readonly #risen = new Set<BatchNumber>()
+  readonly #unsaved = new Set<BatchNumber>()
 
   constructor(store: Pick<MemberStore, 'batchNumber'>) {
     this.#store = store
@@ -35,26 +35,26 @@ export class BatchNumbers {
     this.#raise({ epoch, member, number, vote: { vote, proof } })
   }
 
-  #raise(one: BatchNumber): void {
-    const key = `${one.epoch}/${one.member}`
+  #raise(entry: BatchNumber): void {
+    const key = `${entry.epoch}/${entry.member}`
     const before = this.#known.get(key)
-    if (before !== undefined) this.#risen.delete(before)
-    this.#known.set(key, one)
-    this.#risen.add(one)
+    if (before !== undefined) this.#unsaved.delete(before)
+    this.#known.set(key, entry)
+    this.#unsaved.add(entry)
   }
 
   /** Returns the batch numbers that have increased since the last commit, and clears that list. */
-  takeRisen(): BatchNumber[] {
-    const risen = [...this.#risen]
-    this.#risen.clear()
-    return risen
+  takeUnsaved(): BatchNumber[] {
+    const unsaved = [...this.#unsaved]
+    this.#unsaved.clear()
+    return unsaved
   }
 }
 
 /**
  * The members that have answered our restart check for one epoch. A member votes once q have answered, itself included.
  */
-export class StartCheck {
+export class RestartCheckState {
   readonly #answered = new Set<number>()
   /** The reason why this member must not vote with its key of this epoch, if there is one. */
   refusal: string | undefined

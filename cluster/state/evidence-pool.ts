@@ -4,17 +4,17 @@
  */
 
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedList, Closing, Cover } from '../../proto/decisions/closing.js'
-import { type Evidence, hiddenLock, verifyEvidence } from '../../proto/decisions/evidence.js'
+import type { CertifiedList, EpochClose, CloseContent } from '../../proto/decisions/closing.js'
+import { type Evidence, buildHiddenLockEvidence, verifyEvidence } from '../../proto/decisions/evidence.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import { type Certificate, certifiedVote } from '../../proto/names/certificate.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import type { MemberStore, NodeId } from '../ports.js'
-import type { Conflict } from '../rules/draft.js'
+import type { Equivocation } from '../rules/draft.js'
 import type { Hex, Slot } from '../rules/slot.js'
 import type { OwnMembership } from './own-membership.js'
-import { provenVote } from './signed-votes.js'
+import { toProvenVote } from './signed-votes.js'
 import type { Turn } from './turn.js'
 
 export class EvidencePool {
@@ -32,7 +32,7 @@ export class EvidencePool {
   ) {
     this.#membership = membership
     this.#signatures = signatures
-    for (const evidence of store.evidence()) this.#isNew(evidence)
+    for (const evidence of store.evidence()) this.#addIfNew(evidence)
   }
 
   /** The indexes of the current members that have contradicted themselves, in whichever epoch. */
@@ -47,7 +47,7 @@ export class EvidencePool {
    * @returns Whether it was kept.
    * @throws RefusedError if the evidence is invalid.
    */
-  #isNew(evidence: Evidence): boolean {
+  #addIfNew(evidence: Evidence): boolean {
     const one = verifyEvidence(evidence, this.#membership.chain, this.#signatures)
     const key = `${one.epoch}/${one.member}`
     if (this.#kept.has(key)) return false
@@ -66,7 +66,7 @@ export class EvidencePool {
    * @throws RefusedError if the evidence is invalid.
    */
   take(evidence: Evidence, turn: Turn): void {
-    if (!this.#isNew(evidence)) return
+    if (!this.#addIfNew(evidence)) return
     turn.evidence.push(evidence)
     turn.send({ kind: 'evidence', evidence })
   }
@@ -75,20 +75,20 @@ export class EvidencePool {
    * Adds evidence that this node found itself. If it turns out to be invalid, no member is exposed and the node
    * continues.
    */
-  #found(evidence: Evidence, turn: Turn): void {
-    refusedBy(() => this.take(evidence, turn))
+  #addOwnFinding(evidence: Evidence, turn: Turn): void {
+    catchRefusal(() => this.take(evidence, turn))
   }
 
-  onConflict({ slot, epoch }: Slot, conflict: Conflict, turn: Turn): void {
+  onConflict({ slot, epoch }: Slot, conflict: Equivocation, turn: Turn): void {
     if (conflict.kind === 'proposals') {
       const { first, second } = conflict
-      this.#found({ kind: 'proposals', first: first.proposal, second: second.proposal }, turn)
+      this.#addOwnFinding({ kind: 'proposals', first: first.proposal, second: second.proposal }, turn)
       return
     }
     const { federationId } = this.#membership
-    const first = provenVote(conflict.first, slot, epoch, federationId)
-    const second = provenVote(conflict.second, slot, epoch, federationId)
-    this.#found({ kind: 'votes', first, second }, turn)
+    const first = toProvenVote(conflict.first, slot, epoch, federationId)
+    const second = toProvenVote(conflict.second, slot, epoch, federationId)
+    this.#addOwnFinding({ kind: 'votes', first, second }, turn)
   }
 
   /**
@@ -96,9 +96,9 @@ export class EvidencePool {
    * in one of the given certificates. The search stops at the first, because each lookup in the content may read from
    * disk, and building a proof reads all of it.
    */
-  onClosing(
-    closing: Closing,
-    cover: Cover,
+  findHiddenLock(
+    closing: EpochClose,
+    cover: CloseContent,
     undecided: Iterable<Slot>,
     certificates: Iterable<Certificate>,
     turn: Turn,
@@ -112,7 +112,7 @@ export class EvidencePool {
       if (isExposed()) return
       if (covered(registration.slot, epoch, round)) continue
       const precommit = { vote: certifiedVote(certificate), proof }
-      this.#found(hiddenLock(closing, cover, precommit), turn)
+      this.#addOwnFinding(buildHiddenLockEvidence(closing, cover, precommit), turn)
     }
     for (const { slot, epoch, votes } of undecided) {
       if (epoch !== closing.epoch) continue
@@ -120,20 +120,20 @@ export class EvidencePool {
         if (vote.member !== closing.member || vote.phase !== 'precommit') continue
         if (isExposed()) return
         if (vote.value === undefined || covered(slot, epoch, vote.round)) continue
-        const precommit = provenVote(vote, slot, epoch, this.#membership.federationId)
-        this.#found(hiddenLock(closing, cover, precommit), turn)
+        const precommit = toProvenVote(vote, slot, epoch, this.#membership.federationId)
+        this.#addOwnFinding(buildHiddenLockEvidence(closing, cover, precommit), turn)
       }
     }
   }
 }
 
 /** Returns a test for whether an epoch close lists a certificate for a slot, or a lock of at least the given round. */
-function coveredBy(cover: Cover) {
+function coveredBy(cover: CloseContent) {
   const locks = new Map(cover.locks.map((lock) => [bytesToHex(lock.registration.slot), lock]))
   return (slot: Uint8Array, epoch: number, round: number): boolean => {
     const lock = locks.get(bytesToHex(slot))
     const isLocked = lock !== undefined && compareRounds(lock, { epoch, round }) >= 0
-    return isLocked || isNamed(cover.certified, slot)
+    return isLocked || containsSlot(cover.certified, slot)
   }
 }
 
@@ -141,7 +141,7 @@ function coveredBy(cover: Cover) {
  * Whether the list contains a slot, by binary search.
  * @param certified The certified slots in ascending order.
  */
-function isNamed(certified: CertifiedList, slot: Uint8Array): boolean {
+function containsSlot(certified: CertifiedList, slot: Uint8Array): boolean {
   let [from, to] = [0, certified.length]
   while (from < to) {
     const middle = Math.floor((from + to) / 2)

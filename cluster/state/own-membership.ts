@@ -7,41 +7,41 @@ import {
   type Manifest,
   type ManifestChain,
   manifestOf,
-  newestOf,
+  newestManifestOf,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { Standing } from '../messages.js'
-import type { DriverParts, NodeId, NotVoting } from '../ports.js'
+import type { EpochStatusMessage } from '../messages.js'
+import type { DriverDeps, NodeId, NotVoting } from '../ports.js'
 import { epochOf } from '../rules/membership.js'
-import type { Epoch } from '../rules/slot.js'
-import { StartCheck } from './batch-numbers.js'
+import type { EpochInfo } from '../rules/slot.js'
+import { RestartCheckState } from './batch-numbers.js'
 import type { Turn } from './turn.js'
 
 export class OwnMembership {
-  readonly #parts: Pick<DriverParts, 'keys' | 'nodeKey' | 'planted'>
+  readonly #deps: Pick<DriverDeps, 'keys' | 'nodeKey' | 'planted'>
   readonly nodeId: NodeId
   #chain: ManifestChain
   #settledEpoch: number
   /** The newest epoch that this member has closed or will never close. */
   #closedEpoch = -1
   /** The restart checks by epoch: for the current epoch, and for the previous one while it is not closed. */
-  readonly #checks = new Map<number, StartCheck>()
+  readonly #checks = new Map<number, RestartCheckState>()
   /**
    * A cache of the members of the current epoch (`nodes`), and of the current and the previous epoch together
    * (`lately`).
    */
   #members = { epoch: -1, nodes: new Set<NodeId>(), lately: new Set<NodeId>() }
   /** A cache of the epoch parameters for the rules. It is cleared whenever the voting state changes. */
-  readonly #epochs = new Map<number, Epoch>()
+  readonly #epochs = new Map<number, EpochInfo>()
 
   constructor(
-    parts: Pick<DriverParts, 'keys' | 'nodeKey' | 'planted' | 'store'>,
+    deps: Pick<DriverDeps, 'keys' | 'nodeKey' | 'planted' | 'store'>,
     chain: ManifestChain,
   ) {
-    this.#parts = parts
-    this.nodeId = bytesToHex(parts.nodeKey)
+    this.#deps = deps
+    this.nodeId = bytesToHex(deps.nodeKey)
     this.#chain = chain
-    this.#settledEpoch = parts.store.settled()
+    this.#settledEpoch = deps.store.settled()
     const { epoch } = this.current
     for (const one of epoch === 0 ? [0] : [epoch - 1, epoch]) this.onAnswered(one, this.nodeId)
   }
@@ -58,7 +58,7 @@ export class OwnMembership {
    */
   enter(next: CertifiedManifest): void {
     const before = this.current
-    const isSure = this.self(before) !== undefined && this.isSure(before.epoch)
+    const isSure = this.self(before) !== undefined && this.isSureOfOwnVotes(before.epoch)
     this.#chain = [...this.#chain, next]
     const { epoch, members } = next.manifest
     this.#checks.delete(epoch - 2)
@@ -75,7 +75,7 @@ export class OwnMembership {
   onAnswered(epoch: number, nodeId: NodeId): void {
     const { members } = manifestOf(this.#chain, epoch)
     const index = members.findIndex(({ nodeKey }) => bytesToHex(nodeKey) === nodeId)
-    if (index !== -1) this.#check(epoch).answered(index)
+    if (index !== -1) this.#restartCheckOf(epoch).answered(index)
     this.#epochs.clear()
   }
 
@@ -83,7 +83,7 @@ export class OwnMembership {
    * Records that a peer has a later vote by this member than our disk has. The member then stops voting in that epoch.
    */
   onLaterVote(epoch: number, theirs: number, ours: number): void {
-    this.#check(epoch).refusal =
+    this.#restartCheckOf(epoch).refusal =
       `This node was restored from an old copy: the other members have ${theirs} batches of its votes, ` +
       `its disk only ${ours}.`
     this.#epochs.clear()
@@ -96,26 +96,26 @@ export class OwnMembership {
 
   // ---------------------------------------------------------------- the restart check
 
-  #check(epoch: number): StartCheck {
-    const check = this.#checks.get(epoch) ?? new StartCheck()
+  #restartCheckOf(epoch: number): RestartCheckState {
+    const check = this.#checks.get(epoch) ?? new RestartCheckState()
     this.#checks.set(epoch, check)
     return check
   }
 
   /** Whether this member knows that its disk holds all its votes of an epoch. */
-  isSure(epoch: number): boolean {
-    return this.#check(epoch).isPassed(manifestOf(this.#chain, epoch).quorum)
+  isSureOfOwnVotes(epoch: number): boolean {
+    return this.#restartCheckOf(epoch).isPassed(manifestOf(this.#chain, epoch).quorum)
   }
 
-  isRefused(epoch: number): boolean {
-    return this.#check(epoch).refusal !== undefined
+  isRestoredCopy(epoch: number): boolean {
+    return this.#restartCheckOf(epoch).refusal !== undefined
   }
 
   /**
    * The previous epoch, if this member still has to close it. That happens if it learned of the next epoch before it
    * was sure of its own votes, when its close might have left out a lock.
    */
-  get unclosed(): Manifest | undefined {
+  get epochToClose(): Manifest | undefined {
     const before = this.#chain.at(-2)?.manifest
     if (before === undefined || this.settled || this.#closedEpoch >= before.epoch) return undefined
     return this.signer(before) === undefined ? undefined : before
@@ -124,10 +124,10 @@ export class OwnMembership {
   /** The epochs for which this member must still ask its peers about its last votes. */
   get asking(): Manifest[] {
     const asking: Manifest[] = []
-    for (const manifest of [this.unclosed, this.current]) {
+    for (const manifest of [this.epochToClose, this.current]) {
       if (manifest === undefined || this.self(manifest) === undefined) continue
       const { epoch } = manifest
-      if (!this.isRefused(epoch) && !this.isSure(epoch)) asking.push(manifest)
+      if (!this.isRestoredCopy(epoch) && !this.isSureOfOwnVotes(epoch)) asking.push(manifest)
     }
     return asking
   }
@@ -135,7 +135,7 @@ export class OwnMembership {
   // ---------------------------------------------------------------- epoch and membership
 
   get current(): Manifest {
-    return newestOf(this.#chain).manifest
+    return newestManifestOf(this.#chain).manifest
   }
 
   get federationId(): Uint8Array {
@@ -152,10 +152,10 @@ export class OwnMembership {
    */
   get knows(): boolean {
     const isMember = this.self(this.current) !== undefined
-    return this.settled && (!isMember || this.isSure(this.current.epoch))
+    return this.settled && (!isMember || this.isSureOfOwnVotes(this.current.epoch))
   }
 
-  get standing(): Standing {
+  get standing(): EpochStatusMessage {
     return { kind: 'standing', epoch: this.current.epoch, settled: this.settled }
   }
 
@@ -171,13 +171,13 @@ export class OwnMembership {
 
   /** Returns this node's index among the members of a manifest, or undefined for a mirror. */
   self(manifest: Manifest): number | undefined {
-    const index = manifest.members.findIndex((one) => equalBytes(one.nodeKey, this.#parts.nodeKey))
+    const index = manifest.members.findIndex((one) => equalBytes(one.nodeKey, this.#deps.nodeKey))
     return index === -1 ? undefined : index
   }
 
   /** Whether a node is a member of the current epoch. */
   isMember(node: NodeId): boolean {
-    return this.#membersNow.nodes.has(node)
+    return this.#memberSets.nodes.has(node)
   }
 
   /**
@@ -185,10 +185,10 @@ export class OwnMembership {
    * works.
    */
   wasMemberLately(node: NodeId): boolean {
-    return this.#membersNow.lately.has(node)
+    return this.#memberSets.lately.has(node)
   }
 
-  get #membersNow() {
+  get #memberSets() {
     const { current } = this
     if (this.#members.epoch !== current.epoch) {
       const [nodes, before] = [current, this.#chain.at(-2)?.manifest].map(
@@ -214,7 +214,7 @@ export class OwnMembership {
   signer(manifest: Manifest): Signer | undefined {
     const self = this.self(manifest)
     const listed = self === undefined ? undefined : manifest.members[self]?.votingKey
-    const signer = this.#parts.keys.signer(manifest.epoch)
+    const signer = this.#deps.keys.signer(manifest.epoch)
     if (listed === undefined || signer === undefined) return undefined
     return equalBytes(signer.publicKey, listed) ? signer : undefined
   }
@@ -234,21 +234,21 @@ export class OwnMembership {
     }
     if (!this.settled)
       return { code: 'settling', reason: `The change to epoch ${epoch} is not finished.` }
-    const { refusal } = this.#check(epoch)
+    const { refusal } = this.#restartCheckOf(epoch)
     if (refusal !== undefined) return { code: 'restored', reason: refusal }
-    if (this.isSure(epoch)) return true
+    if (this.isSureOfOwnVotes(epoch)) return true
     return { code: 'asking', reason: 'Asking others for the last votes of this member.' }
   }
 
-  epoch(number: number): Epoch {
-    const known = this.#epochs.get(number) ?? this.#epoch(number)
+  epoch(number: number): EpochInfo {
+    const known = this.#epochs.get(number) ?? this.#computeEpochInfo(number)
     this.#epochs.set(number, known)
     return known
   }
 
-  #epoch(number: number): Epoch {
+  #computeEpochInfo(number: number): EpochInfo {
     const manifest = manifestOf(this.#chain, number)
-    const { planted } = this.#parts
+    const { planted } = this.#deps
     const isCurrent = number === this.current.epoch
     const afterClose = planted === 'votes-after-close' && number === this.current.epoch - 1
     const votes = isCurrent ? this.voting === true : afterClose && !this.settled

@@ -1,20 +1,20 @@
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import type { ProvenVote } from '../../proto/decisions/votes.js'
-import type { Cast, Hex, KnownVote } from '../rules/slot.js'
+import type { UnsignedVote, Hex, KnownVote } from '../rules/slot.js'
 
 /** Converts a vote from the rules' representation back to its signed form, with its proof. */
-export function provenVote(
+export function toProvenVote(
   vote: KnownVote,
   slot: Uint8Array,
   epoch: number,
   federationId: Uint8Array,
 ): ProvenVote {
-  return { vote: signedVote(vote, slot, epoch, federationId), proof: vote.proof }
+  return { vote: toVoteContent(vote, slot, epoch, federationId), proof: vote.proof }
 }
 
 /** Returns the content of a vote that is signed. */
-export function signedVote(
-  { round, phase, value }: Cast,
+export function toVoteContent(
+  { round, phase, value }: UnsignedVote,
   slot: Uint8Array,
   epoch: number,
   federationId: Uint8Array,

@@ -9,14 +9,14 @@ import type { Voucher } from '../../proto/members/voucher.js'
 import type { PeerMessage } from '../messages.js'
 import type {
   BatchNumber,
-  CoveredClosing,
-  CoverPage,
+  CloseWithContent,
+  CloseContentPage,
   NodeId,
   StoredCertificate,
   Writes,
   WrittenCertificate,
 } from '../ports.js'
-import type { Cast, Hex, Propose, Slot, Timer } from '../rules/slot.js'
+import type { UnsignedVote, Hex, UnsignedProposal, Slot, RoundTimer } from '../rules/slot.js'
 
 /** An output of the rules (an unsigned vote, a proposal or a timer) with the slot and epoch to which it belongs. */
 export interface ForSlot<Statement> {
@@ -27,8 +27,8 @@ export interface ForSlot<Statement> {
 
 export class Turn {
   readonly nowMs: number
-  casts: ForSlot<Cast>[] = []
-  proposes: ForSlot<Propose>[] = []
+  casts: ForSlot<UnsignedVote>[] = []
+  proposes: ForSlot<UnsignedProposal>[] = []
   /**
    * The next manifest, decided or received in this turn. Its epoch is entered once all votes of the turn are signed.
    */
@@ -37,20 +37,20 @@ export class Turn {
   readonly slots = new Map<Hex, Slot>()
   readonly dropped = new Set<Hex>()
   readonly manifests: CertifiedManifest[] = []
-  readonly closings: CoveredClosing[] = []
-  readonly coverPages: CoverPage[] = []
+  readonly closings: CloseWithContent[] = []
+  readonly coverPages: CloseContentPage[] = []
   readonly evidence: Evidence[] = []
   readonly vouchers: Voucher[] = []
   firstVoucherDay = 0
-  readonly timers: ForSlot<Timer>[] = []
+  readonly timers: ForSlot<RoundTimer>[] = []
   sends: { readonly to: NodeId | undefined; readonly message: PeerMessage }[] = []
   readonly afterDurable: (() => void)[] = []
   /** Whether this member signed votes in this turn. */
   hasVoted = false
   /** Whether a sync request is outstanding, so that the driver must schedule a check for its answer. */
-  hasAsked = false
+  needsRecheck = false
   /** The peers that were sent our epoch status in this turn. Once per turn is enough. */
-  readonly #greeted = new Set<NodeId | undefined>()
+  readonly #sentStatusTo = new Set<NodeId | undefined>()
   readonly #certificates = new Map<Hex, WrittenCertificate>()
 
   constructor(nowMs: number) {
@@ -62,8 +62,8 @@ export class Turn {
    * @param to The recipient, or undefined to broadcast.
    */
   send(message: PeerMessage, to?: NodeId): void {
-    if (message.kind === 'standing' && this.#greeted.has(to)) return
-    if (message.kind === 'standing') this.#greeted.add(to)
+    if (message.kind === 'standing' && this.#sentStatusTo.has(to)) return
+    if (message.kind === 'standing') this.#sentStatusTo.add(to)
     this.sends.push({ to, message })
   }
 
@@ -86,11 +86,11 @@ export class Turn {
     this.dropped.add(key)
   }
 
-  certify(one: WrittenCertificate): void {
-    const key = bytesToHex(one.certificate.registration.slot)
+  certify(stored: WrittenCertificate): void {
+    const key = bytesToHex(stored.certificate.registration.slot)
     this.slots.delete(key)
     this.dropped.delete(key)
-    this.#certificates.set(key, one)
+    this.#certificates.set(key, stored)
   }
 
   certificateOf(key: Hex): StoredCertificate | undefined {
@@ -98,9 +98,9 @@ export class Turn {
   }
 
   certificateAt(name: string, sequence: number): StoredCertificate | undefined {
-    for (const one of this.#certificates.values()) {
-      const { registration } = one.certificate
-      if (registration.name === name && registration.sequence === sequence) return one
+    for (const stored of this.#certificates.values()) {
+      const { registration } = stored.certificate
+      if (registration.name === name && registration.sequence === sequence) return stored
     }
     return undefined
   }
@@ -117,8 +117,8 @@ export class Turn {
    * close, and for vouchers whose claims have no votes yet.
    * @param takeUnsaved Returns the batch numbers that have increased since the last commit. It is called at most once.
    */
-  writes(takeRisen: () => readonly BatchNumber[]): Writes | undefined {
-    const isVital =
+  writes(takeUnsaved: () => readonly BatchNumber[]): Writes | undefined {
+    const mustBeDurable =
       this.hasVoted ||
       this.slots.size > 0 ||
       this.dropped.size > 0 ||
@@ -126,10 +126,10 @@ export class Turn {
       this.closings.length > 0 ||
       this.settled !== undefined ||
       this.evidence.length > 0
-    const isMore = this.coverPages.length > 0 || this.vouchers.length > 0
-    if (!isVital && this.#certificates.size === 0 && !isMore) return undefined
+    const hasOtherWrites = this.coverPages.length > 0 || this.vouchers.length > 0
+    if (!mustBeDurable && this.#certificates.size === 0 && !hasOtherWrites) return undefined
     return {
-      batchNumbers: takeRisen(),
+      batchNumbers: takeUnsaved(),
       slots: [...this.slots.values()],
       dropped: [...this.dropped],
       certificates: [...this.#certificates.values()],
@@ -141,7 +141,7 @@ export class Turn {
       ...(this.vouchers.length > 0 && {
         vouchers: { taken: this.vouchers, firstDay: this.firstVoucherDay },
       }),
-      mayBeLost: !isVital,
+      mayBeLost: !mustBeDurable,
     }
   }
 }

@@ -20,7 +20,7 @@ import { expectVoucher, expectVoucherDay, notInvited, voucherDays } from '../rul
 import type { OwnMembership } from './own-membership.js'
 import type { Turn } from './turn.js'
 
-export interface VouchersParts {
+export interface VouchersDeps {
   readonly store: Pick<MemberStore, 'vouchers'>
   readonly membership: OwnMembership
   readonly signatures: Signatures
@@ -28,7 +28,7 @@ export interface VouchersParts {
 }
 
 export class Vouchers {
-  readonly #parts: VouchersParts
+  readonly #deps: VouchersDeps
   /**
    * The vouchers by issuer, day and number: usually one, or two that show that the issuer is dishonest or has lost its
    * data.
@@ -37,9 +37,9 @@ export class Vouchers {
   readonly #byRegistration = new Map<Hex, Voucher>()
   #firstDay = 0
 
-  constructor(parts: VouchersParts) {
-    this.#parts = parts
-    for (const one of parts.store.vouchers()) this.#keep(one)
+  constructor(deps: VouchersDeps) {
+    this.#deps = deps
+    for (const one of deps.store.vouchers()) this.#keep(one)
   }
 
   get isEmpty(): boolean {
@@ -55,9 +55,9 @@ export class Vouchers {
    * Returns the vouchers to send ahead of a claim: its own, and any other with the same number. If only some members
    * knew that neither is valid, they and the rest would refuse each other's proposals round after round.
    */
-  aheadOf(registration: Hex): readonly Voucher[] {
+  toSendAheadOf(registration: Hex): readonly Voucher[] {
     const own = this.of(registration)
-    return own === undefined ? [] : (this.#byNumber.get(numberOf(own)) ?? [own])
+    return own === undefined ? [] : (this.#byNumber.get(voucherKeyOf(own)) ?? [own])
   }
 
   /** The number of registrations for which each member has recently issued vouchers, as far as this node knows. */
@@ -80,21 +80,21 @@ export class Vouchers {
    *   member, or its number has been used twice.
    */
   take(voucher: Voucher, turn: Turn): boolean {
-    const { membership, signatures, planted } = this.#parts
-    const known = this.#byNumber.get(numberOf(voucher)) ?? []
-    if (known.length > 1) throw usedTwice()
+    const { membership, signatures, planted } = this.#deps
+    const known = this.#byNumber.get(voucherKeyOf(voucher)) ?? []
+    if (known.length > 1) throw usedTwiceError()
     if (known.some((one) => equalBytes(one.registrationId, voucher.registrationId))) return false
     expectFederation(voucher.federationId, membership.chain, 'voucher')
     if (planted !== 'vouchers-never-expire') expectVoucherDay(voucher, turn.nowMs, voucherDays)
     if (!membership.wasMemberLately(bytesToHex(voucher.nodeKey))) {
       throw notInvited('The invitation was confirmed by a node that is not a member.')
     }
-    if (known.length > 0 && planted === 'number-stays-good') throw usedTwice()
+    if (known.length > 0 && planted === 'number-stays-good') throw usedTwiceError()
     if (planted === 'vouchers-are-counted' && this.#hasVouched(voucher)) {
       throw notInvited('The member that confirmed the invitation has confirmed too many.')
     }
     verifyVoucher(voucher, signatures)
-    this.#forget(dayOf(turn.nowMs) - voucherDays - 1)
+    this.#forgetBefore(dayOf(turn.nowMs) - voucherDays - 1)
     this.#keep(voucher)
     turn.vouchers.push(voucher)
     turn.firstVoucherDay = this.#firstDay
@@ -109,26 +109,26 @@ export class Vouchers {
    * @throws RefusedError `not-ready` while none has arrived, or `not-invited`.
    */
   expect({ id, epoch }: Registration, nowMs: number): void {
-    const manifest = this.#parts.membership.chain[epoch]?.manifest
+    const manifest = this.#deps.membership.chain[epoch]?.manifest
     const voucher = this.of(bytesToHex(id))
-    if (manifest !== undefined && !this.#overlooks(voucher, nowMs)) {
+    if (manifest !== undefined && !this.#isCheckSkipped(voucher, nowMs)) {
       expectVoucher(manifest, voucher, nowMs)
     }
-    if (voucher !== undefined) this.expectOnce(voucher)
+    if (voucher !== undefined) this.expectNumberUsedOnce(voucher)
   }
 
   /**
    * Checks that a voucher's number was used only once.
    * @throws RefusedError `not-invited` if it was also used for another registration.
    */
-  expectOnce(voucher: Voucher): void {
-    if (this.#parts.planted === 'number-gives-two-names') return
-    if ((this.#byNumber.get(numberOf(voucher))?.length ?? 0) > 1) throw usedTwice()
+  expectNumberUsedOnce(voucher: Voucher): void {
+    if (this.#deps.planted === 'number-gives-two-names') return
+    if ((this.#byNumber.get(voucherKeyOf(voucher))?.length ?? 0) > 1) throw usedTwiceError()
   }
 
   /** Whether a planted fault skips the check of this voucher. It is always false in production. */
-  #overlooks(voucher: Voucher | undefined, nowMs: number): boolean {
-    const { planted } = this.#parts
+  #isCheckSkipped(voucher: Voucher | undefined, nowMs: number): boolean {
+    const { planted } = this.#deps
     if (voucher === undefined) return false
     if (planted === 'former-members-vouch') return true
     return planted === 'vouchers-never-expire' && voucher.day < dayOf(nowMs) - voucherDays
@@ -139,7 +139,7 @@ export class Vouchers {
   }
 
   #keep(voucher: Voucher): void {
-    const key = numberOf(voucher)
+    const key = voucherKeyOf(voucher)
     this.#byNumber.set(key, [...(this.#byNumber.get(key) ?? []), voucher])
     const registration = bytesToHex(voucher.registrationId)
     const known = this.#byRegistration.get(registration)
@@ -152,23 +152,23 @@ export class Vouchers {
    * Forgets the vouchers of days before `firstDay`. That day may also move backwards. Otherwise, after the clock had
    * been ahead, every new voucher would be deleted from disk immediately.
    */
-  #forget(before: number): void {
-    if (before === this.#firstDay) return
-    this.#firstDay = before
+  #forgetBefore(firstDay: number): void {
+    if (firstDay === this.#firstDay) return
+    this.#firstDay = firstDay
     for (const [key, [one]] of this.#byNumber) {
-      if (one === undefined || one.day < before) this.#byNumber.delete(key)
+      if (one === undefined || one.day < firstDay) this.#byNumber.delete(key)
     }
     for (const [key, one] of this.#byRegistration) {
-      if (one.day < before) this.#byRegistration.delete(key)
+      if (one.day < firstDay) this.#byRegistration.delete(key)
     }
   }
 }
 
-function numberOf({ nodeKey, day, number }: Voucher): string {
+function voucherKeyOf({ nodeKey, day, number }: Voucher): string {
   return `${bytesToHex(nodeKey)}/${day}/${number}`
 }
 
-function usedTwice(): RefusedError {
+function usedTwiceError(): RefusedError {
   return notInvited(
     'The member that confirmed the invitation used its number twice. Neither registration is valid.',
   )

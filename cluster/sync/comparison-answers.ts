@@ -12,38 +12,38 @@ import {
 import type { EncodedCertificate } from '../messages.js'
 import type { MemberStore, NodeId } from '../ports.js'
 import type { RangeSet } from '../rules/range-set.js'
-import { answer, type RangeMessage, readAskedRanges } from '../rules/reconciliation.js'
+import { answerRangeRequest, type RangeMessage, readRangeRequest } from '../rules/reconciliation.js'
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { Turn } from '../state/turn.js'
 
 /** The cost of one summary or pair in an answer. Reading and sending a certificate costs 1. */
 const rangeCost = 1 / 4
 /** The burst allowance as a multiple of the set's size. An empty node needs every certificate and every range. */
-const burstOfSet = 4
+const burstPerName = 4
 const burstMin = 65_536
 /** The refill per second for each member, and for all non-members together. */
 const memberPerSecond = 1_024
-const othersPerSecond = 4_096
+const nonMembersPerSecond = 4_096
 
 interface Allowance {
   left: number
   readonly atMs: number
 }
 
-export interface ComparisonAnswersParts {
+export interface ComparisonAnswersDeps {
   readonly store: Pick<MemberStore, 'rangeSet'>
   readonly certified: Pick<CertifiedNames, 'encodedOf'>
   readonly isMember: (node: NodeId) => boolean
 }
 
-export class ComparisonAnswers {
+export class SyncResponder {
   readonly #certified: Pick<CertifiedNames, 'encodedOf'>
   readonly #isMember: (node: NodeId) => boolean
   readonly #set: RangeSet
   /** The allowances: one for each member by its id, and one that all non-members share. */
   readonly #allowances = new Map<NodeId, Allowance>()
 
-  constructor({ store, certified, isMember }: ComparisonAnswersParts) {
+  constructor({ store, certified, isMember }: ComparisonAnswersDeps) {
     this.#certified = certified
     this.#isMember = isMember
     this.#set = store.rangeSet()
@@ -54,10 +54,10 @@ export class ComparisonAnswers {
    * @throws RefusedError `malformed`
    */
   onWantRanges(message: RangeMessage, from: NodeId, turn: Turn): void {
-    const asked = readAskedRanges(message)
+    const asked = readRangeRequest(message)
     const allowance = this.#allowanceOf(from, turn.nowMs)
     if (allowance.left < asked.ranges.length) return
-    const ranges = answer(this.#set, asked)
+    const ranges = answerRangeRequest(this.#set, asked)
     allowance.left -= rangeCost * sizeOf(ranges)
     turn.send({ kind: 'ranges', ranges }, from)
   }
@@ -67,9 +67,9 @@ export class ComparisonAnswers {
    * gets no answer.
    */
   onWantCertificates(slots: readonly Uint8Array[], from: NodeId, turn: Turn): void {
-    const isSound = slots.length <= wantedSlotsMax && slots.every((one) => one.length === hashBytes)
+    const isWellFormed = slots.length <= wantedSlotsMax && slots.every((one) => one.length === hashBytes)
     const allowance = this.#allowanceOf(from, turn.nowMs)
-    if (!isSound || allowance.left < slots.length) return
+    if (!isWellFormed || allowance.left < slots.length) return
     allowance.left -= slots.length
     let page: EncodedCertificate[] = []
     for (const slot of slots) {
@@ -86,11 +86,11 @@ export class ComparisonAnswers {
   #allowanceOf(from: NodeId, nowMs: number): Allowance {
     const isMember = this.#isMember(from)
     const key = isMember ? from : 'others'
-    const most = burstMin + burstOfSet * this.#set.count
+    const capacity = burstMin + burstPerName * this.#set.count
     const before = this.#allowances.get(key)
-    const perSecond = isMember ? memberPerSecond : othersPerSecond
-    const grown = before && before.left + (perSecond * Math.max(0, nowMs - before.atMs)) / 1_000
-    const allowance = { left: Math.min(most, grown ?? most), atMs: nowMs }
+    const perSecond = isMember ? memberPerSecond : nonMembersPerSecond
+    const refilled = before && before.left + (perSecond * Math.max(0, nowMs - before.atMs)) / 1_000
+    const allowance = { left: Math.min(capacity, refilled ?? capacity), atMs: nowMs }
     this.#allowances.set(key, allowance)
     return allowance
   }

@@ -4,12 +4,12 @@
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import { manifestOf } from '../../proto/members/manifest.js'
 import {
   type Certificate,
   decodeCertificate,
-  decodeCertificateAgain,
+  decodeTrustedCertificate,
   expectPrecommits,
   openCertificate,
 } from '../../proto/names/certificate.js'
@@ -31,7 +31,7 @@ import type { Reconciler } from './reconciler.js'
  */
 const lateRetireMs = 10_000
 
-export interface IncomingCertificatesParts {
+export interface IncomingCertificatesDeps {
   readonly membership: OwnMembership
   readonly certified: CertifiedNames
   readonly slotMessages: SlotMessages
@@ -42,12 +42,12 @@ export interface IncomingCertificatesParts {
 }
 
 export class IncomingCertificates {
-  readonly #parts: IncomingCertificatesParts
+  readonly #deps: IncomingCertificatesDeps
   readonly #contradicted = new Set<Hex>()
   readonly #storedTimes = new StoredTimes()
 
-  constructor(parts: IncomingCertificatesParts) {
-    this.#parts = parts
+  constructor(deps: IncomingCertificatesDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -59,26 +59,26 @@ export class IncomingCertificates {
   }
 
   /** Handles certificates that this node requested. If one is invalid, the comparison with that peer is abandoned. */
-  onMany(
+  onRequestedCertificates(
     { certificates }: MessageOf<'certificates'>,
     from: NodeId,
     turn: Turn,
-    holds: readonly boolean[] = [],
+    verdicts: readonly boolean[] = [],
   ): void {
-    const { reconciler } = this.#parts
-    if (!reconciler.expects(from)) return
-    const refusal = refusedBy(() => {
+    const { reconciler } = this.#deps
+    if (!reconciler.awaitsCertificatesFrom(from)) return
+    const refusal = catchRefusal(() => {
       for (const [i, { bytes, storedAtMs }] of certificates.entries()) {
-        const isOpen = holds[i] === true
-        const certificate = isOpen ? decodeCertificateAgain(bytes) : decodeCertificate(bytes)
+        const isVerified = verdicts[i] === true
+        const certificate = isVerified ? decodeTrustedCertificate(bytes) : decodeCertificate(bytes)
         const { slot } = certificate.registration
         if (!reconciler.isAwaited(slot)) continue
-        this.on({ certificate, storedAtMs, encoded: bytes }, from, turn, isOpen)
+        this.on({ certificate, storedAtMs, encoded: bytes }, from, turn, isVerified)
         if (reconciler.isAwaited(slot)) reconciler.onRefused(slot)
       }
     })
-    if (refusal !== undefined) reconciler.onWrong(from, turn)
-    else reconciler.goOn(turn)
+    if (refusal !== undefined) reconciler.onInvalidAnswer(from, turn)
+    else reconciler.resumeComparison(turn)
   }
 
   /**
@@ -87,30 +87,30 @@ export class IncomingCertificates {
    */
   on(
     {
-      certificate: given,
+      certificate: received,
       storedAtMs,
       encoded,
     }: Omit<MessageOf<'certificate'>, 'kind'> & { readonly encoded?: Uint8Array },
     from: NodeId,
     turn: Turn,
-    isOpen = false,
+    isVerified = false,
   ): void {
-    const { slot, id } = given.registration
-    const ours = this.#parts.certified.of(slot, turn)
+    const { slot, id } = received.registration
+    const ours = this.#deps.certified.of(slot, turn)
     if (ours !== undefined && equalBytes(ours.certificate.registration.id, id)) {
-      this.#parts.reconciler.onCertified(slot, turn)
+      this.#deps.reconciler.onCertified(slot, turn)
       if (storedAtMs !== undefined) this.#onStoredTime(ours, from, storedAtMs, turn)
       return
     }
-    if (!this.#parts.membership.knowsEpoch(given.epoch, from, turn)) return
-    const certificate = isOpen ? given : this.#opened(given)
-    this.#parts.slotMessages.onCertificate(certificate)
+    if (!this.#deps.membership.knowsEpoch(received.epoch, from, turn)) return
+    const certificate = isVerified ? received : this.#verify(received)
+    this.#deps.slotMessages.onCertificate(certificate)
     if (ours !== undefined) {
       this.#contradicted.add(bytesToHex(slot))
       return
     }
     const fetched = { certificate, storedAtMs: turn.nowMs, encoded }
-    this.#parts.certify(fetched, turn)
+    this.#deps.certify(fetched, turn)
     if (storedAtMs !== undefined) this.#onStoredTime(fetched, from, storedAtMs, turn)
   }
 
@@ -118,16 +118,16 @@ export class IncomingCertificates {
    * Verifies a certificate. If its claim is in an open slot, only the precommits need to be checked.
    * @throws RefusedError
    */
-  #opened(certificate: Certificate): Certificate {
-    const { chain } = this.#parts.membership
+  #verify(certificate: Certificate): Certificate {
+    const { chain } = this.#deps.membership
     const { slot, id } = certificate.registration
-    const claim = this.#parts.openSlots.get(bytesToHex(slot))?.claims.get(bytesToHex(id))
+    const claim = this.#deps.openSlots.get(bytesToHex(slot))?.claims.get(bytesToHex(id))
     if (claim?.kind !== 'registration') {
-      return openCertificate(certificate, chain, this.#parts.signatures)
+      return openCertificate(certificate, chain, this.#deps.signatures)
     }
     // Use our copy of the registration, whose owner signatures were verified, instead of the one in the certificate.
     const known = { ...certificate, registration: claim.registration }
-    expectPrecommits(known, chain, this.#parts.signatures)
+    expectPrecommits(known, chain, this.#deps.signatures)
     return known
   }
 
@@ -145,7 +145,7 @@ export class IncomingCertificates {
   #onStoredTime(ours: StoredCertificate, from: NodeId, storedAtMs: number, turn: Turn): void {
     const { certificate } = ours
     const { action, slot } = certificate.registration
-    const { membership } = this.#parts
+    const { membership } = this.#deps
     if (!membership.isMember(from)) return
     const key = bytesToHex(slot)
     const isLate = storedAtMs + lateRetireMs < ours.storedAtMs

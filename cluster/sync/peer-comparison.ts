@@ -5,13 +5,13 @@
  * docs/protocol/peer-wire.md, "Catching up".
  */
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import { askedRangesMax, wantedSlotsMax } from '../../proto/limits.js'
 import type { NodeId } from '../ports.js'
 import type { RangePrefix, RangeSet } from '../rules/range-set.js'
 import {
-  askAbout,
-  compare,
+  buildRangeRequest,
+  compareRangeAnswer,
   type RangeFindings,
   type RangeMessage,
   readRangeMessage,
@@ -29,12 +29,12 @@ const fruitlessMax = 64
 /** The maximum number of consecutive retries of an unanswered request. Each waits twice as long as the one before. */
 const attemptsMax = 3
 /** The maximum factor by which the timeout grows for a slow peer, so that retries do not add to its load. */
-const patienceMax = 8
+const backoffFactorMax = 8
 /**
  * How far the starting point moves with each comparison, in 256ths of the slot space. It is odd, so that every part
  * comes first at some time.
  */
-const beginningStep = 37
+const startOffsetStep = 37
 
 export type ComparisonState =
   | 'under-way'
@@ -43,7 +43,7 @@ export type ComparisonState =
   /** The peer does not answer, answers something else than was asked, or its answers yield no certificates. */
   | 'given-up'
 
-export interface PeerComparisonParts {
+export interface PeerComparisonDeps {
   readonly peer: NodeId
   readonly set: RangeSet
   /** The initial request, which asked about the whole set. */
@@ -59,28 +59,28 @@ export class PeerComparison {
   readonly peer: NodeId
   readonly startedAtMs: number
   readonly #set: RangeSet
-  readonly #beginning: number
+  readonly #startOffset: number
   state: ComparisonState = 'under-way'
   /** A stack of the ranges that differ and are still to be requested. The next one is last. */
   readonly #ranges: RangePrefix[] = []
-  #asked: RangeMessage | undefined
+  #rangeRequest: RangeMessage | undefined
   readonly #wanted = new Map<Hex, Uint8Array>()
   readonly #awaited = new Map<Hex, Uint8Array>()
   #fruitless = 0
   #attempts = 0
-  #patience = 1
+  #backoffFactor = 1
   /** The number of duplicate answers that may still arrive because a request was repeated. */
-  #strays: number
+  #lateAnswersAllowed: number
   #progressAtMs: number
   /** The number of certificates that this comparison has fetched. */
   fetched = 0
 
-  constructor({ peer, set, question, askedAtMs, number, strays }: PeerComparisonParts) {
+  constructor({ peer, set, question, askedAtMs, number, strays }: PeerComparisonDeps) {
     this.peer = peer
-    this.#strays = strays
+    this.#lateAnswersAllowed = strays
     this.#set = set
-    this.#beginning = (number * beginningStep) % 256
-    this.#asked = question
+    this.#startOffset = (number * startOffsetStep) % 256
+    this.#rangeRequest = question
     this.startedAtMs = askedAtMs
     this.#progressAtMs = askedAtMs
   }
@@ -96,7 +96,7 @@ export class PeerComparison {
 
   /** The smallest range that is being requested, or else the next one to be requested. */
   get diverging(): RangePrefix | undefined {
-    return this.#asked?.ranges[0]?.prefix ?? this.#ranges.at(-1)
+    return this.#rangeRequest?.ranges[0]?.prefix ?? this.#ranges.at(-1)
   }
 
   isAwaited(slot: Uint8Array): boolean {
@@ -107,8 +107,8 @@ export class PeerComparison {
   step(turn: Turn): void {
     if (this.state !== 'under-way') return
     while (this.#awaited.size <= wantedSlotsMax && this.#askForPage(turn)) {}
-    if (this.#asked === undefined && this.#wanted.size < wantedMax) this.#askAboutRanges(turn)
-    if (this.#asked === undefined && this.missing === 0) this.state = 'completed'
+    if (this.#rangeRequest === undefined && this.#wanted.size < wantedMax) this.#askAboutRanges(turn)
+    if (this.#rangeRequest === undefined && this.missing === 0) this.state = 'completed'
   }
 
   /**
@@ -117,7 +117,7 @@ export class PeerComparison {
    * @returns Whether a request was sent.
    */
   #askForPage(turn: Turn): boolean {
-    const isLast = this.#ranges.length === 0 && this.#asked === undefined
+    const isLast = this.#ranges.length === 0 && this.#rangeRequest === undefined
     if (this.#wanted.size < wantedSlotsMax && !isLast && this.#awaited.size > 0) return false
     const slots: Uint8Array[] = []
     for (const [key, slot] of this.#wanted) {
@@ -128,21 +128,21 @@ export class PeerComparison {
     }
     if (slots.length === 0) return false
     turn.send({ kind: 'want-certificates', slots }, this.peer)
-    turn.hasAsked = true
+    turn.needsRecheck = true
     return true
   }
 
   #askAboutRanges(turn: Turn): void {
     const prefixes = this.#ranges.splice(-askedRangesMax)
     if (prefixes.length === 0) return
-    this.#asked = askAbout(this.#set, prefixes.sort())
-    this.#askAgain(turn)
+    this.#rangeRequest = buildRangeRequest(this.#set, prefixes.sort())
+    this.#sendRangeRequest(turn)
   }
 
-  #askAgain(turn: Turn): void {
-    if (this.#asked === undefined) return
-    turn.send({ kind: 'want-ranges', ranges: this.#asked }, this.peer)
-    turn.hasAsked = true
+  #sendRangeRequest(turn: Turn): void {
+    if (this.#rangeRequest === undefined) return
+    turn.send({ kind: 'want-ranges', ranges: this.#rangeRequest }, this.peer)
+    turn.needsRecheck = true
   }
 
   /**
@@ -152,37 +152,37 @@ export class PeerComparison {
    *   request.
    */
   onRanges(message: RangeMessage, nowMs: number): RangeFindings | undefined {
-    const asked = this.#asked
+    const asked = this.#rangeRequest
     if (asked === undefined) return undefined
     let found: RangeFindings | undefined
-    const refusal = refusedBy(() => {
-      found = compare(this.#set, asked, readRangeMessage(message))
+    const refusal = catchRefusal(() => {
+      found = compareRangeAnswer(this.#set, asked, readRangeMessage(message))
     })
     if (refusal !== undefined || found === undefined) {
-      this.#strays -= 1
-      if (this.#strays < 0) this.state = 'given-up'
+      this.#lateAnswersAllowed -= 1
+      if (this.#lateAnswersAllowed < 0) this.state = 'given-up'
       throw refusal
     }
-    this.#asked = undefined
+    this.#rangeRequest = undefined
     this.#fruitless += 1
     if (this.#fruitless > fruitlessMax) this.state = 'given-up'
-    this.#ranges.push(...this.#lastFirst(found.differing))
+    this.#ranges.push(...this.#inStackOrder(found.differing))
     // Also fetch the certificates that contradict ours, since they may turn out to be invalid.
     for (const { slot } of [...found.missingHere, ...found.contradictions]) {
       this.#wanted.set(bytesToHex(slot), slot)
     }
-    this.#progress(nowMs)
+    this.#noteProgress(nowMs)
     return found
   }
 
-  #lastFirst(prefixes: readonly RangePrefix[]): RangePrefix[] {
-    const place = (prefix: RangePrefix) => {
+  #inStackOrder(prefixes: readonly RangePrefix[]): RangePrefix[] {
+    const position = (prefix: RangePrefix) => {
       const width = prefix.length < 2 ? 16 : 1
       const first = Number.parseInt(prefix.slice(0, 2), 16) * width
-      const beginning = this.#beginning - (this.#beginning % width)
+      const beginning = this.#startOffset - (this.#startOffset % width)
       return (first - beginning + 256) % 256
     }
-    return [...prefixes].reverse().sort((a, b) => place(b) - place(a))
+    return [...prefixes].reverse().sort((a, b) => position(b) - position(a))
   }
 
   /** Notes that a slot's certificate has been stored, whichever peer sent it. */
@@ -192,7 +192,7 @@ export class PeerComparison {
     if (!this.#awaited.delete(key)) return
     this.fetched += 1
     this.#fruitless = 0
-    this.#progress(nowMs)
+    this.#noteProgress(nowMs)
   }
 
   /** Notes that a requested certificate arrived but was not stored. The comparison continues without it. */
@@ -204,29 +204,29 @@ export class PeerComparison {
     this.state = 'given-up'
   }
 
-  #progress(nowMs: number): void {
+  #noteProgress(nowMs: number): void {
     this.#attempts = 0
     this.#progressAtMs = nowMs
   }
 
   /** Repeats unanswered requests a few times, since messages can be lost. */
-  recheck(turn: Turn, answerMs: number): void {
+  recheck(turn: Turn, retryMs: number): void {
     if (this.state !== 'under-way') return
-    turn.hasAsked = true
+    turn.needsRecheck = true
     // If the clock was set back, do not wait for it to catch up with the recorded time.
     this.#progressAtMs = Math.min(this.#progressAtMs, turn.nowMs)
-    if (turn.nowMs - this.#progressAtMs < answerMs * this.#patience) return
+    if (turn.nowMs - this.#progressAtMs < retryMs * this.#backoffFactor) return
     this.#progressAtMs = turn.nowMs
     this.#attempts += 1
-    this.#patience = Math.min(patienceMax, 2 * this.#patience)
+    this.#backoffFactor = Math.min(backoffFactorMax, 2 * this.#backoffFactor)
     if (this.#attempts > attemptsMax) {
       this.state = 'given-up'
       return
     }
     for (const [key, slot] of this.#awaited) this.#wanted.set(key, slot)
     this.#awaited.clear()
-    if (this.#asked !== undefined) this.#strays += 1
-    this.#askAgain(turn)
+    if (this.#rangeRequest !== undefined) this.#lateAnswersAllowed += 1
+    this.#sendRangeRequest(turn)
     this.step(turn)
   }
 }

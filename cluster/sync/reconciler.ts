@@ -7,17 +7,17 @@
  * fetches what it lacks itself.
  */
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
-import type { Standing } from '../messages.js'
+import type { EpochStatusMessage } from '../messages.js'
 import type { DriverStatus, MemberStore, NodeId, PeerStatus } from '../ports.js'
 import type { RangePrefix, RangeSet } from '../rules/range-set.js'
-import { askAbout, type RangeFindings, type RangeMessage } from '../rules/reconciliation.js'
+import { buildRangeRequest, type RangeFindings, type RangeMessage } from '../rules/reconciliation.js'
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
 import { PeerComparison } from './peer-comparison.js'
 
 /** The maximum number of non-members whose sync state is tracked. */
-const othersMax = 64
+const trackedNonMembersMax = 64
 /**
  * How often the comparison with a peer is postponed if it has many names but fewer than this node, so that it can catch
  * up first. It also limits the retries of the initial request.
@@ -25,13 +25,13 @@ const othersMax = 64
 const postponementsMax = 2
 const manyNames = 4_096
 /** The maximum number of names that the peer lacks whose age is looked up in one comparison. */
-const agesMax = 1_024
+const ageLookupsMax = 1_024
 /**
  * A comparison that fetched this many certificates has taken so long that the summaries from its start are out of date.
  */
 const fetchedMany = 1_024
 
-interface Peer {
+interface PeerSyncState {
   epoch: number | undefined
   settled: boolean | undefined
   names: number | undefined
@@ -44,7 +44,7 @@ interface Peer {
   postponed: number
 }
 
-export interface ReconcilerParts {
+export interface ReconcilerDeps {
   readonly store: Pick<MemberStore, 'rangeSet'>
   readonly certified: CertifiedNames
   readonly membership: OwnMembership
@@ -53,14 +53,14 @@ export interface ReconcilerParts {
 }
 
 export class Reconciler {
-  readonly #parts: ReconcilerParts
+  readonly #deps: ReconcilerDeps
   readonly #set: RangeSet
-  readonly #peers = new Map<NodeId, Peer>()
+  readonly #peers = new Map<NodeId, PeerSyncState>()
   /** The queue of peers whose sets differ from ours, in the order in which that was found. */
-  readonly #line = new Set<NodeId>()
-  #walk: PeerComparison | undefined
-  #walks = 0
-  #agesLeft = agesMax
+  readonly #queue = new Set<NodeId>()
+  #comparison: PeerComparison | undefined
+  #comparisonCount = 0
+  #ageLookupsLeft = ageLookupsMax
   /**
    * Whether the running comparison found that the peer lacks a name that is not recent, or has a different id for a
    * slot.
@@ -69,9 +69,9 @@ export class Reconciler {
   #diverging: RangePrefix | undefined
   #nextOther = 0
 
-  constructor(parts: ReconcilerParts) {
-    this.#parts = parts
-    this.#set = parts.store.rangeSet()
+  constructor(deps: ReconcilerDeps) {
+    this.#deps = deps
+    this.#set = deps.store.rangeSet()
   }
 
   // ---------------------------------------------------------------- comparing
@@ -85,11 +85,11 @@ export class Reconciler {
       if (!reachable.includes(peer)) this.#forget(peer)
     }
     // After one interval, move on to the next queued peer. Otherwise a slow peer could hold up the others for ever.
-    const walk = this.#walk
-    if (walk !== undefined && this.#line.size > 0 && this.#isOld(walk.startedAtMs, turn.nowMs)) {
-      walk.giveUp()
-      this.#line.add(walk.peer)
-      this.#afterStep(turn)
+    const comparison = this.#comparison
+    if (comparison !== undefined && this.#queue.size > 0 && this.#isOld(comparison.startedAtMs, turn.nowMs)) {
+      comparison.giveUp()
+      this.#queue.add(comparison.peer)
+      this.#advance(turn)
     }
     const others = reachable.filter((one) => !this.#isMember(one))
     const other = others[this.#nextOther++ % others.length]
@@ -100,13 +100,13 @@ export class Reconciler {
 
   compareWith(peer: NodeId, turn: Turn): void {
     // A running comparison with this peer needs no new request: it is either being answered or about to give up.
-    if (this.#walk?.peer === peer) return
-    const one = this.#peer(peer)
+    if (this.#comparison?.peer === peer) return
+    const one = this.#getOrTrackPeer(peer)
     if (one === undefined) return
-    const ranges = askAbout(this.#set, [''])
+    const ranges = buildRangeRequest(this.#set, [''])
     one.question = { ranges, askedAtMs: turn.nowMs, attempts: 0 }
     turn.send({ kind: 'want-ranges', ranges }, peer)
-    turn.hasAsked = true
+    turn.needsRecheck = true
   }
 
   /**
@@ -114,19 +114,19 @@ export class Reconciler {
    * @throws RefusedError `malformed`
    */
   onRanges(message: RangeMessage, from: NodeId, turn: Turn): void {
-    if (this.#walk?.peer === from) {
-      this.#take(this.#walk.onRanges(message, turn.nowMs), turn.nowMs)
-      this.#afterStep(turn)
+    if (this.#comparison?.peer === from) {
+      this.#recordFindings(this.#comparison.onRanges(message, turn.nowMs), turn.nowMs)
+      this.#advance(turn)
       return
     }
     const peer = this.#peers.get(from)
-    const question = peer?.question
-    if (peer === undefined || question === undefined) return
+    const request = peer?.question
+    if (peer === undefined || request === undefined) return
     peer.question = undefined
-    const { askedAtMs, attempts } = question
-    const walk = this.#newWalk(from, question.ranges, askedAtMs, attempts)
-    const found = walk.onRanges(message, turn.nowMs)
-    peer.names = namesIn(message)
+    const { askedAtMs, attempts } = request
+    const comparison = this.#createComparison(from, request.ranges, askedAtMs, attempts)
+    const found = comparison.onRanges(message, turn.nowMs)
+    peer.names = countNames(message)
     const [only] = message.ranges
     if (only?.kind === 'summary' && only.prefix === '') {
       this.#onAgreed(from, peer, askedAtMs)
@@ -135,25 +135,25 @@ export class Reconciler {
     peer.agrees = false
     this.#diverging ??= ''
     if (this.#isPostponed(peer)) return
-    if (this.#walk === undefined) this.#start(walk, found, turn)
-    else this.#line.add(from)
+    if (this.#comparison === undefined) this.#start(comparison, found, turn)
+    else this.#queue.add(from)
   }
 
-  #newWalk(
+  #createComparison(
     peer: NodeId,
-    question: RangeMessage,
+    request: RangeMessage,
     askedAtMs: number,
-    strays: number,
+    lateAnswers: number,
   ): PeerComparison {
-    const number = this.#walks++
-    return new PeerComparison({ peer, set: this.#set, question, askedAtMs, number, strays })
+    const number = this.#comparisonCount++
+    return new PeerComparison({ peer, set: this.#set, question: request, askedAtMs, number, strays: lateAnswers })
   }
 
-  #onAgreed(from: NodeId, peer: Peer, askedAtMs: number): void {
+  #onAgreed(from: NodeId, peer: PeerSyncState, askedAtMs: number): void {
     peer.agrees = true
     peer.comparedAtMs = askedAtMs
     peer.postponed = 0
-    this.#line.delete(from)
+    this.#queue.delete(from)
     this.#diverging = undefined
   }
 
@@ -161,7 +161,7 @@ export class Reconciler {
    * Whether to postpone the comparison with a peer that is still catching up. It would only find names that the peer
    * lacks, and once the peer has those, the sets are equal.
    */
-  #isPostponed(peer: Peer): boolean {
+  #isPostponed(peer: PeerSyncState): boolean {
     const names = peer.names ?? 0
     if (names >= this.#set.count || names <= manyNames) return false
     peer.postponed += 1
@@ -170,22 +170,22 @@ export class Reconciler {
 
   // ---------------------------------------------------------------- the running comparison
 
-  #start(walk: PeerComparison, found: RangeFindings | undefined, turn: Turn): void {
-    this.#walk = walk
-    this.#agesLeft = agesMax
+  #start(comparison: PeerComparison, found: RangeFindings | undefined, turn: Turn): void {
+    this.#comparison = comparison
+    this.#ageLookupsLeft = ageLookupsMax
     this.#differs = false
-    this.#line.delete(walk.peer)
-    this.#take(found, turn.nowMs)
-    this.#afterStep(turn)
+    this.#queue.delete(comparison.peer)
+    this.#recordFindings(found, turn.nowMs)
+    this.#advance(turn)
   }
 
-  #take(found: RangeFindings | undefined, nowMs: number): void {
-    const walk = this.#walk
-    if (found === undefined || walk === undefined) return
+  #recordFindings(found: RangeFindings | undefined, nowMs: number): void {
+    const comparison = this.#comparison
+    if (found === undefined || comparison === undefined) return
     if (found.muchMissingThere || found.contradictions.length > 0) this.#differs = true
     for (const { slot } of found.missingThere) {
       if (this.#differs) break
-      this.#differs = !this.#isNew(slot, walk.startedAtMs, nowMs)
+      this.#differs = !this.#isRecent(slot, comparison.startedAtMs, nowMs)
     }
   }
 
@@ -193,39 +193,39 @@ export class Reconciler {
    * Whether a name is so recent that the peer may not have it yet, which is normal under load. A name stored in the
    * future is not recent: it was stored before the clock was set back.
    */
-  #isNew(slot: Uint8Array, comparedAtMs: number, nowMs: number): boolean {
-    this.#agesLeft -= 1
-    const storedAtMs = this.#parts.certified.encodedOf(slot)?.storedAtMs
-    if (this.#agesLeft < 0 || storedAtMs === undefined) return false
-    return storedAtMs > comparedAtMs - this.#parts.reconcileMs && storedAtMs <= nowMs
+  #isRecent(slot: Uint8Array, comparedAtMs: number, nowMs: number): boolean {
+    this.#ageLookupsLeft -= 1
+    const storedAtMs = this.#deps.certified.encodedOf(slot)?.storedAtMs
+    if (this.#ageLookupsLeft < 0 || storedAtMs === undefined) return false
+    return storedAtMs > comparedAtMs - this.#deps.reconcileMs && storedAtMs <= nowMs
   }
 
   /** Continues the running comparison or, if it has ended, starts the next one. */
-  #afterStep(turn: Turn): void {
-    const walk = this.#walk
-    if (walk === undefined) return
-    walk.step(turn)
-    this.#diverging = walk.diverging ?? this.#diverging
-    if (walk.state === 'under-way') return
-    this.#walk = undefined
-    const peer = this.#peers.get(walk.peer)
-    if (walk.state === 'completed' && peer !== undefined) {
-      peer.comparedAtMs = walk.startedAtMs
+  #advance(turn: Turn): void {
+    const comparison = this.#comparison
+    if (comparison === undefined) return
+    comparison.step(turn)
+    this.#diverging = comparison.diverging ?? this.#diverging
+    if (comparison.state === 'under-way') return
+    this.#comparison = undefined
+    const peer = this.#peers.get(comparison.peer)
+    if (comparison.state === 'completed' && peer !== undefined) {
+      peer.comparedAtMs = comparison.startedAtMs
       peer.agrees = !this.#differs
       if (peer.agrees) this.#diverging = undefined
     }
-    const tookLong = walk.state === 'completed' && walk.fetched >= fetchedMany
-    if (tookLong) this.#line.clear()
-    for (const next of this.#line) {
-      this.#line.delete(next)
-      const question = askAbout(this.#set, [''])
+    const tookLong = comparison.state === 'completed' && comparison.fetched >= fetchedMany
+    if (tookLong) this.#queue.clear()
+    for (const next of this.#queue) {
+      this.#queue.delete(next)
+      const request = buildRangeRequest(this.#set, [''])
       // The peer may also have an outstanding request from the interval, whose answers can still arrive.
-      const strays = this.#takeQuestion(next)
-      this.#walk = this.#newWalk(next, question, turn.nowMs, strays)
-      this.#agesLeft = agesMax
+      const lateAnswers = this.#clearPendingRequest(next)
+      this.#comparison = this.#createComparison(next, request, turn.nowMs, lateAnswers)
+      this.#ageLookupsLeft = ageLookupsMax
       this.#differs = false
-      turn.send({ kind: 'want-ranges', ranges: question }, next)
-      turn.hasAsked = true
+      turn.send({ kind: 'want-ranges', ranges: request }, next)
+      turn.needsRecheck = true
       return
     }
     if (tookLong) for (const one of this.#peers.keys()) this.compareWith(one, turn)
@@ -235,7 +235,7 @@ export class Reconciler {
    * Clears a peer's outstanding request.
    * @returns How many times it was sent without an answer.
    */
-  #takeQuestion(id: NodeId): number {
+  #clearPendingRequest(id: NodeId): number {
     const peer = this.#peers.get(id)
     if (peer?.question === undefined) return 0
     const { attempts } = peer.question
@@ -244,76 +244,76 @@ export class Reconciler {
   }
 
   /** Whether this node is waiting for certificates from the peer. */
-  expects(from: NodeId): boolean {
-    return this.#walk?.peer === from && this.#walk.awaited > 0
+  awaitsCertificatesFrom(from: NodeId): boolean {
+    return this.#comparison?.peer === from && this.#comparison.awaited > 0
   }
 
   isAwaited(slot: Uint8Array): boolean {
-    return this.#walk?.isAwaited(slot) ?? false
+    return this.#comparison?.isAwaited(slot) ?? false
   }
 
   /** Notes that a requested certificate arrived but was not stored. */
   onRefused(slot: Uint8Array): void {
     this.#differs = true
-    this.#walk?.onRefused(slot)
+    this.#comparison?.onRefused(slot)
   }
 
   /** Abandons the comparison with a peer that sent an invalid certificate, or something that was not requested. */
-  onWrong(from: NodeId, turn: Turn): void {
-    if (this.#walk?.peer !== from) return
-    this.#walk.giveUp()
-    this.#afterStep(turn)
+  onInvalidAnswer(from: NodeId, turn: Turn): void {
+    if (this.#comparison?.peer !== from) return
+    this.#comparison.giveUp()
+    this.#advance(turn)
   }
 
   onCertified(slot: Uint8Array, turn: Turn): void {
-    this.#walk?.onCertified(slot, turn.nowMs)
+    this.#comparison?.onCertified(slot, turn.nowMs)
   }
 
   /** Continues the running comparison after certificates have arrived. */
-  goOn(turn: Turn): void {
-    this.#afterStep(turn)
+  resumeComparison(turn: Turn): void {
+    this.#advance(turn)
   }
 
   /**
    * Repeats unanswered requests.
    * @param retryMs The time after which a request is repeated.
    */
-  recheck(turn: Turn, answerMs: number): void {
+  recheck(turn: Turn, retryMs: number): void {
     for (const [id, peer] of this.#peers) {
-      const { question } = peer
-      if (question === undefined) continue
-      turn.hasAsked = true
-      const waitedMs = turn.nowMs - question.askedAtMs
-      if (waitedMs >= 0 && waitedMs < answerMs * (1 + question.attempts)) continue
-      question.attempts += 1
-      if (question.attempts > postponementsMax) peer.question = undefined
-      else turn.send({ kind: 'want-ranges', ranges: question.ranges }, id)
+      const { question: request } = peer
+      if (request === undefined) continue
+      turn.needsRecheck = true
+      const waitedMs = turn.nowMs - request.askedAtMs
+      if (waitedMs >= 0 && waitedMs < retryMs * (1 + request.attempts)) continue
+      request.attempts += 1
+      if (request.attempts > postponementsMax) peer.question = undefined
+      else turn.send({ kind: 'want-ranges', ranges: request.ranges }, id)
     }
-    this.#walk?.recheck(turn, answerMs)
-    this.#afterStep(turn)
+    this.#comparison?.recheck(turn, retryMs)
+    this.#advance(turn)
   }
 
   // ---------------------------------------------------------------- tracked peers
 
-  onStanding(from: NodeId, { epoch, settled }: Standing): void {
-    const peer = this.#peer(from)
+  onEpochStatus(from: NodeId, { epoch, settled }: EpochStatusMessage): void {
+    const peer = this.#getOrTrackPeer(from)
     if (peer === undefined) return
     peer.epoch = epoch
     peer.settled = settled
   }
 
   #isMember(node: NodeId): boolean {
-    return this.#parts.membership.isMember(node)
+    return this.#deps.membership.isMember(node)
   }
 
-  #peer(id: NodeId): Peer | undefined {
+  #getOrTrackPeer(id: NodeId): PeerSyncState | undefined {
     const known = this.#peers.get(id)
     if (known !== undefined) return known
     if (!this.#isMember(id)) {
       const others = [...this.#peers.keys()].filter((one) => !this.#isMember(one))
-      if (others.length >= othersMax) return undefined
+      if (others.length >= trackedNonMembersMax) return undefined
     }
-    const one: Peer = {
+    const one: PeerSyncState = {
       epoch: undefined,
       settled: undefined,
       names: undefined,
@@ -328,8 +328,8 @@ export class Reconciler {
 
   #forget(id: NodeId): void {
     this.#peers.delete(id)
-    this.#line.delete(id)
-    if (this.#walk?.peer === id) this.#walk = undefined
+    this.#queue.delete(id)
+    if (this.#comparison?.peer === id) this.#comparison = undefined
   }
 
   /**
@@ -337,13 +337,13 @@ export class Reconciler {
    * was set back.
    */
   #isOld(atMs: number, nowMs: number): boolean {
-    return nowMs < atMs || nowMs - atMs > this.#parts.reconcileMs
+    return nowMs < atMs || nowMs - atMs > this.#deps.reconcileMs
   }
 
   // ---------------------------------------------------------------- status
 
   status(nowMs: number): Pick<DriverStatus, 'synced' | 'divergingRange' | 'lag' | 'peers'> {
-    const { membership, reconcileMs } = this.#parts
+    const { membership, reconcileMs } = this.#deps
     const { members, quorum } = membership.current
     const ofMembers = [...this.#peers].filter(([id]) => this.#isMember(id))
     const agreeing = ofMembers.filter(([, { agrees, comparedAtMs }]) => {
@@ -357,18 +357,18 @@ export class Reconciler {
     return {
       synced: agreeing.length + self >= quorum,
       divergingRange: this.#diverging,
-      lag: Math.max(0, more, this.#walk?.missing ?? 0),
+      lag: Math.max(0, more, this.#comparison?.missing ?? 0),
       peers: [...this.#peers].map(([id, peer]) => statusOf(id, peer)),
     }
   }
 }
 
-function statusOf(peer: NodeId, one: Peer): PeerStatus {
+function statusOf(peer: NodeId, one: PeerSyncState): PeerStatus {
   const { epoch, settled, names, comparedAtMs, agrees } = one
   return { peer, epoch, settled, names, comparedAtMs, agrees }
 }
 
 /** Returns the number of names that a peer has, from its answer about the whole set. */
-function namesIn({ ranges }: RangeMessage): number {
+function countNames({ ranges }: RangeMessage): number {
   return ranges.reduce((sum, one) => sum + (one.kind === 'pairs' ? one.pairs.length : one.count), 0)
 }

@@ -3,34 +3,34 @@
  * message. The parts are sent one after another, so that no huge frame delays votes.
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
-import type { ClosingCover, Cover, Lock } from '../../proto/decisions/closing.js'
-import { coverPartsMax, partCertifiedMax, partLocksMax } from '../../proto/limits.js'
+import type { CloseContentPart, CloseContent, Lock } from '../../proto/decisions/closing.js'
+import { closeContentPartsMax, partCertifiedMax, partLocksMax } from '../../proto/limits.js'
 import type { MessageOf } from '../messages.js'
 import { PackedPairs } from './packed-pairs.js'
-import type { CoverPartMessage } from './peer-message.js'
+import type { CloseContentPartMessage } from './peer-message.js'
 
 /**
  * Splits the content of an epoch close into messages. The data of each part is read lazily, when its `content` is
  * accessed.
- * @throws RangeError if that needs more than `coverPartsMax` parts.
+ * @throws RangeError if that needs more than `closeContentPartsMax` parts.
  */
-export function coverParts(
+export function splitCloseContent(
   closing: MessageOf<'closing'>['closing'],
-  cover: Cover,
-): readonly (CoverPartMessage | MessageOf<'closing'>)[] {
+  cover: CloseContent,
+): readonly (CloseContentPartMessage | MessageOf<'closing'>)[] {
   const { certified, locks } = cover
   const share = certified.length / partCertifiedMax + locks.length / partLocksMax
   if (share <= 1) return [{ kind: 'closing', closing, cover }]
   const contents = [
-    ...chunks(certified.length, partCertifiedMax, (from, to): ClosingCover => {
+    ...chunks(certified.length, partCertifiedMax, (from, to): CloseContentPart => {
       return { certified: certified.slice(from, to), locks: [] }
     }),
-    ...chunks(locks.length, partLocksMax, (from, to): ClosingCover => {
+    ...chunks(locks.length, partLocksMax, (from, to): CloseContentPart => {
       return { certified: [], locks: locks.slice(from, to) }
     }),
   ]
   const parts = contents.length
-  if (parts > coverPartsMax) throw new RangeError(`A cover of ${parts} parts`)
+  if (parts > closeContentPartsMax) throw new RangeError(`A cover of ${parts} parts`)
   return contents.map((read, part) => ({
     kind: 'cover-part',
     closing,
@@ -45,15 +45,15 @@ export function coverParts(
 function chunks(
   length: number,
   size: number,
-  read: (from: number, to: number) => ClosingCover,
-): (() => ClosingCover)[] {
+  read: (from: number, to: number) => CloseContentPart,
+): (() => CloseContentPart)[] {
   return Array.from({ length: Math.ceil(length / size) }, (_, i) => () => {
     return read(i * size, (i + 1) * size)
   })
 }
 
 /** Reassembles the content of an epoch close from the parts that one peer sends. */
-export interface CoverJoiner {
+export interface CloseContentJoiner {
   /**
    * Notes that this node has requested the content of a member's epoch close. Parts that were not requested are
    * dropped.
@@ -64,16 +64,16 @@ export interface CoverJoiner {
    * @returns The complete message after the last part. Undefined before that, and for a part that was not requested or
    *   is out of order.
    */
-  take(part: CoverPartMessage): MessageOf<'closing'> | undefined
+  take(part: CloseContentPartMessage): MessageOf<'closing'> | undefined
 }
 
-export function createCoverJoiner(): CoverJoiner {
+export function createCloseContentJoiner(): CloseContentJoiner {
   const asked = new Set<string>()
-  let open: { readonly first: CoverPartMessage; next: number } | undefined
+  let open: { readonly first: CloseContentPartMessage; next: number } | undefined
   let certified = new PackedPairs()
   let locks: Lock[] = []
 
-  function begin(first: CoverPartMessage | undefined): void {
+  function begin(first: CloseContentPartMessage | undefined): void {
     open = first && { first, next: 0 }
     certified = new PackedPairs()
     locks = []
@@ -85,8 +85,8 @@ export function createCoverJoiner(): CoverJoiner {
     },
     take(message) {
       const { closing, part, parts, content } = message
-      const question = `${closing.epoch}/${closing.member}`
-      if (!asked.has(question)) return undefined
+      const requestKey = `${closing.epoch}/${closing.member}`
+      if (!asked.has(requestKey)) return undefined
       if (part === 0) begin(message)
       const isNext =
         open !== undefined &&
@@ -106,7 +106,7 @@ export function createCoverJoiner(): CoverJoiner {
       locks.push(...content.locks)
       if (part + 1 < parts) return undefined
       const cover = { certified, locks }
-      asked.delete(question)
+      asked.delete(requestKey)
       begin(undefined)
       return { kind: 'closing', closing, cover }
     },

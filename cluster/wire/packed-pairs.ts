@@ -6,10 +6,10 @@ import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/closing
 import { hashBytes } from '../../proto/limits.js'
 
 const pairBytes = 2 * hashBytes
-const pairsOfPiece = 8_192
+const pairsPerChunk = 8_192
 
 export class PackedPairs implements CertifiedList {
-  readonly #pieces: Uint8Array[] = []
+  readonly #chunks: Uint8Array[] = []
   #length = 0
 
   get length(): number {
@@ -18,11 +18,11 @@ export class PackedPairs implements CertifiedList {
 
   add(pairs: readonly CertifiedSlot[]): void {
     for (const { slot, id } of pairs) {
-      const at = this.#length % pairsOfPiece
-      if (at === 0) this.#pieces.push(new Uint8Array(pairsOfPiece * pairBytes))
-      const piece = this.#pieces.at(-1)
-      piece?.set(slot, at * pairBytes)
-      piece?.set(id, at * pairBytes + hashBytes)
+      const at = this.#length % pairsPerChunk
+      if (at === 0) this.#chunks.push(new Uint8Array(pairsPerChunk * pairBytes))
+      const chunk = this.#chunks.at(-1)
+      chunk?.set(slot, at * pairBytes)
+      chunk?.set(id, at * pairBytes + hashBytes)
       this.#length += 1
     }
   }
@@ -37,12 +37,12 @@ export class PackedPairs implements CertifiedList {
   }
 
   #at(index: number): CertifiedSlot {
-    const piece = this.#pieces[Math.floor(index / pairsOfPiece)]
-    if (piece === undefined) throw new RangeError(`No pair ${index}`)
-    const at = (index % pairsOfPiece) * pairBytes
+    const chunk = this.#chunks[Math.floor(index / pairsPerChunk)]
+    if (chunk === undefined) throw new RangeError(`No pair ${index}`)
+    const at = (index % pairsPerChunk) * pairBytes
     return {
-      slot: piece.subarray(at, at + hashBytes),
-      id: piece.subarray(at + hashBytes, at + pairBytes),
+      slot: chunk.subarray(at, at + hashBytes),
+      id: chunk.subarray(at + hashBytes, at + pairBytes),
     }
   }
 }

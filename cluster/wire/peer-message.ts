@@ -5,11 +5,11 @@
 
 import { decodeExact, encode, expectLength, expectPresent, expectTime } from '../../proto/codec.js'
 import {
-  type ClosingCover,
-  decodeClosing,
-  decodeClosingPart,
-  encodeClosing,
-  encodeClosingPart,
+  type CloseContentPart,
+  decodeEpochClose,
+  decodeCloseContentPart,
+  encodeEpochClose,
+  encodeCloseContentPart,
 } from '../../proto/decisions/closing.js'
 import { decodeEvidence, encodeEvidence } from '../../proto/decisions/evidence.js'
 import { decodeProposalOffer, encodeProposalOffer } from '../../proto/decisions/proposal.js'
@@ -24,7 +24,7 @@ import {
 import { RefusedError } from '../../proto/errors.js'
 import {
   certificateBytesMax,
-  coverPartsMax,
+  closeContentPartsMax,
   hashBytes,
   membersMax,
   messageCertificatesMax,
@@ -46,16 +46,16 @@ import { rangesToWire, readRanges } from './ranges.js'
 /**
  * A message as it travels: a complete peer message, or one of the parts that together make a large `closing` message.
  */
-export type WireMessage = PeerMessage | CoverPartMessage
+export type WireMessage = PeerMessage | CloseContentPartMessage
 
 /** One part of the content of an epoch close. The parts follow each other on one stream. */
-export interface CoverPartMessage extends Pick<MessageOf<'closing'>, 'closing'> {
+export interface CloseContentPartMessage extends Pick<MessageOf<'closing'>, 'closing'> {
   readonly kind: 'cover-part'
   /** The index of this part, from 0. */
   readonly part: number
   /** The total number of parts, at least 2. Content that fits one part travels in the `closing` message itself. */
   readonly parts: number
-  readonly content: ClosingCover
+  readonly content: CloseContentPart
 }
 
 /**
@@ -89,8 +89,8 @@ function toWire(message: WireMessage): wire.PeerMessage.$Properties {
       return { closing: closingToWire(message) }
     case 'cover-part': {
       const { part, parts, content } = message
-      const cover = { part, parts, content: encodeClosingPart(content) }
-      return { closing: { closing: encodeClosing(message.closing), cover } }
+      const cover = { part, parts, content: encodeCloseContentPart(content) }
+      return { closing: { closing: encodeEpochClose(message.closing), cover } }
     }
     case 'evidence':
       return { evidence: encodeEvidence(message.evidence) }
@@ -143,9 +143,9 @@ function encodedToWire({ bytes, storedAtMs }: EncodedCertificate) {
 }
 
 function closingToWire({ closing, cover }: MessageOf<'closing'>) {
-  if (cover === undefined) return { closing: encodeClosing(closing) }
-  const content = encodeClosingPart({ certified: [...cover.certified], locks: cover.locks })
-  return { closing: encodeClosing(closing), cover: { part: 0, parts: 1, content } }
+  if (cover === undefined) return { closing: encodeEpochClose(closing) }
+  const content = encodeCloseContentPart({ certified: [...cover.certified], locks: cover.locks })
+  return { closing: encodeEpochClose(closing), cover: { part: 0, parts: 1, content } }
 }
 
 /**
@@ -164,36 +164,36 @@ export function decodePeerMessage(bytes: Uint8Array): WireMessage {
 type Body = Exclude<keyof wire.PeerMessage.$Properties, 'body' | '$unknowns'>
 
 const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
-  claim: ({ claim }) => ({ kind: 'claim', claim: decodeClaim(present(claim)) }),
-  batch: ({ batch }) => ({ kind: 'batch', batch: decodeBatch(present(batch)) }),
+  claim: ({ claim }) => ({ kind: 'claim', claim: decodeClaim(expectBody(claim)) }),
+  batch: ({ batch }) => ({ kind: 'batch', batch: decodeBatch(expectBody(batch)) }),
   votes: ({ votes }) => ({ kind: 'votes', votes: readVotes(votes) }),
   polka: ({ polka }) => readPolka(polka),
   proposal: ({ proposal }) => ({
     kind: 'proposal',
-    offer: decodeProposalOffer(present(proposal)),
+    offer: decodeProposalOffer(expectBody(proposal)),
   }),
   certificate: ({ certificate }) => readCertificate(certificate),
   manifest: ({ manifest }) => ({
     kind: 'manifest',
-    manifest: decodeCertifiedManifest(present(manifest)),
+    manifest: decodeCertifiedManifest(expectBody(manifest)),
   }),
   closing: ({ closing }) => readServedClosing(closing),
-  evidence: ({ evidence }) => ({ kind: 'evidence', evidence: decodeEvidence(present(evidence)) }),
-  presence: ({ presence }) => ({ kind: 'presence', presence: decodePresence(present(presence)) }),
-  quality: ({ quality }) => ({ kind: 'quality', report: decodeQualityReport(present(quality)) }),
-  nymNodes: ({ nymNodes }) => ({ kind: 'nym-nodes', list: decodeNymNodeList(present(nymNodes)) }),
-  voucher: ({ voucher }) => ({ kind: 'voucher', voucher: decodeVoucher(present(voucher)) }),
+  evidence: ({ evidence }) => ({ kind: 'evidence', evidence: decodeEvidence(expectBody(evidence)) }),
+  presence: ({ presence }) => ({ kind: 'presence', presence: decodePresence(expectBody(presence)) }),
+  quality: ({ quality }) => ({ kind: 'quality', report: decodeQualityReport(expectBody(quality)) }),
+  nymNodes: ({ nymNodes }) => ({ kind: 'nym-nodes', list: decodeNymNodeList(expectBody(nymNodes)) }),
+  voucher: ({ voucher }) => ({ kind: 'voucher', voucher: decodeVoucher(expectBody(voucher)) }),
   standing({ standing }) {
     const { epoch, settled } = expectPresent(standing, 'Standing')
     return { kind: 'standing', epoch: epoch ?? 0, settled: settled ?? false }
   },
   wantClaim({ wantClaim }) {
     const { slot, value } = expectPresent(wantClaim, 'Wanted claim')
-    return { kind: 'want-claim', slot: hash(slot, 'Slot'), value: hash(value, 'Value') }
+    return { kind: 'want-claim', slot: expectHash(slot, 'Slot'), value: expectHash(value, 'Value') }
   },
   wantCertificate: ({ wantCertificate }) => ({
     kind: 'want-certificate',
-    slot: hash(wantCertificate, 'Slot'),
+    slot: expectHash(wantCertificate, 'Slot'),
   }),
   wantCover: ({ wantCover }) => ({ kind: 'want-cover', ...readMemberOfEpoch(wantCover) }),
   wantBatchNumber: ({ wantBatchNumber }) => ({
@@ -213,7 +213,7 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
   wantCertificates: ({ wantCertificates }) => ({
     kind: 'want-certificates',
     slots: expectCount(wantCertificates?.slots, wantedSlotsMax, 'Wanted slots').map((slot) =>
-      hash(slot, 'Slot'),
+      expectHash(slot, 'Slot'),
     ),
   }),
   certificates: ({ certificates }) => ({
@@ -222,18 +222,18 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
       certificates?.certificates,
       messageCertificatesMax,
       'Certificates',
-    ).map(readEncoded),
+    ).map(readEncodedCertificate),
   }),
 }
 
 const bodies = Object.keys(readers) as Body[]
 
-function present(bytes: Uint8Array | null | undefined): Uint8Array {
+function expectBody(bytes: Uint8Array | null | undefined): Uint8Array {
   return expectPresent(bytes, 'Peer message')
 }
 
-function hash(bytes: Uint8Array | null | undefined, what: string): Uint8Array {
-  return expectLength(bytes ?? new Uint8Array(), hashBytes, what)
+function expectHash(bytes: Uint8Array | null | undefined, label: string): Uint8Array {
+  return expectLength(bytes ?? new Uint8Array(), hashBytes, label)
 }
 
 /**
@@ -243,11 +243,11 @@ function hash(bytes: Uint8Array | null | undefined, what: string): Uint8Array {
 function expectCount<Item>(
   items: readonly Item[] | null | undefined,
   countMax: number,
-  what: string,
+  label: string,
 ): readonly Item[] {
   const count = items?.length ?? 0
   if (items && count >= 1 && count <= countMax) return items
-  throw new RefusedError('malformed', `${what}: ${count}, not 1 to ${countMax}.`)
+  throw new RefusedError('malformed', `${label}: ${count}, not 1 to ${countMax}.`)
 }
 
 function readVotes(votes: wire.ProvenVotes.$Properties | null | undefined) {
@@ -260,8 +260,8 @@ function readPolka(one: wire.Polka.$Properties | null | undefined): PolkaMessage
     kind: 'polka',
     epoch: epoch ?? 0,
     round: round ?? 0,
-    slot: hash(slot, 'Slot'),
-    value: hash(value, 'Value'),
+    slot: expectHash(slot, 'Slot'),
+    value: expectHash(value, 'Value'),
     prevotes: expectCount(prevotes, membersMax, 'Prevotes').map(readProof),
   }
 }
@@ -276,7 +276,7 @@ function readCertificate(
 }
 
 /** Checks only the size of a served certificate. The requester decodes it later, possibly off the main thread. */
-function readEncoded(one: wire.ServedCertificate.$Properties): EncodedCertificate {
+function readEncodedCertificate(one: wire.ServedCertificate.$Properties): EncodedCertificate {
   const bytes = one.certificate ?? new Uint8Array()
   if (bytes.length === 0 || bytes.length > certificateBytesMax) {
     throw new RefusedError('oversized', `Served certificate: ${bytes.length} bytes.`)
@@ -286,12 +286,12 @@ function readEncoded(one: wire.ServedCertificate.$Properties): EncodedCertificat
 
 function readServedClosing(one: wire.ServedClosing.$Properties | null | undefined): WireMessage {
   const { closing: bytes, cover } = expectPresent(one, 'Served closing')
-  const closing = decodeClosing(bytes ?? new Uint8Array())
+  const closing = decodeEpochClose(bytes ?? new Uint8Array())
   if (cover === undefined || cover === null) return { kind: 'closing', closing }
-  const content = decodeClosingPart(cover.content ?? new Uint8Array())
+  const content = decodeCloseContentPart(cover.content ?? new Uint8Array())
   const part = cover.part ?? 0
   const parts = cover.parts ?? 0
-  if (parts < 1 || parts > coverPartsMax || part >= parts) {
+  if (parts < 1 || parts > closeContentPartsMax || part >= parts) {
     throw new RefusedError('malformed', `Cover: part ${part} of ${parts}.`)
   }
   if (parts === 1) return { kind: 'closing', closing, cover: content }

@@ -25,8 +25,8 @@ export function rangesToWire({ ranges }: RangeMessage): wire.Ranges.$Properties 
  * count, are checked later by `readRangeMessage` in cluster/rules.
  * @throws RefusedError `malformed`
  */
-export function readRanges(one: wire.Ranges.$Properties | null | undefined): RangeMessage {
-  const ranges = expectPresent(one, 'Ranges').ranges ?? []
+export function readRanges(message: wire.Ranges.$Properties | null | undefined): RangeMessage {
+  const ranges = expectPresent(message, 'Ranges').ranges ?? []
   if (ranges.length < 1 || ranges.length > messageRangesMax) {
     throw malformed(`${ranges.length} ranges`)
   }
@@ -55,6 +55,6 @@ function readRange(range: wire.SlotRange.$Properties): SlotRange {
   return { kind: 'pairs', prefix, pairs: listed.map(readCertifiedSlot) }
 }
 
-function malformed(what: string): RefusedError {
-  return new RefusedError('malformed', `Ranges: ${what}.`)
+function malformed(reason: string): RefusedError {
+  return new RefusedError('malformed', `Ranges: ${reason}.`)
 }

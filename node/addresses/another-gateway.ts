@@ -13,12 +13,12 @@ import type { MixnetAddress } from './mixnet-address.js'
  * @throws Error if waiting would not help
  */
 export type ChooseGateway = (
-  wish: string,
+  request: string,
   known: readonly string[],
   signal: AbortSignal,
 ) => Promise<string>
 
-export interface AnotherGatewayParts {
+export interface AnotherGatewayDeps {
   readonly chooseGateway: ChooseGateway
   /** Returns the node's existing address at this gateway, or creates a new one. */
   readonly addressAt: (gateway: string) => MixnetAddress
@@ -35,7 +35,7 @@ export interface MoveProgress {
   readonly reason: string | undefined
 }
 
-export interface GatewayWish {
+export interface GatewayAttemptOptions {
   readonly gateway: string
   readonly known: readonly string[]
   readonly signal: AbortSignal
@@ -48,44 +48,44 @@ export interface GatewayWish {
  * credentials.
  */
 const gatewaysMax = 5
-const lookMs = 100
+const pollIntervalMs = 100
 
 /**
  * Connects to the requested gateway and tests it. For `best`, tries several gateways in turn.
  * @returns An address at which a loop probe has come back.
  * @throws The signal's reason, or the error of the last attempt
  */
-export async function findWay(
-  parts: AnotherGatewayParts,
-  wish: GatewayWish,
+export async function connectToNewGateway(
+  deps: AnotherGatewayDeps,
+  request: GatewayAttemptOptions,
 ): Promise<MixnetAddress> {
-  const attemptsMax = wish.gateway === bestGateway ? gatewaysMax : 1
+  const attemptsMax = request.gateway === bestGateway ? gatewaysMax : 1
   for (let attempt = 1; ; attempt++) {
     try {
-      return await tryGateway(parts, wish)
+      return await tryGateway(deps, request)
     } catch (error) {
       const isLast = attempt === attemptsMax || (error as { code?: string }).code !== 'disconnected'
-      if (isLast || wish.signal.aborted) throw error
+      if (isLast || request.signal.aborted) throw error
     }
   }
 }
 
-async function tryGateway(parts: AnotherGatewayParts, wish: GatewayWish): Promise<MixnetAddress> {
-  const { chooseGateway, addressAt, stepMs, elapsedMs } = parts
-  const { signal, onStep } = wish
+async function tryGateway(deps: AnotherGatewayDeps, request: GatewayAttemptOptions): Promise<MixnetAddress> {
+  const { chooseGateway, addressAt, stepMs, elapsedMs } = deps
+  const { signal, onStep } = request
   onStep(() => ({ doing: 'looking for a gateway', reason: undefined }))
   const choosing = AbortSignal.any([signal, AbortSignal.timeout(stepMs)])
-  const gateway = await orAborted(chooseGateway(wish.gateway, wish.known, choosing), signal)
+  const gateway = await raceWithAbort(chooseGateway(request.gateway, request.known, choosing), signal)
   const address = addressAt(gateway)
-  const tell = (doing: string) =>
-    onStep(() => ({ doing, reason: address.side.reachability.reason }))
+  const reportStep = (doing: string) =>
+    onStep(() => ({ doing, reason: address.requestLoop.reachability.reason }))
   try {
-    tell(`connecting to gateway ${gateway}`)
-    await orAborted(address.open({ gateway, connectTimeoutMs: stepMs }), signal)
-    tell(`testing gateway ${gateway}`)
-    const isBack = () => address.side.reachability.isReachable
-    if (await comesTrue(isBack, stepMs, { elapsedMs, signal })) return address
-    throw new NoWayError(`gateway ${gateway} did not return a test message`)
+    reportStep(`connecting to gateway ${gateway}`)
+    await raceWithAbort(address.open({ gateway, connectTimeoutMs: stepMs }), signal)
+    reportStep(`testing gateway ${gateway}`)
+    const isReachable = () => address.requestLoop.reachability.isReachable
+    if (await pollUntil(isReachable, stepMs, { elapsedMs, signal })) return address
+    throw new GatewayProbeError(`gateway ${gateway} did not return a test message`)
   } catch (error) {
     if (address.leaving === undefined) await address.end()
     throw error
@@ -93,7 +93,7 @@ async function tryGateway(parts: AnotherGatewayParts, wish: GatewayWish): Promis
 }
 
 /** The gateway did not return the loop probe. The code `disconnected` lets the caller try another gateway. */
-class NoWayError extends Error {
+class GatewayProbeError extends Error {
   readonly code = 'disconnected'
 }
 
@@ -101,7 +101,7 @@ class NoWayError extends Error {
  * Waits for `work`, but rejects as soon as the signal aborts. The work itself cannot be cancelled and keeps running.
  * @throws The signal's reason
  */
-function orAborted<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
+function raceWithAbort<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
   return new Promise((resolve, reject) => {
     const abort = () => reject(signal.reason)
     if (signal.aborted) abort()
@@ -114,15 +114,15 @@ function orAborted<Result>(work: Promise<Result>, signal: AbortSignal): Promise<
  * Polls a condition for at most `timeoutMs`, and returns whether it became true.
  * @throws The signal's reason
  */
-export async function comesTrue(
-  holds: () => boolean,
-  msMax: number,
+export async function pollUntil(
+  condition: () => boolean,
+  timeoutMs: number,
   { elapsedMs, signal }: { readonly elapsedMs: () => number; readonly signal: AbortSignal },
 ): Promise<boolean> {
-  const endMs = elapsedMs() + msMax
-  while (!holds()) {
+  const endMs = elapsedMs() + timeoutMs
+  while (!condition()) {
     if (elapsedMs() >= endMs) return false
-    await pause(lookMs)
+    await pause(pollIntervalMs)
     signal.throwIfAborted()
   }
   return true

@@ -4,26 +4,26 @@ import type { DataPaths } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 import type { Loggers } from '../loggers.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
-import { RequestLoop, type RequestLoopParts } from '../mixnet/request-loop.js'
+import { RequestLoop, type RequestLoopDeps } from '../mixnet/request-loop.js'
 import {
   createOwnPresence,
   type OwnPresence,
-  type OwnPresenceParts,
+  type OwnPresenceDeps,
 } from '../peers/own-presence.js'
 import type { FrameHandler } from '../requests/handle-frame.js'
 import type { NodeSettings } from '../settings.js'
 import type { ChooseGateway } from './another-gateway.js'
-import { type KeptAddresses, writeAddresses } from './kept-addresses.js'
+import { type SavedAddresses, writeAddresses } from './kept-addresses.js'
 import type { MixnetAddress, OpenCarrier } from './mixnet-address.js'
 import { MixnetAddresses } from './mixnet-addresses.js'
 
 /** The sources of a presence's content, except for the mixnet address and its loop probes, which differ per address. */
-export type PresenceContent = Omit<OwnPresenceParts, 'mixnetAddress' | 'loopProbes'>
+export type PresenceContent = Omit<OwnPresenceDeps, 'mixnetAddress' | 'loopProbes'>
 
-export interface CreateAddressesParts extends Pick<RequestLoopParts, 'takeAnswer'> {
+export interface CreateAddressesDeps extends Pick<RequestLoopDeps, 'takeAnswer'> {
   readonly paths: DataPaths
   /** The saved addresses, as read from the data directory. */
-  readonly kept: KeptAddresses
+  readonly kept: SavedAddresses
   readonly openCarrier: OpenCarrier
   readonly chooseGateway: ChooseGateway | undefined
   readonly frameHandler: FrameHandler
@@ -42,17 +42,17 @@ export interface CreateAddressesParts extends Pick<RequestLoopParts, 'takeAnswer
  * How far the presence of a former address is backdated. A client that looks for this node's address uses the newest
  * presence, and treats one of this age as a sign that the node has left that address.
  */
-const leftStatementAgeMs = 60_000
+const formerPresenceAgeMs = 60_000
 
-export function createAddresses(parts: CreateAddressesParts): MixnetAddresses {
-  const { paths, presenceContent, frameHandler, settings, timers, elapsedMs, routes, log } = parts
-  const { takeAnswer, onCurrent } = parts
+export function createAddresses(deps: CreateAddressesDeps): MixnetAddresses {
+  const { paths, presenceContent, frameHandler, settings, timers, elapsedMs, routes, log } = deps
+  const { takeAnswer, onCurrent } = deps
   const addresses: MixnetAddresses = new MixnetAddresses({
-    ...parts,
+    ...deps,
     directory: paths.directory,
     clock: presenceContent.clock,
     save: (kept) => writeAddresses(paths, kept),
-    createSide: (address) =>
+    createRequestLoop: (address) =>
       new RequestLoop({
         frameHandler,
         settings,
@@ -61,7 +61,7 @@ export function createAddresses(parts: CreateAddressesParts): MixnetAddresses {
         log,
         routes,
         takeAnswer,
-        presence: presenceAt(address, presenceContent),
+        presence: createAddressPresence(address, presenceContent),
         tagPrefix: address.tagPrefix,
         onFailed: (fault) => addresses.failed(address, fault),
       }),
@@ -77,17 +77,17 @@ export function createAddresses(parts: CreateAddressesParts): MixnetAddresses {
  * Creates the presence for one address. Each address needs its own, because clients distrust a node whose presence
  * names a different address from the one they contacted.
  */
-function presenceAt(address: MixnetAddress, presenceContent: PresenceContent): OwnPresence {
+function createAddressPresence(address: MixnetAddress, presenceContent: PresenceContent): OwnPresence {
   return createOwnPresence({
     ...presenceContent,
     mixnetAddress: () => address.address ?? '',
-    loopProbes: () => address.side.reachability.probes,
+    loopProbes: () => address.requestLoop.reachability.probes,
     clock() {
       const nowMs = presenceContent.clock()
       const { announcedUntilMs } = address
       return announcedUntilMs === undefined
         ? nowMs
-        : Math.min(announcedUntilMs, nowMs) - leftStatementAgeMs
+        : Math.min(announcedUntilMs, nowMs) - formerPresenceAgeMs
     },
   })
 }
@@ -96,16 +96,16 @@ function presenceAt(address: MixnetAddress, presenceContent: PresenceContent): O
  * Creates the presence that is sent to other nodes, which pass it on to clients. While clients cannot reach this node,
  * the presence has no address, and other nodes do not pass it on.
  */
-export function presenceToNodes(
+export function createPeerPresence(
   addresses: () => MixnetAddresses,
   presenceContent: PresenceContent,
 ): OwnPresence {
   return createOwnPresence({
     ...presenceContent,
     mixnetAddress() {
-      const { address = '', side } = addresses().announced
+      const { address = '', requestLoop: side } = addresses().announced
       return side.reachability.isForClients ? address : ''
     },
-    loopProbes: () => addresses().announced.side.reachability.probes,
+    loopProbes: () => addresses().announced.requestLoop.reachability.probes,
   })
 }

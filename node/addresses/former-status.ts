@@ -1,12 +1,12 @@
 /** The status of a former mixnet address, which the node has left but still serves. */
-import type { CarrierState } from '../../client/mixnet/carrier.js'
+import type { TransportState } from '../../client/mixnet/carrier.js'
 import type { MixnetAddress } from './mixnet-address.js'
 
 export interface FormerAddressStatus {
   readonly mixnetAddress: string
   readonly gateway: string
   /** The connection state: `connected` while clients can reach the node at this address. */
-  readonly mixnet: CarrierState
+  readonly mixnet: TransportState
   /** The reason why clients cannot reach the node at this address, if known. Undefined while they can. */
   readonly mixnetReason: string | undefined
   /** The time when the node left this address. This and `servedUntil` are in ISO 8601. */
@@ -17,8 +17,8 @@ export interface FormerAddressStatus {
 }
 
 /** Returns the status of each former address. */
-export function formerStatuses(former: readonly MixnetAddress[]): FormerAddressStatus[] {
-  return former.flatMap(({ address, gateway, side, leaving }) => {
+export function formerAddressStatuses(former: readonly MixnetAddress[]): FormerAddressStatus[] {
+  return former.flatMap(({ address, gateway, requestLoop: side, leaving }) => {
     if (address === undefined || gateway === undefined || leaving === undefined) return []
     const { state, reason } = side.reachability
     return {

@@ -8,7 +8,7 @@ import { CarrierError } from '../../client/mixnet/carrier.js'
 import { type DataPaths, lastMixnetAddress } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 
-export interface KeptAddress {
+export interface SavedAddress {
   /** The name of the file that holds the mixnet identity of this address. */
   readonly identity: string
   /** The mixnet address. Undefined until the identity has connected once. */
@@ -16,7 +16,7 @@ export interface KeptAddress {
 }
 
 /** A record of when and why the node left an address. Times are milliseconds since 1970. */
-export interface Leaving {
+export interface Departure {
   readonly leftAtMs: number
   /** The time when the node stops answering at this address. */
   readonly servedUntilMs: number
@@ -24,12 +24,12 @@ export interface Leaving {
   readonly lostBecause?: string | undefined
 }
 
-export interface FormerAddress extends KeptAddress, Leaving {
+export interface FormerAddress extends SavedAddress, Departure {
   readonly address: string
 }
 
-export interface KeptAddresses {
-  readonly current: KeptAddress
+export interface SavedAddresses {
+  readonly current: SavedAddress
   readonly former: readonly FormerAddress[]
 }
 
@@ -39,22 +39,22 @@ const firstIdentity = 'mixnet-identity'
  * Reads the saved addresses.
  * @throws CarrierError `identity` if the list is damaged
  */
-export function readAddresses(paths: DataPaths): KeptAddresses {
+export function readAddresses(paths: DataPaths): SavedAddresses {
   const { current, former } = existsSync(paths.mixnetAddresses)
     ? parseAddresses(paths.mixnetAddresses)
     : { current: { identity: firstIdentity, address: lastMixnetAddress(paths) }, former: [] }
   // Without its identity file the address is lost, and the node gets a new one when it starts.
-  const isThere = existsSync(join(paths.directory, current.identity))
-  return { current: isThere ? current : { ...current, address: undefined }, former }
+  const hasIdentity = existsSync(join(paths.directory, current.identity))
+  return { current: hasIdentity ? current : { ...current, address: undefined }, former }
 }
 
-export function writeAddresses(paths: DataPaths, { current, former }: KeptAddresses): void {
+export function writeAddresses(paths: DataPaths, { current, former }: SavedAddresses): void {
   const text = JSON.stringify({ current, former }, undefined, 2)
   writeDurably(paths.mixnetAddresses, `${text}\n`, { replace: true })
 }
 
 /** Returns an unused file name for a new identity. */
-export function nextIdentity(known: readonly Pick<KeptAddress, 'identity'>[]): string {
+export function nextIdentityFileName(known: readonly Pick<SavedAddress, 'identity'>[]): string {
   const numbers = known.map(({ identity }) => numberOf(identity))
   return `${firstIdentity}-${Math.max(...numbers) + 1}`
 }
@@ -63,27 +63,27 @@ function numberOf(identity: string): number {
   return Number(identity.slice(firstIdentity.length + 1) || 1)
 }
 
-function parseAddresses(path: string): KeptAddresses {
+function parseAddresses(path: string): SavedAddresses {
   try {
     const { current, former } = JSON.parse(readFileSync(path, 'utf8'))
-    if (isKept(current) && Array.isArray(former) && former.every(isFormer)) {
+    if (isSavedAddress(current) && Array.isArray(former) && former.every(isFormerAddress)) {
       return { current, former }
     }
   } catch (cause) {
-    throw damaged(path, (cause as Error).message, { cause })
+    throw damagedListError(path, (cause as Error).message, { cause })
   }
-  throw damaged(path, 'it does not list addresses')
+  throw damagedListError(path, 'it does not list addresses')
 }
 
-function isKept(one: KeptAddress): boolean {
-  const isName = /^mixnet-identity(-[1-9]\d{0,8})?$/.test(one?.identity)
-  return isName && typeof one.address === 'string'
+function isSavedAddress(entry: SavedAddress): boolean {
+  const isName = /^mixnet-identity(-[1-9]\d{0,8})?$/.test(entry?.identity)
+  return isName && typeof entry.address === 'string'
 }
 
-function isFormer(one: FormerAddress): boolean {
-  return isKept(one) && Number.isFinite(one.leftAtMs) && Number.isFinite(one.servedUntilMs)
+function isFormerAddress(entry: FormerAddress): boolean {
+  return isSavedAddress(entry) && Number.isFinite(entry.leftAtMs) && Number.isFinite(entry.servedUntilMs)
 }
 
-function damaged(path: string, detail: string, options?: ErrorOptions): CarrierError {
+function damagedListError(path: string, detail: string, options?: ErrorOptions): CarrierError {
   return new CarrierError('identity', `${path} is damaged: ${detail}.`, options)
 }

@@ -3,17 +3,17 @@
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type {
-  Answerer,
-  CarrierEvents,
+  ServerTransport,
+  TransportEvents,
   IdentityStore,
   SenderTag,
 } from '../../client/mixnet/carrier.js'
 import { fileIdentityStore } from '../../client/mixnet/file-identity-store.js'
 import { gatewayOf } from '../../proto/invites/mixnet-address.js'
 import type { RequestLoop } from '../mixnet/request-loop.js'
-import type { KeptAddress, Leaving } from './kept-addresses.js'
+import type { SavedAddress, Departure } from './kept-addresses.js'
 
-export interface CarrierWish {
+export interface TransportOpenOptions {
   /**
    * The key of the gateway for a new identity. If undefined, the gateway that the operator chose at startup is used.
    */
@@ -23,17 +23,17 @@ export interface CarrierWish {
 
 /** Opens a mixnet transport. A transport that manages its own identity may ignore `identity` and the options. */
 export type OpenCarrier = (
-  events: CarrierEvents,
+  events: TransportEvents,
   identity: IdentityStore,
-  wish: CarrierWish,
-) => Promise<Answerer>
+  options: TransportOpenOptions,
+) => Promise<ServerTransport>
 
-export interface MixnetAddressParts {
+export interface MixnetAddressDeps {
   /** The data directory. */
   readonly directory: string
   readonly openCarrier: OpenCarrier
   /** Creates the request loop, which passes frames between this address's transport and the frame handler. */
-  readonly createSide: (address: MixnetAddress) => RequestLoop
+  readonly createRequestLoop: (address: MixnetAddress) => RequestLoop
   /** A monotonic clock in milliseconds, unaffected by changes to the system time. */
   readonly elapsedMs: () => number
 }
@@ -44,31 +44,31 @@ export class MixnetAddress {
    * The prefix added to sender tags that arrive at this address, to tell them from those of the node's other addresses.
    */
   readonly tagPrefix: string
-  readonly side: RequestLoop
+  readonly requestLoop: RequestLoop
   /** The record of when and why the node left this address. Undefined while it is the current address. */
-  leaving: Leaving | undefined
+  leaving: Departure | undefined
   /** The time when the node stopped announcing this address, in milliseconds since 1970. Undefined until then. */
   announcedUntilMs: number | undefined
-  readonly #parts: MixnetAddressParts
+  readonly #deps: MixnetAddressDeps
   readonly #identityFile: string
   #address: string | undefined
-  #carrier: Answerer | undefined
+  #transport: ServerTransport | undefined
   #opening: Promise<void> | undefined
   readonly #closing = new AbortController()
-  #reachedMs: number
-  #restingFromMs = Number.NEGATIVE_INFINITY
+  #lastReachableMs: number
+  #suspendedAtMs = Number.NEGATIVE_INFINITY
 
-  constructor({ identity, address }: KeptAddress, parts: MixnetAddressParts, leaving?: Leaving) {
+  constructor({ identity, address }: SavedAddress, deps: MixnetAddressDeps, leaving?: Departure) {
     this.identity = identity
     const number = /\d+$/.exec(identity)?.[0]
     this.tagPrefix = number === undefined ? '' : `${number}/`
     this.leaving = leaving
     this.announcedUntilMs = leaving?.leftAtMs
     this.#address = address
-    this.#parts = parts
-    this.#identityFile = join(parts.directory, identity)
-    this.#reachedMs = parts.elapsedMs()
-    this.side = parts.createSide(this)
+    this.#deps = deps
+    this.#identityFile = join(deps.directory, identity)
+    this.#lastReachableMs = deps.elapsedMs()
+    this.requestLoop = deps.createRequestLoop(this)
   }
 
   /** The mixnet address. Undefined until this identity has connected once. */
@@ -81,7 +81,7 @@ export class MixnetAddress {
   }
 
   get isOpen(): boolean {
-    return this.#carrier !== undefined
+    return this.#transport !== undefined
   }
 
   /** Whether a mixnet client is being started. */
@@ -98,55 +98,55 @@ export class MixnetAddress {
 
   /** The time since this address was last seen to be reachable, as sampled by `sampleReachability`. */
   get awayMs(): number {
-    return this.#parts.elapsedMs() - this.#reachedMs
+    return this.#deps.elapsedMs() - this.#lastReachableMs
   }
 
   /** The time since `suspend` was last called. */
-  get restingMs(): number {
-    return this.#parts.elapsedMs() - this.#restingFromMs
+  get suspendedMs(): number {
+    return this.#deps.elapsedMs() - this.#suspendedAtMs
   }
 
   /** Records the current time if loop probes are getting through at this address. */
   note(): void {
-    if (this.side.reachability.isReachable) this.#reachedMs = this.#parts.elapsedMs()
+    if (this.requestLoop.reachability.isReachable) this.#lastReachableMs = this.#deps.elapsedMs()
   }
 
   /**
    * Connects this address, unless it is already connected.
    * @throws CarrierError
    */
-  open(wish: CarrierWish): Promise<void> {
-    this.#opening ??= this.#open(wish).finally(() => {
+  open(options: TransportOpenOptions): Promise<void> {
+    this.#opening ??= this.#open(options).finally(() => {
       this.#opening = undefined
     })
     return this.#opening
   }
 
-  async #open(wish: CarrierWish): Promise<void> {
-    if (this.#carrier !== undefined) return
-    const events: CarrierEvents = {
-      onFrame: (frame) => this.side.events.onFrame(frame),
+  async #open(options: TransportOpenOptions): Promise<void> {
+    if (this.#transport !== undefined) return
+    const events: TransportEvents = {
+      onFrame: (frame) => this.requestLoop.events.onFrame(frame),
       onState: (state, reason) => {
         // A suspended mixnet client reports `closed`. Ignore that, so that the last reason for the outage stays visible
         // until a new client opens.
-        if (state !== 'closed' || this.#isClosed) this.side.events.onState?.(state, reason)
+        if (state !== 'closed' || this.#isClosed) this.requestLoop.events.onState?.(state, reason)
       },
-      onListing: (isListed) => this.side.reachability.heedListing(isListed),
+      onListing: (isListed) => this.requestLoop.reachability.handleGatewayListing(isListed),
       signal: this.#closing.signal,
     }
-    const carrier = await this.#parts.openCarrier(
+    const transport = await this.#deps.openCarrier(
       events,
       fileIdentityStore(this.#identityFile),
-      wish,
+      options,
     )
     if (this.#isClosed) {
-      await carrier.close()
+      await transport.close()
       return
     }
-    this.#carrier = carrier
-    this.#address = carrier.address
-    this.#reachedMs = this.#parts.elapsedMs()
-    await this.side.answerBy(carrier)
+    this.#transport = transport
+    this.#address = transport.address
+    this.#lastReachableMs = this.#deps.elapsedMs()
+    await this.requestLoop.startAnswering(transport)
   }
 
   get #isClosed(): boolean {
@@ -160,11 +160,11 @@ export class MixnetAddress {
 
   /** Stops the mixnet client until `open` is called again. */
   async rest(): Promise<void> {
-    const carrier = this.#carrier
-    this.#carrier = undefined
-    this.#restingFromMs = this.#parts.elapsedMs()
-    this.side.reachability.stop()
-    await carrier?.close()
+    const transport = this.#transport
+    this.#transport = undefined
+    this.#suspendedAtMs = this.#deps.elapsedMs()
+    this.requestLoop.reachability.stop()
+    await transport?.close()
   }
 
   /** Stops the mixnet client for good, but keeps the identity file. */
@@ -175,10 +175,10 @@ export class MixnetAddress {
 
   /** Closes this address and deletes its identity, so that it can never be used again. */
   async end(): Promise<void> {
-    const forget = () => rmSync(this.#identityFile, { force: true })
-    forget()
+    const deleteIdentity = () => rmSync(this.#identityFile, { force: true })
+    deleteIdentity()
     // A mixnet client that is still starting saves the identity once it connects, so delete the file again then.
-    this.#opening?.then(forget, forget)
+    this.#opening?.then(deleteIdentity, deleteIdentity)
     await this.close()
   }
 }

@@ -11,20 +11,20 @@ import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import type { Loggers } from '../loggers.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { AddressSettings } from '../settings.js'
-import { type ChooseGateway, comesTrue, findWay, type GatewayWish } from './another-gateway.js'
+import { type ChooseGateway, pollUntil, connectToNewGateway, type GatewayAttemptOptions } from './another-gateway.js'
 import { dayMs, keepDaysDefault, keepDaysMax } from './keep-days.js'
 import {
   type FormerAddress,
-  type KeptAddresses,
-  type Leaving,
-  nextIdentity,
+  type SavedAddresses,
+  type Departure,
+  nextIdentityFileName,
 } from './kept-addresses.js'
-import { MixnetAddress, type MixnetAddressParts } from './mixnet-address.js'
+import { MixnetAddress, type MixnetAddressDeps } from './mixnet-address.js'
 
-export interface MixnetAddressesParts extends MixnetAddressParts {
-  readonly kept: KeptAddresses
+export interface MixnetAddressesDeps extends MixnetAddressDeps {
+  readonly kept: SavedAddresses
   /** Saves the addresses, and returns once they are on disk. */
-  readonly save: (kept: KeptAddresses) => void
+  readonly save: (kept: SavedAddresses) => void
   /** Chooses a new gateway. Undefined if an external program (nym-client) owns the identity, and so the gateway. */
   readonly chooseGateway: ChooseGateway | undefined
   readonly settings: AddressSettings
@@ -38,7 +38,7 @@ export interface MixnetAddressesParts extends MixnetAddressParts {
   readonly onFault: (fault: unknown) => void
 }
 
-export interface MoveWish {
+export interface MoveOptions {
   /** The key of the gateway to move to, or `best` for any reliable one. */
   readonly gateway: string
   /** How long the node keeps serving the old address. */
@@ -59,7 +59,7 @@ const moveDelays = { firstMs: 600_000, longestMs: 12 * 3_600_000 }
 const graceMs = 120_000
 
 export class MixnetAddresses {
-  readonly #parts: MixnetAddressesParts
+  readonly #deps: MixnetAddressesDeps
   readonly #closing = new AbortController()
   #current: MixnetAddress
   #announced: MixnetAddress
@@ -69,16 +69,16 @@ export class MixnetAddresses {
   #next: MixnetAddress | undefined
   #moving: Promise<void> | undefined
   /** The number of automatic attempts since the last successful move, and the earliest time for the next attempt. */
-  #triedMoves = 0
+  #moveAttempts = 0
   #nextMoveMs = Number.NEGATIVE_INFINITY
   #onServing: () => void = () => undefined
   #onRefused: (error: unknown) => void = () => undefined
 
-  constructor(parts: MixnetAddressesParts) {
-    this.#parts = parts
-    this.#current = new MixnetAddress(parts.kept.current, parts)
+  constructor(deps: MixnetAddressesDeps) {
+    this.#deps = deps
+    this.#current = new MixnetAddress(deps.kept.current, deps)
     this.#announced = this.#current
-    this.#former = parts.kept.former.map((one) => new MixnetAddress(one, parts, one))
+    this.#former = deps.kept.former.map((one) => new MixnetAddress(one, deps, one))
   }
 
   /** The address that the operator publishes. */
@@ -99,10 +99,10 @@ export class MixnetAddresses {
    * or, while that is unreachable, the newest former address that works.
    */
   get announced(): MixnetAddress {
-    const { isLost } = this.#current.side.reachability
+    const { isLost } = this.#current.requestLoop.reachability
     const announced = (isLost && this.#former.findLast(isForClients)) || this.#current
     if (announced !== this.#announced) {
-      this.#announced.announcedUntilMs = this.#parts.clock()
+      this.#announced.announcedUntilMs = this.#deps.clock()
       announced.announcedUntilMs = undefined
       this.#announced = announced
     }
@@ -128,11 +128,11 @@ export class MixnetAddresses {
   look(): void {
     if (this.#closing.signal.aborted) return
     for (const one of this.all) one.note()
-    const nowMs = this.#parts.steadyMs()
-    this.#end(this.#former.filter((one) => !one.hasIdentity || nowMs >= one.servedUntilMs))
-    for (const one of this.#former) this.#keepTrying(one)
+    const nowMs = this.#deps.steadyMs()
+    this.#discardAddresses(this.#former.filter((one) => !one.hasIdentity || nowMs >= one.servedUntilMs))
+    for (const one of this.#former) this.#retryFormerAddress(one)
     if (!this.#current.isOpen && !this.#current.isOpening) void this.#connect(this.#current)
-    if (this.#isTimeToLeave()) this.#moveByItself()
+    if (this.#isMoveDue()) this.#moveAutomatically()
   }
 
   /**
@@ -140,30 +140,30 @@ export class MixnetAddresses {
    * @throws OperatorError if the move is not possible or fails. Nothing has changed in that case.
    */
   async move(
-    { gateway, keepMs }: MoveWish,
-    onStep: GatewayWish['onStep'],
+    { gateway, keepMs }: MoveOptions,
+    onStep: GatewayAttemptOptions['onStep'],
     signal: AbortSignal,
   ): Promise<void> {
-    this.#expectMovable(gateway)
-    const { log } = this.#parts
+    this.#assertCanMove(gateway)
+    const { log } = this.#deps
     const ending = AbortSignal.any([signal, this.#closing.signal])
     try {
       await this.#whileMoving(async () => {
-        const next = await this.#findWay({ gateway, onStep, signal: ending })
-        const facts = { left: this.#current.gateway, gateway: next.gateway }
-        this.#take(next, keepMs)
-        log.info(facts, 'moved to another gateway')
+        const next = await this.#connectToNewGateway({ gateway, onStep, signal: ending })
+        const logContext = { left: this.#current.gateway, gateway: next.gateway }
+        this.#switchTo(next, keepMs)
+        log.info(logContext, 'moved to another gateway')
       })
     } catch (error) {
       const reason = (error as Error).message.replace(/\.$/, '')
-      const sentence = `The move failed, and nothing has changed: ${reason}.`
-      throw new OperatorError(sentence, { cause: error })
+      const message = `The move failed, and nothing has changed: ${reason}.`
+      throw new OperatorError(message, { cause: error })
     }
   }
 
   /** Handles a transport that has failed for good. This is fatal only for the current address. */
   failed(address: MixnetAddress, fault: Error): void {
-    if (address === this.#current) this.#parts.onFault(fault)
+    if (address === this.#current) this.#deps.onFault(fault)
     else void address.rest()
   }
 
@@ -173,18 +173,18 @@ export class MixnetAddresses {
     await Promise.all(this.all.map((one) => one.close()))
   }
 
-  get #patienceMs(): number {
-    return this.#parts.settings.gatewayPatienceMs
+  get #gatewayTimeoutMs(): number {
+    return this.#deps.settings.gatewayPatienceMs
   }
 
   async #connect(current: MixnetAddress): Promise<void> {
     // A node that has no address yet has nothing to lose. It fails instead of waiting, so that the operator can choose
     // another gateway.
-    const mayWait = this.#parts.chooseGateway !== undefined && current.address !== undefined
+    const mayWait = this.#deps.chooseGateway !== undefined && current.address !== undefined
     try {
-      await current.open({ connectTimeoutMs: this.#patienceMs })
+      await current.open({ connectTimeoutMs: this.#gatewayTimeoutMs })
     } catch (error) {
-      if (!mayWait || !isOutOfReach(error)) this.#onRefused(error)
+      if (!mayWait || !isDisconnectedError(error)) this.#onRefused(error)
       return
     }
     if (current === this.#current) this.#serve()
@@ -193,7 +193,7 @@ export class MixnetAddresses {
   #serve(): void {
     const { address } = this.#current
     if (address === undefined) throw new Error('It is connected, and has an address')
-    this.#parts.onCurrent(address)
+    this.#deps.onCurrent(address)
     this.#onServing()
   }
 
@@ -201,23 +201,23 @@ export class MixnetAddresses {
    * Retries an unreachable former address only at intervals, because a mixnet client that retries nonstop costs too
    * much.
    */
-  #keepTrying(one: MixnetAddress): void {
-    const isConnected = one.side.reachability.isGatewayConnected
-    if (one.isOpen && !isConnected && one.awayMs >= this.#patienceMs) void one.rest()
-    if (one.isOpen || one.isOpening || one.restingMs < this.#patienceMs) return
-    const { newGatewayMs: connectTimeoutMs } = this.#parts.settings
+  #retryFormerAddress(one: MixnetAddress): void {
+    const isConnected = one.requestLoop.reachability.isGatewayConnected
+    if (one.isOpen && !isConnected && one.awayMs >= this.#gatewayTimeoutMs) void one.rest()
+    if (one.isOpen || one.isOpening || one.suspendedMs < this.#gatewayTimeoutMs) return
+    const { newGatewayMs: connectTimeoutMs } = this.#deps.settings
     one.open({ connectTimeoutMs }).catch(() => one.rest())
   }
 
-  #end(over: readonly MixnetAddress[]): void {
-    if (over.length === 0) return
-    const { log, onFault } = this.#parts
-    this.#former = this.#former.filter((one) => !over.includes(one))
-    for (const one of over) {
+  #discardAddresses(expired: readonly MixnetAddress[]): void {
+    if (expired.length === 0) return
+    const { log, onFault } = this.#deps
+    this.#former = this.#former.filter((one) => !expired.includes(one))
+    for (const one of expired) {
       log.info({ gateway: one.gateway }, 'an old mixnet address is no longer in use')
       one.end().catch(onFault)
     }
-    this.#save(this.#current, keptOf(this.#former))
+    this.#save(this.#current, toSavedAddresses(this.#former))
   }
 
   // ------------------------------------------------------------ moving to another gateway
@@ -226,9 +226,9 @@ export class MixnetAddresses {
    * Checks that the node can move to this gateway now.
    * @throws OperatorError
    */
-  #expectMovable(gateway: string): void {
+  #assertCanMove(gateway: string): void {
     const { address, gateway: own } = this.#current
-    if (this.#parts.chooseGateway === undefined) {
+    if (this.#deps.chooseGateway === undefined) {
       throw new OperatorError(
         'This node uses the mixnet address of its nym-client. Only that program can change the gateway.',
       )
@@ -259,8 +259,8 @@ export class MixnetAddresses {
     }
   }
 
-  #findWay(wish: Omit<GatewayWish, 'known'>): Promise<MixnetAddress> {
-    const { chooseGateway, settings, elapsedMs } = this.#parts
+  #connectToNewGateway(options: Omit<GatewayAttemptOptions, 'known'>): Promise<MixnetAddress> {
+    const { chooseGateway, settings, elapsedMs } = this.#deps
     if (chooseGateway === undefined) throw new Error('It was looked whether the node can move')
     const addressAt = (gateway: string) => {
       this.#next = this.#former.find((one) => one.gateway === gateway) ?? this.#newAddress()
@@ -268,86 +268,86 @@ export class MixnetAddresses {
     }
     const parts = { chooseGateway, addressAt, stepMs: settings.newGatewayMs, elapsedMs }
     const known = this.all.flatMap(({ gateway }) => gateway ?? [])
-    return findWay(parts, { ...wish, known })
+    return connectToNewGateway(parts, { ...options, known })
   }
 
   #newAddress(): MixnetAddress {
-    const identity = nextIdentity(this.all)
+    const identity = nextIdentityFileName(this.all)
     // A crash may have left a file of this name, which belongs to another gateway.
-    rmSync(join(this.#parts.directory, identity), { force: true })
-    return new MixnetAddress({ identity, address: undefined }, this.#parts)
+    rmSync(join(this.#deps.directory, identity), { force: true })
+    return new MixnetAddress({ identity, address: undefined }, this.#deps)
   }
 
   /** Makes `next` the current address, and keeps the old one as a former address for `keepMs`. */
-  #take(next: MixnetAddress, keepMs: number, lostBecause?: string): void {
-    const { clock, steadyMs } = this.#parts
+  #switchTo(next: MixnetAddress, keepMs: number, lostBecause?: string): void {
+    const { clock, steadyMs } = this.#deps
     const left = this.#current
     const others = this.#former.filter((one) => one !== next)
     const leaving = { leftAtMs: clock(), servedUntilMs: steadyMs() + keepMs, lostBecause }
-    this.#save(next, [...keptOf(others), ...keptOf([left], leaving)])
+    this.#save(next, [...toSavedAddresses(others), ...toSavedAddresses([left], leaving)])
     next.leaving = undefined
     left.leaving = leaving
     this.#current = next
     this.#former = [...others, left]
-    this.#triedMoves = 0
+    this.#moveAttempts = 0
     this.#serve()
-    this.#end(this.#former.slice(0, Math.max(0, this.all.length - addressesMax)))
+    this.#discardAddresses(this.#former.slice(0, Math.max(0, this.all.length - addressesMax)))
   }
 
   #save({ identity, address }: MixnetAddress, former: readonly FormerAddress[]): void {
-    this.#parts.save({ current: { identity, address }, former })
+    this.#deps.save({ current: { identity, address }, former })
   }
 
   /**
    * Whether the current address has been unreachable long enough for an automatic move. The timeout is shorter if newly
    * started clients could not find the node at any address.
    */
-  #isTimeToLeave(): boolean {
-    const { awayMs, side } = this.#current
-    const isFound = side.reachability.isListed || this.#former.some(isForClients)
-    const { unlistedPatienceMs } = this.#parts.settings
-    return awayMs >= (isFound ? this.#patienceMs : Math.min(this.#patienceMs, unlistedPatienceMs))
+  #isMoveDue(): boolean {
+    const { awayMs, requestLoop } = this.#current
+    const isFound = requestLoop.reachability.isListed || this.#former.some(isForClients)
+    const { unlistedPatienceMs } = this.#deps.settings
+    return awayMs >= (isFound ? this.#gatewayTimeoutMs : Math.min(this.#gatewayTimeoutMs, unlistedPatienceMs))
   }
 
-  #moveByItself(): void {
-    const { elapsedMs, chooseGateway, onFault } = this.#parts
+  #moveAutomatically(): void {
+    const { elapsedMs, chooseGateway, onFault } = this.#deps
     const canMove = chooseGateway !== undefined && this.#current.address !== undefined
     if (!canMove || this.#moving !== undefined || elapsedMs() < this.#nextMoveMs) return
     this.#whileMoving(() => this.#leaveLostGateway())
       .finally(() => {
-        this.#nextMoveMs = elapsedMs() + retryDelayMs(this.#triedMoves, moveDelays)
-        this.#triedMoves += 1
+        this.#nextMoveMs = elapsedMs() + retryDelayMs(this.#moveAttempts, moveDelays)
+        this.#moveAttempts += 1
       })
       .catch(onFault)
   }
 
   async #leaveLostGateway(): Promise<void> {
-    const { log } = this.#parts
+    const { log } = this.#deps
     const left = this.#current
     const { gateway } = left
-    const reason = left.side.reachability.reason ?? 'it does not return messages'
+    const reason = left.requestLoop.reachability.reason ?? 'it does not return messages'
     log.warn({ gateway, reason }, 'the gateway has not worked for a long time: trying another one')
-    const next = await this.#findWayFrom(left)
+    const next = await this.#findReplacement(left)
     if (next === undefined) return
     // The old gateway may work again. One that has only dropped out of nym-api's list still works, so its address is
     // kept as long as possible for old invites.
-    const keepDays = left.side.reachability.isListed ? keepDaysDefault : keepDaysMax
-    this.#take(next, keepDays * dayMs, reason)
-    const facts = { left: gateway, gateway: next.gateway, reason }
-    log.warn(facts, 'this node has a new mixnet address at another gateway: publish its new invite')
+    const keepDays = left.requestLoop.reachability.isListed ? keepDaysDefault : keepDaysMax
+    this.#switchTo(next, keepDays * dayMs, reason)
+    const logContext = { left: gateway, gateway: next.gateway, reason }
+    log.warn(logContext, 'this node has a new mixnet address at another gateway: publish its new invite')
   }
 
   /**
    * Finds a working address to replace `left`. Returns undefined if no other gateway works either, or if the old
    * gateway recovers within the grace period.
    */
-  async #findWayFrom(left: MixnetAddress): Promise<MixnetAddress | undefined> {
-    const { log, elapsedMs } = this.#parts
+  async #findReplacement(left: MixnetAddress): Promise<MixnetAddress | undefined> {
+    const { log, elapsedMs } = this.#deps
     const { signal } = this.#closing
     try {
-      const next = await this.#findWay({ gateway: bestGateway, onStep: () => undefined, signal })
-      const isBack = () => left.side.reachability.isReachable
-      if (!(await comesTrue(isBack, graceMs, { elapsedMs, signal }))) return next
+      const next = await this.#connectToNewGateway({ gateway: bestGateway, onStep: () => undefined, signal })
+      const isBack = () => left.requestLoop.reachability.isReachable
+      if (!(await pollUntil(isBack, graceMs, { elapsedMs, signal }))) return next
       log.info({ gateway: left.gateway }, 'the gateway works again: the node stays there')
     } catch (error) {
       if (!signal.aborted) log.warn({ reason: (error as Error).message }, 'no other gateway works')
@@ -356,16 +356,16 @@ export class MixnetAddresses {
   }
 }
 
-function isForClients({ side }: MixnetAddress): boolean {
-  return side.reachability.isForClients
+function isForClients({ requestLoop }: MixnetAddress): boolean {
+  return requestLoop.reachability.isForClients
 }
 
-function keptOf(former: readonly MixnetAddress[], left?: Leaving): FormerAddress[] {
+function toSavedAddresses(former: readonly MixnetAddress[], left?: Departure): FormerAddress[] {
   return former.flatMap(({ identity, address, leaving = left }) =>
     address === undefined || leaving === undefined ? [] : [{ identity, address, ...leaving }],
   )
 }
 
-function isOutOfReach(error: unknown): boolean {
+function isDisconnectedError(error: unknown): boolean {
   return error instanceof CarrierError && error.code === 'disconnected'
 }

@@ -1,51 +1,51 @@
 /** Handles the operator's request to move the node to another gateway. */
 import { isGatewayName } from '../../client/mixnet/open-carrier.js'
 import { OperatorError } from '../operator/protocol.js'
-import type { Given } from '../operator/server.js'
-import { within } from '../shutdown.js'
+import type { OperatorArguments } from '../operator/server.js'
+import { settlesWithin } from '../shutdown.js'
 import type { MoveProgress } from './another-gateway.js'
-import { formerStatuses } from './former-status.js'
+import { formerAddressStatuses } from './former-status.js'
 import { dayMs, keepDaysMax } from './keep-days.js'
-import type { MixnetAddresses, MoveWish } from './mixnet-addresses.js'
+import type { MixnetAddresses, MoveOptions } from './mixnet-addresses.js'
 
 /**
  * The interval between progress lines. They are sent even if nothing has changed, because only a failed write reveals
  * that the operator has disconnected.
  */
-const tellMs = 1_000
+const progressIntervalMs = 1_000
 
 /**
  * Moves the node. The move is cancelled if the operator disconnects before it ends.
  * @param invite Returns the invite for the node's address at the time of the call.
  * @yields `{ progress }` every second, and finally the result
  */
-export async function* answerMove(
+export async function* handleMoveRequest(
   addresses: MixnetAddresses,
-  given: Given,
+  args: OperatorArguments,
   invite: () => string | undefined,
 ): AsyncGenerator<object> {
-  const wish = moveWish(given)
-  const leaving = new AbortController()
+  const options = parseMoveOptions(args)
+  const cancellation = new AbortController()
   let progress = (): MoveProgress => ({ doing: 'beginning', reason: undefined })
   const moving = addresses.move(
-    wish,
+    options,
     (next) => {
       progress = next
     },
-    leaving.signal,
+    cancellation.signal,
   )
   try {
-    while (!(await within(tellMs, moving))) yield { progress: progress() }
+    while (!(await settlesWithin(progressIntervalMs, moving))) yield { progress: progress() }
     await moving
     const { address: mixnetAddress, gateway } = addresses.current
     yield {
       mixnetAddress,
       gateway,
       invite: invite(),
-      former: formerStatuses(addresses.former).at(-1),
+      former: formerAddressStatuses(addresses.former).at(-1),
     }
   } finally {
-    leaving.abort(new Error('its operator has left'))
+    cancellation.abort(new Error('its operator has left'))
   }
 }
 
@@ -53,7 +53,7 @@ export async function* answerMove(
  * Validates the arguments of a move request.
  * @throws OperatorError if they are invalid
  */
-function moveWish({ gateway, keepDays }: Given): MoveWish {
+function parseMoveOptions({ gateway, keepDays }: OperatorArguments): MoveOptions {
   if (typeof gateway !== 'string' || !isGatewayName(gateway)) {
     throw new OperatorError('Missing gateway. Give its key, or best.')
   }

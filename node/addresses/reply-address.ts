@@ -2,42 +2,42 @@
  * Sends each reply from the address at which its request arrived, because the request's reply blocks work only there.
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
-import type { ReplyBlocksEnd } from '../mixnet/reply-blocks.js'
+import type { ReplyBlockExpiry } from '../mixnet/reply-blocks.js'
 import type { RequestLoop } from '../mixnet/request-loop.js'
 import { tagPrefixOf } from './mixnet-address.js'
 import type { MixnetAddresses } from './mixnet-addresses.js'
 
-export interface WayBack extends Pick<RequestLoop, 'push' | 'send' | 'packets' | 'settled'> {
-  readonly replyBlocksEndMs: ReplyBlocksEnd
+export interface ReplySender extends Pick<RequestLoop, 'push' | 'send' | 'packets' | 'settled'> {
+  readonly replyBlocksEndMs: ReplyBlockExpiry
   /** The number of replies that no transport could accept. */
   readonly unanswered: number
 }
 
-export function createWayBack(addresses: () => MixnetAddresses): WayBack {
-  const sides = () => addresses().all.map(({ side }) => side)
+export function createReplySender(addresses: () => MixnetAddresses): ReplySender {
+  const requestLoops = () => addresses().all.map(({ requestLoop }) => requestLoop)
 
-  function sideOf(senderTag: SenderTag): RequestLoop | undefined {
+  function requestLoopOf(senderTag: SenderTag): RequestLoop | undefined {
     const prefix = tagPrefixOf(senderTag)
-    return addresses().all.find(({ tagPrefix }) => tagPrefix === prefix)?.side
+    return addresses().all.find(({ tagPrefix }) => tagPrefix === prefix)?.requestLoop
   }
 
   return {
-    push: (senderTag, bytes) => sideOf(senderTag)?.push(senderTag, bytes),
-    send: async (senderTag, bytes) => (await sideOf(senderTag)?.send(senderTag, bytes)) ?? false,
+    push: (senderTag, bytes) => requestLoopOf(senderTag)?.push(senderTag, bytes),
+    send: async (senderTag, bytes) => (await requestLoopOf(senderTag)?.send(senderTag, bytes)) ?? false,
     packets: (nowMs) =>
-      sides()
-        .map((side) => side.packets(nowMs))
+      requestLoops()
+        .map((requestLoop) => requestLoop.packets(nowMs))
         .reduce((all, one) => ({
           sent: all.sent + one.sent,
           received: all.received + one.received,
         })),
     settled: async () => {
-      await Promise.all(sides().map((side) => side.settled()))
+      await Promise.all(requestLoops().map((requestLoop) => requestLoop.settled()))
     },
     // Any address will do: all are in the same network, whose mixes rotate their keys at the same time.
-    replyBlocksEndMs: (cameMs) => addresses().announced.side.replyBlocksEndMs(cameMs),
+    replyBlocksEndMs: (receivedAtMs) => addresses().announced.requestLoop.replyBlocksEndMs(receivedAtMs),
     get unanswered() {
-      return sides().reduce((all, { unanswered }) => all + unanswered, 0)
+      return requestLoops().reduce((all, { unanswered }) => all + unanswered, 0)
     },
   }
 }

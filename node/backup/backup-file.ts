@@ -15,16 +15,16 @@
  */
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto'
 import type { FileHandle } from 'node:fs/promises'
-import { PlacedError } from '../../client/platform/files/disk.js'
+import { PathError } from '../../client/platform/files/disk.js'
 
 const magic = 'rookery node backup 1\n'
 const magicAnyVersion = /^rookery node backup (\d{1,9})\n/
 const cipherName = 'aes-256-gcm'
 const saltBytes = 16
 const tagBytes = 16
-const headBytes = magic.length + 1 + 3 + saltBytes
+const headerBytes = magic.length + 1 + 3 + saltBytes
 /** The size of a plaintext chunk. Only the last chunk is shorter. */
-export const pieceBytes = 2 ** 20
+export const backupChunkBytes = 2 ** 20
 
 /** The default scrypt cost (log2 of N): 128 MiB and a third of a second per guess. */
 const costLog2Default = 17
@@ -34,7 +34,7 @@ const blockSize = 8
 const parallelism = 1
 
 /** A backup cannot be read or created. The message is meant for the operator. */
-export class BackupError extends PlacedError {
+export class BackupError extends PathError {
   override readonly name: string = 'BackupError'
 }
 
@@ -53,22 +53,22 @@ export async function* sealBackup(
   passphrase: Uint8Array | undefined,
   costLog2 = costLog2Default,
 ): AsyncGenerator<Uint8Array> {
-  const facts = Uint8Array.of(passphrase === undefined ? 0 : 1, costLog2, blockSize, parallelism)
-  const head = Buffer.concat([Buffer.from(magic), facts, randomBytes(saltBytes)])
-  const key = await deriveKey(passphrase, head)
-  yield Buffer.concat([head, probeOf(key, head)])
+  const parameters = Uint8Array.of(passphrase === undefined ? 0 : 1, costLog2, blockSize, parallelism)
+  const header = Buffer.concat([Buffer.from(magic), parameters, randomBytes(saltBytes)])
+  const key = await deriveKey(passphrase, header)
+  yield Buffer.concat([header, keyCheckOf(key, header)])
   let number = 0
-  let held = Buffer.alloc(0)
+  let buffered = Buffer.alloc(0)
   for await (const part of content) {
-    held = Buffer.concat([held, part])
+    buffered = Buffer.concat([buffered, part])
     // A full chunk is never the last one. The last chunk may be empty.
-    while (held.length >= pieceBytes) {
-      yield sealPiece(key, head, { number, isLast: false }, held.subarray(0, pieceBytes))
+    while (buffered.length >= backupChunkBytes) {
+      yield sealChunk(key, header, { number, isLast: false }, buffered.subarray(0, backupChunkBytes))
       number += 1
-      held = held.subarray(pieceBytes)
+      buffered = buffered.subarray(backupChunkBytes)
     }
   }
-  yield sealPiece(key, head, { number, isLast: true }, held)
+  yield sealChunk(key, header, { number, isLast: true }, buffered)
 }
 
 /**
@@ -80,32 +80,32 @@ export async function* sealBackup(
 export async function* openBackup(
   file: FileHandle,
   passphrase: Uint8Array | undefined,
-  what: string,
+  label: string,
 ): AsyncGenerator<Uint8Array> {
-  const head = await readHead(file, what)
-  const isUnderPassphrase = head[magic.length] === 1
+  const header = await readHeader(file, label)
+  const isUnderPassphrase = header[magic.length] === 1
   if (isUnderPassphrase && passphrase === undefined) {
-    throw new BackupError(`${what} is encrypted. Give its passphrase with --passphrase-file.`)
+    throw new BackupError(`${label} is encrypted. Give its passphrase with --passphrase-file.`)
   }
-  const key = await deriveKey(isUnderPassphrase ? passphrase : undefined, head)
-  const probe = await readBytes(file, tagBytes)
-  if (!probe.equals(probeOf(key, head))) {
-    if (!isUnderPassphrase) throw new BackupError(`${what} is damaged.`)
+  const key = await deriveKey(isUnderPassphrase ? passphrase : undefined, header)
+  const keyCheck = await readBytes(file, tagBytes)
+  if (!keyCheck.equals(keyCheckOf(key, header))) {
+    if (!isUnderPassphrase) throw new BackupError(`${label} is damaged.`)
     throw new WrongPassphraseError(
-      `${what} cannot be opened: wrong passphrase, or the file is damaged.`,
+      `${label} cannot be opened: wrong passphrase, or the file is damaged.`,
     )
   }
   const { size } = await file.stat()
-  let left = size - headBytes - tagBytes
+  let left = size - headerBytes - tagBytes
   for (let number = 0; ; number++) {
-    const sealed = await readBytes(file, Math.min(left, pieceBytes + tagBytes))
+    const sealed = await readBytes(file, Math.min(left, backupChunkBytes + tagBytes))
     left -= sealed.length
     const isLast = left === 0
-    const piece = openPiece(key, head, { number, isLast }, sealed)
-    if (piece === undefined) {
-      throw new BackupError(`${what} is damaged or incomplete.`)
+    const chunk = openChunk(key, header, { number, isLast }, sealed)
+    if (chunk === undefined) {
+      throw new BackupError(`${label} is damaged or incomplete.`)
     }
-    yield piece
+    yield chunk
     if (isLast) return
   }
 }
@@ -114,21 +114,21 @@ export async function* openBackup(
  * Reads and validates the file header.
  * @throws BackupError
  */
-async function readHead(file: FileHandle, what: string): Promise<Buffer> {
-  const head = await readBytes(file, headBytes)
-  const version = magicAnyVersion.exec(head.toString('latin1'))?.[1]
-  if (version === undefined) throw new BackupError(`${what} is not a backup of a node.`)
-  if (!head.subarray(0, magic.length).equals(Buffer.from(magic))) {
+async function readHeader(file: FileHandle, label: string): Promise<Buffer> {
+  const header = await readBytes(file, headerBytes)
+  const version = magicAnyVersion.exec(header.toString('latin1'))?.[1]
+  if (version === undefined) throw new BackupError(`${label} is not a backup of a node.`)
+  if (!header.subarray(0, magic.length).equals(Buffer.from(magic))) {
     throw new BackupError(
-      `${what} was made with a newer version of Rookery. Update Rookery to read it.`,
+      `${label} was made with a newer version of Rookery. Update Rookery to read it.`,
     )
   }
-  const [, costLog2 = 0, ...others] = head.subarray(magic.length, headBytes - saltBytes)
-  const isFair = costLog2 >= 1 && costLog2 <= costLog2Max
-  if (!isFair || others.join() !== `${blockSize},${parallelism}` || head.length < headBytes) {
-    throw new BackupError(`${what} is damaged or incomplete: its header is not valid.`)
+  const [, costLog2 = 0, ...others] = header.subarray(magic.length, headerBytes - saltBytes)
+  const isCostAllowed = costLog2 >= 1 && costLog2 <= costLog2Max
+  if (!isCostAllowed || others.join() !== `${blockSize},${parallelism}` || header.length < headerBytes) {
+    throw new BackupError(`${label} is damaged or incomplete: its header is not valid.`)
   }
-  return head
+  return header
 }
 
 /** Reads `length` bytes from the current position. Returns fewer at the end of the file. */
@@ -143,9 +143,9 @@ async function readBytes(file: FileHandle, length: number): Promise<Buffer> {
   return bytes.subarray(0, filled)
 }
 
-function deriveKey(passphrase: Uint8Array | undefined, head: Uint8Array): Promise<Buffer> {
-  const salt = head.subarray(headBytes - saltBytes, headBytes)
-  const N = 2 ** (head[magic.length + 1] ?? 0)
+function deriveKey(passphrase: Uint8Array | undefined, header: Uint8Array): Promise<Buffer> {
+  const salt = header.subarray(headerBytes - saltBytes, headerBytes)
+  const N = 2 ** (header[magic.length + 1] ?? 0)
   const options = { N, r: blockSize, p: parallelism, maxmem: 256 * N * blockSize }
   return new Promise((resolve, reject) => {
     scrypt(passphrase ?? new Uint8Array(), salt, 32, options, (error, key) => {
@@ -155,13 +155,13 @@ function deriveKey(passphrase: Uint8Array | undefined, head: Uint8Array): Promis
   })
 }
 
-interface Place {
+interface ChunkPosition {
   readonly number: number
   readonly isLast: boolean
 }
 
 /** Returns the 12-byte nonce of a chunk, which encodes its index and whether it is the last. */
-function nonceOf({ number, isLast }: Place): Buffer {
+function nonceOf({ number, isLast }: ChunkPosition): Buffer {
   const nonce = Buffer.alloc(12)
   nonce.writeUIntBE(number, 5, 6)
   nonce[11] = isLast ? 1 : 0
@@ -169,26 +169,26 @@ function nonceOf({ number, isLast }: Place): Buffer {
 }
 
 /** Returns the key check value: the GCM tag of an empty plaintext, under a nonce that no chunk uses. */
-function probeOf(key: Uint8Array, head: Uint8Array): Buffer {
-  const cipher = createCipheriv(cipherName, key, Buffer.alloc(12, 0xff)).setAAD(head)
+function keyCheckOf(key: Uint8Array, header: Uint8Array): Buffer {
+  const cipher = createCipheriv(cipherName, key, Buffer.alloc(12, 0xff)).setAAD(header)
   cipher.final()
   return cipher.getAuthTag()
 }
 
-function sealPiece(key: Uint8Array, head: Uint8Array, place: Place, piece: Uint8Array): Buffer {
-  const cipher = createCipheriv(cipherName, key, nonceOf(place)).setAAD(head)
-  return Buffer.concat([cipher.update(piece), cipher.final(), cipher.getAuthTag()])
+function sealChunk(key: Uint8Array, header: Uint8Array, position: ChunkPosition, chunk: Uint8Array): Buffer {
+  const cipher = createCipheriv(cipherName, key, nonceOf(position)).setAAD(header)
+  return Buffer.concat([cipher.update(chunk), cipher.final(), cipher.getAuthTag()])
 }
 
-function openPiece(
+function openChunk(
   key: Uint8Array,
-  head: Uint8Array,
-  place: Place,
+  header: Uint8Array,
+  position: ChunkPosition,
   sealed: Buffer,
 ): Buffer | undefined {
   if (sealed.length < tagBytes) return undefined
-  const decipher = createDecipheriv(cipherName, key, nonceOf(place), { authTagLength: tagBytes })
-  decipher.setAAD(head).setAuthTag(sealed.subarray(-tagBytes))
+  const decipher = createDecipheriv(cipherName, key, nonceOf(position), { authTagLength: tagBytes })
+  decipher.setAAD(header).setAuthTag(sealed.subarray(-tagBytes))
   try {
     return Buffer.concat([decipher.update(sealed.subarray(0, -tagBytes)), decipher.final()])
   } catch {

@@ -9,7 +9,7 @@
  */
 import { BackupError } from './backup-file.js'
 
-export interface BackupFacts {
+export interface BackupMetadata {
   /** The time of the backup, in milliseconds since 1970. */
   readonly madeAtMs: number
   /** The version of the program that made the backup. */
@@ -44,15 +44,15 @@ export const databaseNames: readonly string[] = [
 ]
 
 /** Matches the files that are backed up in addition to the databases and, in a federation of one, the voting key. */
-export const smallFile =
+export const smallFilePattern =
   /^(node\.key|nymchat\.key|mirror|mixnet-address|mixnet-addresses\.json|nym-nodes\.json|mixnet-identity(-[1-9]\d{0,8})?)$/
-const votingKeyFile = /^voting-\d{1,9}\.key$/
+const votingKeyFilePattern = /^voting-\d{1,9}\.key$/
 
 const lengthBytes = 4
-const factsBytesMax = 2 ** 20
+const metadataBytesMax = 2 ** 20
 
-export function encodeFacts(facts: BackupFacts): Buffer {
-  const text = Buffer.from(JSON.stringify(facts))
+export function encodeBackupMetadata(metadata: BackupMetadata): Buffer {
+  const text = Buffer.from(JSON.stringify(metadata))
   const length = Buffer.alloc(lengthBytes)
   length.writeUInt32BE(text.length)
   return Buffer.concat([length, text])
@@ -60,26 +60,26 @@ export function encodeFacts(facts: BackupFacts): Buffer {
 
 /** Reads the decrypted content of a backup as a stream: first the metadata, then the bytes of each file. */
 export class ContentReader {
-  readonly #pieces: AsyncIterator<Uint8Array>
-  readonly #what: string
-  #held: Uint8Array = new Uint8Array()
+  readonly #chunks: AsyncIterator<Uint8Array>
+  readonly #label: string
+  #buffered: Uint8Array = new Uint8Array()
 
   /** @param label The name of the backup file in error messages. */
-  constructor(pieces: AsyncIterable<Uint8Array>, what: string) {
-    this.#pieces = pieces[Symbol.asyncIterator]()
-    this.#what = what
+  constructor(chunks: AsyncIterable<Uint8Array>, label: string) {
+    this.#chunks = chunks[Symbol.asyncIterator]()
+    this.#label = label
   }
 
   /**
    * Reads and validates the metadata at the start of the backup.
    * @throws BackupError
    */
-  async facts(): Promise<BackupFacts> {
-    const length = Buffer.from(await this.#take(lengthBytes)).readUInt32BE()
-    if (length > factsBytesMax) throw this.#foreign()
-    const facts: unknown = JSON.parse(Buffer.from(await this.#take(length)).toString())
-    if (!isFacts(facts)) throw this.#foreign()
-    return facts
+  async facts(): Promise<BackupMetadata> {
+    const length = Buffer.from(await this.#readExactly(lengthBytes)).readUInt32BE()
+    if (length > metadataBytesMax) throw this.#invalidBackupError()
+    const metadata: unknown = JSON.parse(Buffer.from(await this.#readExactly(length)).toString())
+    if (!isBackupMetadata(metadata)) throw this.#invalidBackupError()
+    return metadata
   }
 
   /**
@@ -88,9 +88,9 @@ export class ContentReader {
    */
   async *next(length: number): AsyncGenerator<Uint8Array> {
     for (let left = length; left > 0; ) {
-      if (this.#held.length === 0) await this.#more()
-      const part = this.#held.subarray(0, left)
-      this.#held = this.#held.subarray(part.length)
+      if (this.#buffered.length === 0) await this.#readChunk()
+      const part = this.#buffered.subarray(0, left)
+      this.#buffered = this.#buffered.subarray(part.length)
       left -= part.length
       yield part
     }
@@ -101,36 +101,36 @@ export class ContentReader {
    * @throws BackupError
    */
   async end(): Promise<void> {
-    while (this.#held.length === 0) {
-      const { done, value } = await this.#pieces.next()
+    while (this.#buffered.length === 0) {
+      const { done, value } = await this.#chunks.next()
       if (done === true) return
-      this.#held = value
+      this.#buffered = value
     }
-    throw this.#foreign()
+    throw this.#invalidBackupError()
   }
 
-  async #take(length: number): Promise<Uint8Array> {
-    const parts: Uint8Array[] = []
-    for await (const part of this.next(length)) parts.push(part)
-    return Buffer.concat(parts)
+  async #readExactly(length: number): Promise<Uint8Array> {
+    const slices: Uint8Array[] = []
+    for await (const part of this.next(length)) slices.push(part)
+    return Buffer.concat(slices)
   }
 
-  async #more(): Promise<void> {
-    const { done, value } = await this.#pieces.next()
-    if (done === true) throw this.#foreign()
-    this.#held = value
+  async #readChunk(): Promise<void> {
+    const { done, value } = await this.#chunks.next()
+    if (done === true) throw this.#invalidBackupError()
+    this.#buffered = value
   }
 
-  #foreign(): BackupError {
-    return new BackupError(`${this.#what} is damaged, or not a backup of this version.`)
+  #invalidBackupError(): BackupError {
+    return new BackupError(`${this.#label} is damaged, or not a backup of this version.`)
   }
 }
 
-function isFacts(value: unknown): value is BackupFacts {
+function isBackupMetadata(value: unknown): value is BackupMetadata {
   if (typeof value !== 'object' || value === null) return false
-  const { files, isOnlyMember, ...facts } = value as Partial<Record<keyof BackupFacts, unknown>>
-  const isNumbered = [facts.madeAtMs, facts.epoch, facts.names].every(Number.isSafeInteger)
-  const isNamed = [facts.program, facts.federationId, facts.nodeKey].every(
+  const { files, isOnlyMember, ...metadata } = value as Partial<Record<keyof BackupMetadata, unknown>>
+  const isNumbered = [metadata.madeAtMs, metadata.epoch, metadata.names].every(Number.isSafeInteger)
+  const isNamed = [metadata.program, metadata.federationId, metadata.nodeKey].every(
     (one) => typeof one === 'string',
   )
   if (!isNumbered || !isNamed || typeof isOnlyMember !== 'boolean') return false
@@ -145,5 +145,5 @@ function isBackedUpFile(value: unknown): value is BackedUpFile {
   if (typeof value !== 'object' || value === null) return false
   const { name, bytes } = value as Partial<Record<keyof BackedUpFile, unknown>>
   if (typeof name !== 'string' || !Number.isSafeInteger(bytes) || Number(bytes) < 0) return false
-  return databaseNames.includes(name) || smallFile.test(name) || votingKeyFile.test(name)
+  return databaseNames.includes(name) || smallFilePattern.test(name) || votingKeyFilePattern.test(name)
 }

@@ -7,30 +7,30 @@ import { lstat, mkdtemp, open, rename } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { syncDirectory } from '../keys/durable-file.js'
-import { isPlain, openKeyFile, publicKeyOf } from '../keys/key-file.js'
+import { isKeyFileUnencrypted, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { openChain } from '../membership/federation.js'
+import { verifyStoredChain } from '../membership/federation.js'
 import { openStore } from '../store/store.js'
 import { programVersion } from '../version.js'
-import { BackupError, pieceBytes, sealBackup } from './backup-file.js'
+import { BackupError, backupChunkBytes, sealBackup } from './backup-file.js'
 import {
   type BackedUpFile,
-  type BackupFacts,
+  type BackupMetadata,
   databaseNames,
-  encodeFacts,
+  encodeBackupMetadata,
   invitationsName,
   mailboxesName,
   pollsName,
-  smallFile,
+  smallFilePattern,
   storeName,
 } from './content.js'
-import { type OnProgress, progressOf } from './progress.js'
+import { type OnProgress, createProgressReporter } from './progress.js'
 
 /** The number of 4 KiB database pages to copy between checks of the abort signal. */
-const pagesAtOnce = 4_096
+const pagesPerStep = 4_096
 
 export interface MakeBackupOptions {
   readonly paths: DataPaths
@@ -47,7 +47,7 @@ export interface MakeBackupOptions {
   readonly signal: AbortSignal
 }
 
-export interface MadeBackup extends BackupFacts {
+export interface MadeBackup extends BackupMetadata {
   readonly bytes: number
 }
 
@@ -57,22 +57,22 @@ export interface MadeBackup extends BackupFacts {
  */
 export async function makeBackup(options: MakeBackupOptions): Promise<MadeBackup> {
   const { paths, file, passphrase } = options
-  if (!isPlain(paths.nodeKey, 'node key')) openKeyFile(paths.nodeKey, 'node key', passphrase)
-  await expectPlace(options)
-  const place = await writing(file, () => mkdtemp(`${file}.new-`))
+  if (!isKeyFileUnencrypted(paths.nodeKey, 'node key')) openKeyFile(paths.nodeKey, 'node key', passphrase)
+  await assertTargetWritable(options)
+  const tempDirectory = await withWriteErrors(file, () => mkdtemp(`${file}.new-`))
   try {
-    await copyDatabases(options, place)
-    const { votingKeys, ...about } = factsOf(options, place)
-    const parts = partsOf(paths, place, votingKeys)
-    const facts = { ...about, files: parts.map(({ name, bytes }) => ({ name, bytes })) }
-    const made = join(place, 'backup')
-    const bytes = await writing(file, () => writeBackup(options, facts, parts, made))
-    await expectPlace(options)
-    await writing(file, () => rename(made, file))
+    await copyDatabases(options, tempDirectory)
+    const { votingKeys, ...about } = readBackupMetadata(options, tempDirectory)
+    const entries = collectEntries(paths, tempDirectory, votingKeys)
+    const metadata = { ...about, files: entries.map(({ name, bytes }) => ({ name, bytes })) }
+    const made = join(tempDirectory, 'backup')
+    const bytes = await withWriteErrors(file, () => writeBackup(options, metadata, entries, made))
+    await assertTargetWritable(options)
+    await withWriteErrors(file, () => rename(made, file))
     syncDirectory(dirname(file))
-    return { ...facts, bytes }
+    return { ...metadata, bytes }
   } finally {
-    rmSync(place, { recursive: true, force: true })
+    rmSync(tempDirectory, { recursive: true, force: true })
   }
 }
 
@@ -80,17 +80,17 @@ export async function makeBackup(options: MakeBackupOptions): Promise<MadeBackup
  * Checks that the target does not exist, or is a regular file that may be replaced.
  * @throws BackupError
  */
-async function expectPlace({ file, replace }: MakeBackupOptions): Promise<void> {
-  const there = await lstat(file).catch(() => undefined)
-  if (there === undefined) return
-  if (!there.isFile()) throw new BackupError(`${file} is not a regular file. Nothing was changed.`)
+async function assertTargetWritable({ file, replace }: MakeBackupOptions): Promise<void> {
+  const existing = await lstat(file).catch(() => undefined)
+  if (existing === undefined) return
+  if (!existing.isFile()) throw new BackupError(`${file} is not a regular file. Nothing was changed.`)
   if (!replace) {
     throw new BackupError(`${file} already exists. To overwrite it, add --force.`)
   }
 }
 
 /** Runs `write`, and turns a system error into a BackupError that names the backup file. */
-async function writing<Result>(file: string, write: () => Promise<Result>): Promise<Result> {
+async function withWriteErrors<Result>(file: string, write: () => Promise<Result>): Promise<Result> {
   try {
     return await write()
   } catch (cause) {
@@ -101,7 +101,7 @@ async function writing<Result>(file: string, write: () => Promise<Result>): Prom
 }
 
 /** Copies the databases. The names database comes last, because it may be newer than the mailboxes but never older. */
-async function copyDatabases(options: MakeBackupOptions, place: string): Promise<void> {
+async function copyDatabases(options: MakeBackupOptions, tempDirectory: string): Promise<void> {
   const { paths, file } = options
   const databases = [
     { from: paths.invitations, name: invitationsName },
@@ -111,7 +111,7 @@ async function copyDatabases(options: MakeBackupOptions, place: string): Promise
   ]
   for (const { from, name } of databases) {
     if (!existsSync(from)) continue
-    await writing(file, () => copyDatabase(from, join(place, name), name, options))
+    await withWriteErrors(file, () => copyDatabase(from, join(tempDirectory, name), name, options))
   }
 }
 
@@ -121,7 +121,7 @@ async function copyDatabase(
   name: string,
   { onProgress, signal }: MakeBackupOptions,
 ): Promise<void> {
-  const tell = progressOf(`${name}: copied`, onProgress)
+  const reportProgress = createProgressReporter(`${name}: copied`, onProgress)
   const database = openSqlite(from, { readonly: true, fileMustExist: true })
   try {
     // Copy within one read transaction. Otherwise each write by the node would restart the copy.
@@ -131,8 +131,8 @@ async function copyDatabase(
     await database.backup(to, {
       progress({ totalPages, remainingPages }) {
         signal.throwIfAborted()
-        tell((totalPages - remainingPages) * pageBytes, totalPages * pageBytes)
-        return pagesAtOnce
+        reportProgress((totalPages - remainingPages) * pageBytes, totalPages * pageBytes)
+        return pagesPerStep
       },
     })
   } catch (cause) {
@@ -151,14 +151,14 @@ function codeOf(error: unknown): string {
 }
 
 /** Returns the backup's metadata. It is read from the copied database, so that it matches the copy. */
-function factsOf(
+function readBackupMetadata(
   { paths, nowMs }: MakeBackupOptions,
-  place: string,
-): Omit<BackupFacts, 'files'> & { readonly votingKeys: readonly string[] } {
-  const nodeKey = publicKeyOf(paths.nodeKey, 'node key')
-  const store = openStore(join(place, storeName), { readonly: true })
+  tempDirectory: string,
+): Omit<BackupMetadata, 'files'> & { readonly votingKeys: readonly string[] } {
+  const nodeKey = readPublicKey(paths.nodeKey, 'node key')
+  const store = openStore(join(tempDirectory, storeName), { readonly: true })
   try {
-    const { manifest } = newestOf(openChain(store.manifests(), nodeSignatures))
+    const { manifest } = newestManifestOf(verifyStoredChain(store.manifests(), nodeSignatures))
     const { epoch, members } = manifest
     const isOnlyMember =
       members.length === 1 && members.every((one) => equalBytes(one.nodeKey, nodeKey))
@@ -177,23 +177,23 @@ function factsOf(
   }
 }
 
-interface Part extends BackedUpFile {
+interface BackupEntry extends BackedUpFile {
   readonly content: () => Iterable<Uint8Array> | AsyncIterable<Uint8Array>
 }
 
 /** Lists the files to back up. The small files are read right away, so that they too are from a single moment. */
-function partsOf({ directory }: DataPaths, place: string, votingKeys: readonly string[]): Part[] {
-  const names = readdirSync(directory).filter((name) => smallFile.test(name))
+function collectEntries({ directory }: DataPaths, tempDirectory: string, votingKeys: readonly string[]): BackupEntry[] {
+  const names = readdirSync(directory).filter((name) => smallFilePattern.test(name))
   // Sorting reads the list of mixnet addresses before their identities. A moving node writes the identity first, so
   // every listed identity exists.
-  const small = [...names.sort(), ...votingKeys].map((name): Part => {
+  const small = [...names.sort(), ...votingKeys].map((name): BackupEntry => {
     const content = readFileSync(join(directory, name))
     return { name, bytes: content.length, content: () => [content] }
   })
-  const databases = databaseNames.flatMap((name): Part[] => {
-    const path = join(place, name)
+  const databases = databaseNames.flatMap((name): BackupEntry[] => {
+    const path = join(tempDirectory, name)
     if (!existsSync(path)) return []
-    const content = () => createReadStream(path, { highWaterMark: pieceBytes })
+    const content = () => createReadStream(path, { highWaterMark: backupChunkBytes })
     return [{ name, bytes: statSync(path).size, content }]
   })
   return [...small, ...databases]
@@ -202,20 +202,20 @@ function partsOf({ directory }: DataPaths, place: string, votingKeys: readonly s
 /** Encrypts and writes the backup file, and returns its size in bytes. */
 async function writeBackup(
   { passphrase, costLog2, onProgress, signal }: MakeBackupOptions,
-  facts: BackupFacts,
-  parts: readonly Part[],
+  metadata: BackupMetadata,
+  entries: readonly BackupEntry[],
   path: string,
 ): Promise<number> {
   const file = await open(path, 'wx', 0o600)
   try {
-    const allBytes = parts.reduce((sum, { bytes }) => sum + bytes, 0)
-    const tell = progressOf('backup: written', onProgress)
+    const allBytes = entries.reduce((sum, { bytes }) => sum + bytes, 0)
+    const reportProgress = createProgressReporter('backup: written', onProgress)
     let bytes = 0
-    for await (const piece of sealBackup(contentOf(facts, parts), passphrase, costLog2)) {
+    for await (const chunk of sealBackup(contentOf(metadata, entries), passphrase, costLog2)) {
       signal.throwIfAborted()
-      await file.writeFile(piece)
-      bytes += piece.length
-      tell(bytes, allBytes)
+      await file.writeFile(chunk)
+      bytes += chunk.length
+      reportProgress(bytes, allBytes)
     }
     await file.sync()
     return bytes
@@ -224,7 +224,7 @@ async function writeBackup(
   }
 }
 
-async function* contentOf(facts: BackupFacts, parts: readonly Part[]): AsyncGenerator<Uint8Array> {
-  yield encodeFacts(facts)
-  for (const { content } of parts) yield* content()
+async function* contentOf(metadata: BackupMetadata, entries: readonly BackupEntry[]): AsyncGenerator<Uint8Array> {
+  yield encodeBackupMetadata(metadata)
+  for (const { content } of entries) yield* content()
 }

@@ -9,15 +9,15 @@ const stepBytes = 256 * mebibyte
  * Creates a function that takes the bytes done and the total, and calls `onProgress` once per `stepBytes`.
  * @param label The text that precedes the numbers.
  */
-export function progressOf(
-  what: string,
+export function createProgressReporter(
+  label: string,
   onProgress: OnProgress,
-): (done: number, of: number) => void {
-  let told = 0
-  return (done, of) => {
+): (done: number, total: number) => void {
+  let reportedSteps = 0
+  return (done, total) => {
     const steps = Math.floor(done / stepBytes)
-    if (steps <= told) return
-    told = steps
-    onProgress(`${what} ${Math.round(done / mebibyte)} of ${Math.round(of / mebibyte)} MiB`)
+    if (steps <= reportedSteps) return
+    reportedSteps = steps
+    onProgress(`${label} ${Math.round(done / mebibyte)} of ${Math.round(total / mebibyte)} MiB`)
   }
 }

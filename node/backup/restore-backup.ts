@@ -4,26 +4,26 @@ import { existsSync, renameSync, rmSync } from 'node:fs'
 import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { dayOf } from '../../proto/basics/days.js'
-import { beginAnewOn } from '../invitations/database.js'
+import { setFirstVoucherDay } from '../invitations/database.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { syncDirectory } from '../keys/durable-file.js'
 import { openKeyFile } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { openMailboxDatabase } from '../mailboxes/database.js'
-import { openChain } from '../membership/federation.js'
-import { emptyDirectory } from '../membership/new-data-directory.js'
-import { forgoOpenPolls } from '../polls/database.js'
+import { verifyStoredChain } from '../membership/federation.js'
+import { prepareNewDataDirectory } from '../membership/new-data-directory.js'
+import { excludePollsBeforeRestore } from '../polls/database.js'
 import { openStore } from '../store/store.js'
 import { BackupError, openBackup } from './backup-file.js'
 import {
-  type BackupFacts,
+  type BackupMetadata,
   ContentReader,
   invitationsName,
   mailboxesName,
   pollsName,
   storeName,
 } from './content.js'
-import { type OnProgress, progressOf } from './progress.js'
+import { type OnProgress, createProgressReporter } from './progress.js'
 
 export interface RestoreOptions {
   readonly file: string
@@ -44,34 +44,34 @@ export interface RestoreOptions {
  * @throws BackupError, InitialiseError if the directory already holds a node, KeyFileError, StoreFault, or the signal's
  *   reason
  */
-export async function restoreBackup(options: RestoreOptions): Promise<BackupFacts> {
+export async function restoreBackup(options: RestoreOptions): Promise<BackupMetadata> {
   const { file: path, directory, passphrase } = options
-  const file = await opened(path)
+  const file = await openBackupFile(path)
   try {
     const content = new ContentReader(openBackup(file, passphrase, path), path)
-    const facts = await content.facts()
-    expectMeant(facts, options)
+    const metadata = await content.facts()
+    assertRestoreConfirmed(metadata, options)
     const isNew = !existsSync(directory)
-    emptyDirectory(directory, facts.epoch)
-    const place = join(directory, 'restoring')
+    prepareNewDataDirectory(directory, metadata.epoch)
+    const stagingDirectory = join(directory, 'restoring')
     // Remove the leftovers of an interrupted restore.
-    rmSync(place, { recursive: true, force: true })
+    rmSync(stagingDirectory, { recursive: true, force: true })
     try {
-      await writing(directory, () => unpack(facts, content, place, options))
-      prepare(place, options)
-      putInPlace(facts, place, directory)
+      await withWriteErrors(directory, () => unpack(metadata, content, stagingDirectory, options))
+      prepareRestoredData(stagingDirectory, options)
+      moveIntoDataDirectory(metadata, stagingDirectory, directory)
     } catch (error) {
-      rmSync(place, { recursive: true, force: true })
+      rmSync(stagingDirectory, { recursive: true, force: true })
       if (isNew) rmSync(directory, { recursive: true, force: true })
       throw error
     }
-    return facts
+    return metadata
   } finally {
     await file.close()
   }
 }
 
-async function opened(path: string): Promise<FileHandle> {
+async function openBackupFile(path: string): Promise<FileHandle> {
   try {
     return await open(path, 'r')
   } catch (cause) {
@@ -83,8 +83,8 @@ async function opened(path: string): Promise<FileHandle> {
  * Requires the operator's confirmation to restore a federation's only member.
  * @throws BackupError
  */
-function expectMeant(
-  { isOnlyMember, madeAtMs }: BackupFacts,
+function assertRestoreConfirmed(
+  { isOnlyMember, madeAtMs }: BackupMetadata,
   { onlyMember }: RestoreOptions,
 ): void {
   if (!isOnlyMember || onlyMember) return
@@ -97,7 +97,7 @@ function expectMeant(
   )
 }
 
-async function writing(directory: string, write: () => Promise<void>): Promise<void> {
+async function withWriteErrors(directory: string, write: () => Promise<void>): Promise<void> {
   try {
     await write()
   } catch (cause) {
@@ -110,23 +110,23 @@ async function writing(directory: string, write: () => Promise<void>): Promise<v
 }
 
 async function unpack(
-  { files }: BackupFacts,
+  { files }: BackupMetadata,
   content: ContentReader,
-  place: string,
+  stagingDirectory: string,
   { onProgress, signal }: RestoreOptions,
 ): Promise<void> {
-  await mkdir(place, { mode: 0o700 })
+  await mkdir(stagingDirectory, { mode: 0o700 })
   const allBytes = files.reduce((sum, { bytes }) => sum + bytes, 0)
-  const tell = progressOf('restored', onProgress)
+  const reportProgress = createProgressReporter('restored', onProgress)
   let done = 0
   for (const { name, bytes } of files) {
-    const file = await open(join(place, name), 'wx', 0o600)
+    const file = await open(join(stagingDirectory, name), 'wx', 0o600)
     try {
-      for await (const piece of content.next(bytes)) {
+      for await (const chunk of content.next(bytes)) {
         signal.throwIfAborted()
-        await file.writeFile(piece)
-        done += piece.length
-        tell(done, allBytes)
+        await file.writeFile(chunk)
+        done += chunk.length
+        reportProgress(done, allBytes)
       }
       await file.sync()
     } finally {
@@ -140,12 +140,12 @@ async function unpack(
  * Opens the restored key and databases once, so that incompatible data is refused before the directory becomes a node.
  * Also invalidates the key packages, voucher numbers and polls that may have been used since the backup.
  */
-function prepare(place: string, { passphrase }: RestoreOptions): void {
-  const paths = dataPaths(place)
+function prepareRestoredData(stagingDirectory: string, { passphrase }: RestoreOptions): void {
+  const paths = dataPaths(stagingDirectory)
   openKeyFile(paths.nodeKey, 'node key', passphrase)
   const store = openStore(paths.store)
   try {
-    openChain(store.manifests(), nodeSignatures)
+    verifyStoredChain(store.manifests(), nodeSignatures)
   } finally {
     store.close()
   }
@@ -158,15 +158,15 @@ function prepare(place: string, { passphrase }: RestoreOptions): void {
     mailboxes.close()
   }
   const today = dayOf(Date.now())
-  beginAnewOn(paths.invitations, today + 1)
-  forgoOpenPolls(paths.polls, today)
+  setFirstVoucherDay(paths.invitations, today + 1)
+  excludePollsBeforeRestore(paths.polls, today)
 }
 
 /**
  * Moves the restored files into the data directory. The store comes last, because a directory counts as a node's only
  * once it has a store.
  */
-function putInPlace({ files }: BackupFacts, place: string, directory: string): void {
+function moveIntoDataDirectory({ files }: BackupMetadata, stagingDirectory: string, directory: string): void {
   const names = new Set([
     ...files.map(({ name }) => name),
     mailboxesName,
@@ -174,10 +174,10 @@ function putInPlace({ files }: BackupFacts, place: string, directory: string): v
     pollsName,
   ])
   names.delete(storeName)
-  syncDirectory(place)
-  for (const name of names) renameSync(join(place, name), join(directory, name))
+  syncDirectory(stagingDirectory)
+  for (const name of names) renameSync(join(stagingDirectory, name), join(directory, name))
   syncDirectory(directory)
-  renameSync(join(place, storeName), join(directory, storeName))
+  renameSync(join(stagingDirectory, storeName), join(directory, storeName))
   syncDirectory(directory)
-  rmSync(place, { recursive: true, force: true })
+  rmSync(stagingDirectory, { recursive: true, force: true })
 }

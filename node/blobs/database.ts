@@ -3,7 +3,7 @@
  * messages.
  */
 import { type MailboxDatabase, openDatabase } from '../mailboxes/database.js'
-import { faulting } from '../store/fault.js'
+import { withStoreFault } from '../store/fault.js'
 import { migrate } from '../store/migrations.js'
 
 /** The SQLite application id, "Rshf". It keeps the node's other databases from being mistaken for this one. */
@@ -46,8 +46,8 @@ const migrations: readonly string[] = [
  * Opens and migrates the blob database, `shelf.sqlite`.
  * @throws StoreFault if the database is of another kind, newer, or broken
  */
-export function openShelfDatabase(path: string): MailboxDatabase {
-  return faulting('The file storage cannot be opened', () =>
+export function openBlobDatabase(path: string): MailboxDatabase {
+  return withStoreFault('The file storage cannot be opened', () =>
     openDatabase(path, (sql) => migrate(sql, migrations, applicationId)),
   )
 }

@@ -1,5 +1,5 @@
 /** The limits of the blob store. Each one bounds how much data others can make this node keep. */
-export interface ShelfSettings {
+export interface BlobStoreSettings {
   /** The maximum total size of the files for one name. */
   readonly bytesPerName: number
   /** The fraction of a name's quota and upload rate that all strangers share, once the name has a contact token. */
@@ -16,7 +16,7 @@ export interface ShelfSettings {
   readonly sweepMs: number
 }
 
-export const defaultShelfSettings: ShelfSettings = {
+export const defaultBlobStoreSettings: BlobStoreSettings = {
   // Enough for two weeks of ninety pictures a day, or ten of the largest files.
   bytesPerName: 128 * 2 ** 20,
   // The same share as in mailboxes. The largest file still fits into the strangers' burst.

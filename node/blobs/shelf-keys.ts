@@ -19,7 +19,7 @@ export function fileKey(fileId: Uint8Array): Uint8Array {
  * Creates a function that maps a name to a 16-byte database key, which is the same after every restart. Names can be
  * guessed, so the hash includes a secret derived from the node key, which may be protected by a passphrase.
  */
-export function ownerKeys(nodeSeed: Uint8Array): (name: string) => Uint8Array {
+export function createOwnerKeyDeriver(nodeSeed: Uint8Array): (name: string) => Uint8Array {
   const secret = createHmac('sha256', nodeSeed).update(ownerLabel).digest()
   return (name) => sha256OfParts(secret, asciiBytes(name)).slice(0, keyBytes)
 }

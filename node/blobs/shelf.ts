@@ -5,16 +5,16 @@
 import type Database from 'better-sqlite3'
 import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { fileBytesMax, pieceBytesMax } from '../../proto/limits.js'
-import type { FileOnShelf, ShelveBody } from '../../proto/requests/files.js'
+import { fileBytesMax, fileChunkBytesMax } from '../../proto/limits.js'
+import type { StoredFileState, UploadChunkBody } from '../../proto/requests/files.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
-import { toWholeHours } from '../mailboxes/message-traces.js'
-import { leavesRoom } from '../mailboxes/shared-room.js'
-import { faulting } from '../store/fault.js'
-import type { ShelfSettings } from './settings.js'
+import { roundUpToHour } from '../mailboxes/message-traces.js'
+import { isWithinFairShare } from '../mailboxes/shared-room.js'
+import { withStoreFault } from '../store/fault.js'
+import type { BlobStoreSettings } from './settings.js'
 import { fileKey } from './shelf-keys.js'
 
-export interface NewPiece extends Omit<ShelveBody, 'kind'> {
+export interface NewChunk extends Omit<UploadChunkBody, 'kind'> {
   /**
    * Whether the file counts against the strangers' share of the name's quota. The first chunk decides this for the
    * whole file.
@@ -22,7 +22,7 @@ export interface NewPiece extends Omit<ShelveBody, 'kind'> {
   readonly isByStranger: boolean
 }
 
-export interface ShelfCounts {
+export interface BlobCounts {
   /** The number of files that have at least one chunk stored. */
   readonly files: number
   readonly bytes: number
@@ -30,21 +30,21 @@ export interface ShelfCounts {
   readonly percentFull: number
 }
 
-export interface ShelfParts {
+export interface BlobStoreParts {
   readonly database: MailboxDatabase
-  readonly settings: Pick<ShelfSettings, 'bytesPerName' | 'strangersPart' | 'bytesMax'>
+  readonly settings: Pick<BlobStoreSettings, 'bytesPerName' | 'strangersPart' | 'bytesMax'>
   /** Returns the database key for a name. See blob-keys.ts. */
   readonly ownerKey: (name: string) => Uint8Array
 }
 
 /** The disk overhead of a chunk in addition to its content. For short chunks, this is most of their size. */
-export const pieceRowBytes = 512
+export const chunkOverheadBytes = 512
 /** The retry delay suggested when the store is full. Files expire on the hour, which frees space. */
 const fullRetryMs = 3_600_000
 /** The retry delay suggested for the id of an expired file, which is removed within seconds. */
 const expiredRetryMs = 10_000
 /** The maximum number of chunks removed in one transaction. Each may have 65 KB that must be overwritten. */
-const removedMax = 32
+const removalBatchSize = 32
 
 interface FileRow {
   readonly file: number
@@ -56,31 +56,31 @@ interface FileRow {
   readonly untilMs: number
 }
 
-const takenBy = ({ there, bytes }: Pick<FileRow, 'there' | 'bytes'>) =>
-  bytes + there * pieceRowBytes
+const diskBytesOf = ({ there, bytes }: Pick<FileRow, 'there' | 'bytes'>) =>
+  bytes + there * chunkOverheadBytes
 
 /**
  * The store of file chunks. Every method may throw or reject with a StoreFault, after which the store must not be used.
  */
-export class Shelf {
-  readonly #parts: ShelfParts
-  readonly #statements: ReturnType<typeof prepare>
-  readonly #all: { files: number; there: number; bytes: number }
+export class BlobStore {
+  readonly #deps: BlobStoreParts
+  readonly #statements: ReturnType<typeof prepareStatements>
+  readonly #totals: { files: number; there: number; bytes: number }
 
-  constructor(parts: ShelfParts) {
-    this.#parts = parts
-    this.#statements = prepare(parts.database.sql)
-    this.#all = this.#statements.all.get() ?? { files: 0, there: 0, bytes: 0 }
+  constructor(deps: BlobStoreParts) {
+    this.#deps = deps
+    this.#statements = prepareStatements(deps.database.sql)
+    this.#totals = this.#statements.all.get() ?? { files: 0, there: 0, bytes: 0 }
   }
 
   /**
    * Returns the file's expiry if exactly this chunk is already stored, and undefined if the chunk is new.
    * @throws RefusedError `malformed` if a different chunk or file has this number or id, `busy` if the file has expired
    */
-  earlier(piece: NewPiece, nowMs: number): number | undefined {
-    return reading(() => {
+  earlier(piece: NewChunk, nowMs: number): number | undefined {
+    return withReadFaults(() => {
       const file = this.#fileOf(piece, nowMs)
-      return file && this.#isThere(file, piece) ? file.untilMs : undefined
+      return file && this.#hasChunk(file, piece) ? file.untilMs : undefined
     })
   }
 
@@ -88,9 +88,9 @@ export class Shelf {
    * Stores a chunk. Once it is on disk, resolves with the file's expiry.
    * @throws RefusedError `malformed`, `busy`, `oversized` or `mailbox-full`. Nothing has changed in these cases.
    */
-  async put(piece: NewPiece, nowMs: number, retentionMs: number): Promise<number> {
-    const { database } = this.#parts
-    database.expectRoom()
+  async put(piece: NewChunk, nowMs: number, retentionMs: number): Promise<number> {
+    const { database } = this.#deps
+    database.assertQueueHasSpace()
     return database.write(() => this.#put(piece, nowMs, retentionMs), piece.piece.length)
   }
 
@@ -99,7 +99,7 @@ export class Shelf {
    * @throws RefusedError `stale` if no file has this id, `malformed` if the file has fewer chunks
    */
   take(fileId: Uint8Array, number: number, nowMs: number): Uint8Array | undefined {
-    return reading(() => {
+    return withReadFaults(() => {
       const file = this.#find(fileId)
       if (file === undefined || file.untilMs <= nowMs) {
         throw new RefusedError('stale', 'File not found. It may have expired.')
@@ -112,8 +112,8 @@ export class Shelf {
   }
 
   /** Returns which chunks of a file are stored and when it expires, or undefined if no unexpired file has this id. */
-  state(fileId: Uint8Array, nowMs: number): FileOnShelf | undefined {
-    return reading(() => {
+  state(fileId: Uint8Array, nowMs: number): StoredFileState | undefined {
+    return withReadFaults(() => {
       const file = this.#find(fileId)
       if (file === undefined || file.untilMs <= nowMs) return undefined
       const there = new Set(this.#statements.numbers.all(file.file).map(({ number }) => number))
@@ -127,24 +127,24 @@ export class Shelf {
    * @returns Whether there is more to do.
    */
   async sweep(nowMs: number): Promise<boolean> {
-    const { database } = this.#parts
-    const due = reading(() => this.#statements.due.get(nowMs))
+    const { database } = this.#deps
+    const due = withReadFaults(() => this.#statements.due.get(nowMs))
     if (due === undefined) return database.tidy()
-    await database.write(() => this.#removeSome(due))
+    await database.write(() => this.#removeChunkBatch(due))
     return true
   }
 
   /** Whether files from the name's contacts exceed the part of its quota that strangers cannot use. */
   isFullOfContacts(name: string): boolean {
-    const { bytesPerName, strangersPart } = this.#parts.settings
+    const { bytesPerName, strangersPart } = this.#deps.settings
     return (
-      reading(() => this.#usedBy(this.#owners(name).contacts)) > bytesPerName * (1 - strangersPart)
+      withReadFaults(() => this.#usedBy(this.#owners(name).contacts)) > bytesPerName * (1 - strangersPart)
     )
   }
 
-  counts(): ShelfCounts {
-    const { files, bytes } = this.#all
-    const filled = takenBy(this.#all) / this.#parts.settings.bytesMax
+  counts(): BlobCounts {
+    const { files, bytes } = this.#totals
+    const filled = diskBytesOf(this.#totals) / this.#deps.settings.bytesMax
     return { files, bytes, percentFull: Math.floor(filled * 100) }
   }
 
@@ -153,7 +153,7 @@ export class Shelf {
   }
 
   /** Returns the stored file that a chunk belongs to, or undefined if this is the file's first chunk. */
-  #fileOf({ name, fileId, pieces }: NewPiece, nowMs: number): FileRow | undefined {
+  #fileOf({ name, fileId, pieces }: NewChunk, nowMs: number): FileRow | undefined {
     const file = this.#find(fileId)
     if (file === undefined) return undefined
     if (file.untilMs <= nowMs) {
@@ -166,7 +166,7 @@ export class Shelf {
     throw new RefusedError('malformed', 'There is already another file with this id.')
   }
 
-  #isThere({ file }: FileRow, { number, piece }: NewPiece): boolean {
+  #hasChunk({ file }: FileRow, { number, piece }: NewChunk): boolean {
     const there = this.#statements.piece.get(file, number)?.content
     if (there === undefined) return false
     if (equalBytes(plainBytes(there), piece)) return true
@@ -177,28 +177,28 @@ export class Shelf {
   }
 
   /** Stores a chunk within a transaction. All checks come before the first write. */
-  #put(one: NewPiece, nowMs: number, retentionMs: number): number {
-    const { length } = one.piece
-    const before = this.#fileOf(one, nowMs)
-    if (before !== undefined && this.#isThere(before, one)) return before.untilMs
-    if ((before?.bytes ?? 0) + length > fileBytesMax) {
+  #put(chunk: NewChunk, nowMs: number, retentionMs: number): number {
+    const { length } = chunk.piece
+    const existing = this.#fileOf(chunk, nowMs)
+    if (existing !== undefined && this.#hasChunk(existing, chunk)) return existing.untilMs
+    if ((existing?.bytes ?? 0) + length > fileBytesMax) {
       throw new RefusedError('oversized', `A file has at most ${fileBytesMax} bytes.`)
     }
-    const { contacts, strangers } = this.#owners(one.name)
-    const isByStranger = before
-      ? equalBytes(plainBytes(before.ownerKey), strangers)
-      : one.isByStranger
-    this.#expectRoom({ ...one, isByStranger }, before === undefined)
+    const { contacts, strangers } = this.#owners(chunk.name)
+    const isByStranger = existing
+      ? equalBytes(plainBytes(existing.ownerKey), strangers)
+      : chunk.isByStranger
+    this.#assertWithinQuota({ ...chunk, isByStranger }, existing === undefined)
     const { insertFile, insertPiece, addPiece, addToOwner } = this.#statements
     const ownerKey = isByStranger ? strangers : contacts
-    const untilMs = before?.untilMs ?? toWholeHours(nowMs + retentionMs)
+    const untilMs = existing?.untilMs ?? roundUpToHour(nowMs + retentionMs)
     const file =
-      before?.file ??
-      insertFile.run(fileKey(one.fileId), ownerKey, one.pieces, untilMs).lastInsertRowid
-    insertPiece.run(file, one.number, one.piece)
+      existing?.file ??
+      insertFile.run(fileKey(chunk.fileId), ownerKey, chunk.pieces, untilMs).lastInsertRowid
+    insertPiece.run(file, chunk.number, chunk.piece)
     addPiece.run(length, file)
-    addToOwner.run(ownerKey, length + pieceRowBytes)
-    this.#count(before === undefined ? 1 : 0, 1, length)
+    addToOwner.run(ownerKey, length + chunkOverheadBytes)
+    this.#addToTotals(existing === undefined ? 1 : 0, 1, length)
     return untilMs
   }
 
@@ -206,45 +206,45 @@ export class Shelf {
    * Checks the quotas of the name and the node. A new file needs space for all its chunks, because refusing an upload
    * is better than storing half of it.
    */
-  #expectRoom({ name, pieces, piece, isByStranger }: NewPiece, isNewFile: boolean): void {
-    const { bytesPerName, strangersPart, bytesMax } = this.#parts.settings
-    const ofOne = piece.length + pieceRowBytes
-    const most = fileBytesMax + pieces * pieceRowBytes
-    const more = isNewFile ? Math.min(most, pieces * ofOne) : ofOne
+  #assertWithinQuota({ name, pieces, piece, isByStranger }: NewChunk, isNewFile: boolean): void {
+    const { bytesPerName, strangersPart, bytesMax } = this.#deps.settings
+    const chunkCostBytes = piece.length + chunkOverheadBytes
+    const fileCostBytesMax = fileBytesMax + pieces * chunkOverheadBytes
+    const more = isNewFile ? Math.min(fileCostBytesMax, pieces * chunkCostBytes) : chunkCostBytes
     const { contacts, strangers } = this.#owners(name)
-    const [ofContacts, ofStrangers] = [this.#usedBy(contacts), this.#usedBy(strangers)]
-    const own = ofContacts + ofStrangers
-    const taken = takenBy(this.#all)
-    const isShareFull = isByStranger && ofStrangers + more > bytesPerName * strangersPart
+    const [contactBytes, strangerBytes] = [this.#usedBy(contacts), this.#usedBy(strangers)]
+    const own = contactBytes + strangerBytes
+    const taken = diskBytesOf(this.#totals)
+    const isShareFull = isByStranger && strangerBytes + more > bytesPerName * strangersPart
     if (isShareFull || own + more > bytesPerName) {
       throw new RefusedError('mailbox-full', 'The file storage of this name is full.', fullRetryMs)
     }
     // A nearly full node keeps a small share for each name, and strangers must not use up that share either.
     const room = { max: bytesMax, taken, own, more }
     const hasRoom = isByStranger
-      ? leavesRoom({ ...room, part: strangersPart })
-      : leavesRoom(room) || leavesRoom({ ...room, own: ofContacts, part: 1 - strangersPart })
+      ? isWithinFairShare({ ...room, part: strangersPart })
+      : isWithinFairShare(room) || isWithinFairShare({ ...room, own: contactBytes, part: 1 - strangersPart })
     if (taken + more > bytesMax || !hasRoom) {
       throw new RefusedError('mailbox-full', 'This node has no space for more files.', fullRetryMs)
     }
   }
 
   /** Removes a batch of a file's chunks within a transaction. The file's row is removed with the last batch. */
-  #removeSome({ file, ownerKey, there, bytes }: FileRow): void {
+  #removeChunkBatch({ file, ownerKey, there, bytes }: FileRow): void {
     const { removePieces, removeFile, addToOwner, removeOwner } = this.#statements
-    const { changes } = removePieces.run(file, removedMax)
-    this.#parts.database.countWrittenOver(changes * pieceBytesMax)
-    if (changes === removedMax) return
+    const { changes } = removePieces.run(file, removalBatchSize)
+    this.#deps.database.countWrittenOver(changes * fileChunkBytesMax)
+    if (changes === removalBatchSize) return
     removeFile.run(file)
-    addToOwner.run(ownerKey, -takenBy({ there, bytes }))
+    addToOwner.run(ownerKey, -diskBytesOf({ there, bytes }))
     removeOwner.run(ownerKey)
-    this.#count(-1, -there, -bytes)
+    this.#addToTotals(-1, -there, -bytes)
   }
 
-  #count(files: number, there: number, bytes: number): void {
-    this.#all.files += files
-    this.#all.there += there
-    this.#all.bytes += bytes
+  #addToTotals(files: number, there: number, bytes: number): void {
+    this.#totals.files += files
+    this.#totals.there += there
+    this.#totals.bytes += bytes
   }
 
   /**
@@ -252,7 +252,7 @@ export class Shelf {
    * name.
    */
   #owners(name: string): Record<'contacts' | 'strangers', Uint8Array> {
-    const { ownerKey } = this.#parts
+    const { ownerKey } = this.#deps
     return { contacts: ownerKey(name), strangers: ownerKey(`${name}/strangers`) }
   }
 
@@ -265,17 +265,17 @@ export class Shelf {
  * Opens the blob store.
  * @throws StoreFault
  */
-export function openShelf(parts: ShelfParts): Shelf {
-  return reading(() => new Shelf(parts))
+export function openBlobStore(deps: BlobStoreParts): BlobStore {
+  return withReadFaults(() => new BlobStore(deps))
 }
 
 /** Runs a database read. Turns any error into a StoreFault, except for a RefusedError, which is rethrown. */
-function reading<Result>(read: () => Result): Result {
+function withReadFaults<Result>(read: () => Result): Result {
   try {
     return read()
   } catch (error) {
     if (error instanceof RefusedError) throw error
-    return faulting('The file storage cannot be read', () => {
+    return withStoreFault('The file storage cannot be read', () => {
       throw error
     })
   }
@@ -283,7 +283,7 @@ function reading<Result>(read: () => Result): Result {
 
 const fileColumns = 'file, owner_key AS ownerKey, pieces, there, bytes, expires_at_ms AS untilMs'
 
-function prepare(sql: Database.Database) {
+function prepareStatements(sql: Database.Database) {
   return {
     all: sql.prepare<[], { files: number; there: number; bytes: number }>(
       `SELECT count(*) AS files, coalesce(sum(there), 0) AS there, coalesce(sum(bytes), 0) AS bytes

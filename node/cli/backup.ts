@@ -1,19 +1,19 @@
 /** The `backup` and `restore` commands. A backup works whether or not the node is running. */
 import { existsSync } from 'node:fs'
 import { readFileOrStdin, writeFileOrStdout } from '../../client/platform/files/piped-file.js'
-import { counted } from '../../proto/basics/count-with-noun.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { BackupError, WrongPassphraseError } from '../backup/backup-file.js'
-import type { BackupFacts } from '../backup/content.js'
+import type { BackupMetadata } from '../backup/content.js'
 import { makeBackup } from '../backup/make-backup.js'
 import { type RestoreOptions, restoreBackup } from '../backup/restore-backup.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { usableSocketPath } from '../operator/protocol.js'
 import { initialisedPaths } from './node-directory.js'
 import {
-  type Chosen,
+  type CliOptions,
   dataDirectoryOf,
-  openingPassphraseOf,
-  possiblePassphrasesOf,
+  readExistingPassphrase,
+  readPassphraseCandidates,
   UsageError,
 } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
@@ -24,14 +24,14 @@ import { reportWrittenFile } from './written-file.js'
  * @param file The file to write, or `-` for stdout.
  */
 export async function backup(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(chosen)
-  const passphrase = openingPassphraseOf(chosen)
-  const replace = chosen.flag('force')
+  const paths = initialisedPaths(cliOptions)
+  const passphrase = readExistingPassphrase(cliOptions)
+  const replace = cliOptions.flag('force')
   if (file !== '-' && existsSync(file) && !replace) {
     throw new UsageError(`${file} already exists. To overwrite it, add --force.`)
   }
@@ -43,15 +43,15 @@ export async function backup(
       replace,
       nowMs: Date.now(),
       onProgress: terminal.notice,
-      signal: interruption(terminal),
+      signal: abortOnStopSignal(terminal),
     }),
   )
   const isUnderPassphrase = passphrase !== undefined
   reportWrittenFile(terminal, file, {
     json,
-    facts: { ...shown(made), bytes: made.bytes, isUnderPassphrase },
-    sentence: (place) =>
-      `${counted(made.names, 'name')} up to epoch ${made.epoch}, mailboxes and keys, in ${place}`,
+    facts: { ...toPrintableMetadata(made), bytes: made.bytes, isUnderPassphrase },
+    sentence: (destination) =>
+      `${countWithNoun(made.names, 'name')} up to epoch ${made.epoch}, mailboxes and keys, in ${destination}`,
   })
   if (!isUnderPassphrase) {
     terminal.notice(
@@ -66,28 +66,28 @@ export async function backup(
  * @param file The file to read, or `-` for stdin.
  */
 export async function restore(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const directory = dataDirectoryOf(chosen)
+  const directory = dataDirectoryOf(cliOptions)
   usableSocketPath(dataPaths(directory).operatorSocket)
-  const passphrases = possiblePassphrasesOf(chosen)
-  const facts = await readFileOrStdin(file, (path) =>
-    restoreWithOneOf(passphrases, {
+  const passphrases = readPassphraseCandidates(cliOptions)
+  const metadata = await readFileOrStdin(file, (path) =>
+    restoreWithAnyPassphrase(passphrases, {
       file: path,
       directory,
-      onlyMember: chosen.flag('only-member'),
+      onlyMember: cliOptions.flag('only-member'),
       onProgress: terminal.notice,
-      signal: interruption(terminal),
+      signal: abortOnStopSignal(terminal),
     }),
   )
-  const { names, epoch, madeAtMs, isOnlyMember } = facts
-  if (json) terminal.data(JSON.stringify({ dataDirectory: directory, ...shown(facts) }))
+  const { names, epoch, madeAtMs, isOnlyMember } = metadata
+  if (json) terminal.data(JSON.stringify({ dataDirectory: directory, ...toPrintableMetadata(metadata) }))
   else {
     terminal.notice(
-      `${counted(names, 'name')} up to epoch ${epoch}, as of ${new Date(madeAtMs).toISOString()}, in ${directory}. ` +
+      `${countWithNoun(names, 'name')} up to epoch ${epoch}, as of ${new Date(madeAtMs).toISOString()}, in ${directory}. ` +
         'Never run it at the same time as the original node. Start it: rookery-node start',
     )
   }
@@ -103,24 +103,24 @@ export async function restore(
  * Restores the backup with each candidate passphrase in turn, until one fits.
  * @throws The errors of `restoreBackup`
  */
-async function restoreWithOneOf(
+async function restoreWithAnyPassphrase(
   [passphrase, ...others]: readonly Uint8Array[],
   options: Omit<RestoreOptions, 'passphrase'>,
-): Promise<BackupFacts> {
+): Promise<BackupMetadata> {
   try {
     return await restoreBackup({ ...options, passphrase })
   } catch (error) {
     if (!(error instanceof WrongPassphraseError) || others.length === 0) throw error
-    return restoreWithOneOf(others, options)
+    return restoreWithAnyPassphrase(others, options)
   }
 }
 
-function shown({ files: _, madeAtMs, ...facts }: BackupFacts) {
-  return { ...facts, madeAt: new Date(madeAtMs).toISOString() }
+function toPrintableMetadata({ files: _, madeAtMs, ...metadata }: BackupMetadata) {
+  return { ...metadata, madeAt: new Date(madeAtMs).toISOString() }
 }
 
 /** Returns a signal that aborts on the first stop signal to the process, so that partial files are cleaned up. */
-function interruption(terminal: Terminal): AbortSignal {
+function abortOnStopSignal(terminal: Terminal): AbortSignal {
   const interrupted = new AbortController()
   terminal.stopRequested().then(() => {
     interrupted.abort(new BackupError('Interrupted; nothing was changed.'))

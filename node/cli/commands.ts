@@ -1,18 +1,18 @@
 /** Declares the commands of rookery-node, with their options and handlers. */
 import type { Argv } from 'yargs'
-import { expandedPath } from '../../client/platform/files/folders.js'
+import { expandTilde } from '../../client/platform/files/folders.js'
 import {
-  type Chosen,
+  type CliOptions,
   environmentName,
-  type OptionFacts,
+  type OptionSpec,
   type OptionName,
-  optionFacts,
+  optionSpecs,
   placeholder,
 } from './options.js'
 import type { WrapNode } from './start.js'
 import type { ExitCode, Terminal } from './terminal.js'
 
-const everywhere = ['data', 'config'] as const satisfies readonly OptionName[]
+const commonOptions = ['data', 'config'] as const satisfies readonly OptionName[]
 const initOptions = [
   'admission-bits',
   'quarantine-days',
@@ -58,17 +58,17 @@ const startOptions = [
   'shelf-megabytes',
 ] as const
 
-export type Command = (chosen: Chosen, json: boolean) => Promise<ExitCode>
+export type Command = (cliOptions: CliOptions, json: boolean) => Promise<ExitCode>
 
 type Flags = Readonly<Record<string, unknown>>
 
 /** The command selected on the command line. The parser fills this in. */
-export interface Choice {
+export interface CommandSelection {
   command?: { readonly run: Command; readonly flags: Flags }
   isHealthCheck: boolean
 }
 
-interface CommandParts {
+interface CommandDeps {
   readonly terminal: Terminal
   /** An optional hook that adjusts the options with which the node starts. */
   readonly wrap: WrapNode | undefined
@@ -94,50 +94,50 @@ const status = () => import('./status.js')
 /** Adds every command, in the order in which --help shows them. */
 export function addCommands(
   parser: Argv,
-  choice: Choice,
-  { terminal, wrap }: Pick<CommandParts, 'terminal' | 'wrap'>,
+  selection: CommandSelection,
+  { terminal, wrap }: Pick<CommandDeps, 'terminal' | 'wrap'>,
 ): Argv {
   const choose = (run: Command) => (flags: Flags) => {
-    choice.command = { run, flags }
+    selection.command = { run, flags }
   }
   const onFile = (command: (file: string) => Command) => (flags: Flags) =>
-    choose(command(expandedPath(String(flags.file))))(flags)
+    choose(command(expandTilde(String(flags.file))))(flags)
   const onHealthCheck = () => {
-    choice.isHealthCheck = true
+    selection.isHealthCheck = true
   }
   const parts = { terminal, wrap, choose, onFile, onHealthCheck }
   const groups = [
-    lifeCommands,
-    addressCommands,
-    invitationCommands,
-    nameCommands,
-    backupCommands,
-    membershipCommands,
-    mixnetCommands,
+    addLifecycleCommands,
+    addAddressCommands,
+    addInvitationCommands,
+    addNameCommands,
+    addBackupCommands,
+    addMembershipCommands,
+    addMixnetCommands,
   ]
   return groups.reduce((all, addGroup) => addGroup(all, parts), parser)
 }
 
 /** Adds the commands that create, run and inspect a node. */
-function lifeCommands(parser: Argv, { terminal, wrap, choose, onHealthCheck }: CommandParts): Argv {
+function addLifecycleCommands(parser: Argv, { terminal, wrap, choose, onHealthCheck }: CommandDeps): Argv {
   return parser
     .command(
       'init',
       'Create a node: start a new federation, or join one with --genesis',
       withOptions(initOptions),
-      choose(async (chosen, json) => (await init()).init(chosen, json, terminal)),
+      choose(async (cliOptions, json) => (await init()).init(cliOptions, json, terminal)),
     )
     .command(
       'start',
       'Run the node',
       withOptions(startOptions),
-      choose(async (chosen, json) => (await start()).start(chosen, json, terminal, wrap)),
+      choose(async (cliOptions, json) => (await start()).start(cliOptions, json, terminal, wrap)),
     )
     .command(
       'status',
       'Show the status of the node; exit code 3 when it is not running',
       withOptions([]),
-      choose(async (chosen, json) => (await status()).status(chosen, json, terminal)),
+      choose(async (cliOptions, json) => (await status()).status(cliOptions, json, terminal)),
     )
     .command(
       'health',
@@ -145,31 +145,31 @@ function lifeCommands(parser: Argv, { terminal, wrap, choose, onHealthCheck }: C
       withOptions([]),
       (flags: Flags) => {
         onHealthCheck()
-        choose(async (chosen, json) => (await status()).health(chosen, json, terminal))(flags)
+        choose(async (cliOptions, json) => (await status()).health(cliOptions, json, terminal))(flags)
       },
     )
 }
 
 /** Adds the commands that show and change the node's mixnet address. */
-function addressCommands(parser: Argv, { terminal, choose }: CommandParts): Argv {
+function addAddressCommands(parser: Argv, { terminal, choose }: CommandDeps): Argv {
   return parser
     .command(
       'invite',
       'Show the invite for clients; --out writes it to a file for your website',
       withOptions(['out']),
-      choose(async (chosen, json) => (await invite()).invite(chosen, json, terminal)),
+      choose(async (cliOptions, json) => (await invite()).invite(cliOptions, json, terminal)),
     )
     .command(
       'move',
       'Move to another gateway and get a new mixnet address; the old address keeps working for a while',
       withOptions(['gateway', 'keep-days']),
-      choose(async (chosen, json) => (await move()).move(chosen, json, terminal)),
+      choose(async (cliOptions, json) => (await move()).move(cliOptions, json, terminal)),
     )
 }
 
 /** Adds the commands that manage invitations and reserved names. */
-function invitationCommands(parser: Argv, { terminal, choose }: CommandParts): Argv {
-  const wordsOf = (given: unknown) => (Array.isArray(given) ? given.map(String) : [])
+function addInvitationCommands(parser: Argv, { terminal, choose }: CommandDeps): Argv {
+  const toStrings = (given: unknown) => (Array.isArray(given) ? given.map(String) : [])
   return parser
     .command(
       'invitations [what..]',
@@ -177,8 +177,8 @@ function invitationCommands(parser: Argv, { terminal, choose }: CommandParts): A
       (command: Argv) =>
         withOptions(['out', 'page'])(command).positional('what', { type: 'string', array: true }),
       (flags: Flags) =>
-        choose(async (chosen, json) =>
-          (await invitations()).invitations(chosen, wordsOf(flags.what), json, terminal),
+        choose(async (cliOptions, json) =>
+          (await invitations()).invitations(cliOptions, toStrings(flags.what), json, terminal),
         )(flags),
     )
     .command(
@@ -191,27 +191,27 @@ function invitationCommands(parser: Argv, { terminal, choose }: CommandParts): A
           demandOption: true,
         }),
       (flags: Flags) =>
-        choose(async (chosen, json) =>
-          (await invitations()).reserve(chosen, wordsOf(flags.name), json, terminal),
+        choose(async (cliOptions, json) =>
+          (await invitations()).reserve(cliOptions, toStrings(flags.name), json, terminal),
         )(flags),
     )
 }
 
 /** Adds the commands that verify, export and import the stored names. */
-function nameCommands(parser: Argv, { terminal, choose, onFile }: CommandParts): Argv {
+function addNameCommands(parser: Argv, { terminal, choose, onFile }: CommandDeps): Argv {
   return parser
     .command(
       'verify',
       'Verify all stored names; exit code 1 when one is not valid',
       withOptions([]),
-      choose(async (chosen, json) => (await names()).verify(chosen, json, terminal)),
+      choose(async (cliOptions, json) => (await names()).verify(cliOptions, json, terminal)),
     )
     .command(
       'export <file>',
       'Export all names to a file that anybody can verify',
       withFile([]),
       onFile(
-        (file) => async (chosen, json) => (await names()).exportNames(chosen, file, json, terminal),
+        (file) => async (cliOptions, json) => (await names()).exportNames(cliOptions, file, json, terminal),
       ),
     )
     .command(
@@ -219,20 +219,20 @@ function nameCommands(parser: Argv, { terminal, choose, onFile }: CommandParts):
       'Import names from an exported file; the node must be stopped',
       withFile([]),
       onFile(
-        (file) => async (chosen, json) => (await names()).importNames(chosen, file, json, terminal),
+        (file) => async (cliOptions, json) => (await names()).importNames(cliOptions, file, json, terminal),
       ),
     )
 }
 
 /** Adds the commands that back up and restore the data directory. */
-function backupCommands(parser: Argv, { terminal, onFile }: CommandParts): Argv {
+function addBackupCommands(parser: Argv, { terminal, onFile }: CommandDeps): Argv {
   return parser
     .command(
       'backup <file>',
       'Back up names, mailboxes, keys and addresses to a file; also works while the node is running',
       withFile(['passphrase-file', 'force']),
       onFile(
-        (file) => async (chosen, json) => (await backup()).backup(chosen, file, json, terminal),
+        (file) => async (cliOptions, json) => (await backup()).backup(cliOptions, file, json, terminal),
       ),
     )
     .command(
@@ -240,19 +240,19 @@ function backupCommands(parser: Argv, { terminal, onFile }: CommandParts): Argv 
       'Restore the data directory from a backup',
       withFile(['passphrase-file', 'only-member']),
       onFile(
-        (file) => async (chosen, json) => (await backup()).restore(chosen, file, json, terminal),
+        (file) => async (cliOptions, json) => (await backup()).restore(cliOptions, file, json, terminal),
       ),
     )
 }
 
 /** Adds the commands that manage the members of the federation. */
-function membershipCommands(parser: Argv, { terminal, choose, onFile }: CommandParts): Argv {
+function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: CommandDeps): Argv {
   return parser
     .command(
       'card',
       'Show the card of this node, which members need to add it; the node must be running',
       withOptions([]),
-      choose(async (chosen, json) => (await membership()).card(chosen, json, terminal)),
+      choose(async (cliOptions, json) => (await membership()).card(cliOptions, json, terminal)),
     )
     .command(
       'propose <change> [what..]',
@@ -264,8 +264,8 @@ function membershipCommands(parser: Argv, { terminal, choose, onFile }: CommandP
           .positional('what', { type: 'string', array: true }),
       (flags: Flags) => {
         const what = Array.isArray(flags.what) ? flags.what.map(String) : []
-        choose(async (chosen, json) =>
-          (await membership()).propose(chosen, String(flags.change), what, json, terminal),
+        choose(async (cliOptions, json) =>
+          (await membership()).propose(cliOptions, String(flags.change), what, json, terminal),
         )(flags)
       },
     )
@@ -274,8 +274,8 @@ function membershipCommands(parser: Argv, { terminal, choose, onFile }: CommandP
       'Approve a proposal, or the genesis of a new federation',
       withFile(['passphrase-file']),
       onFile(
-        (file) => async (chosen, json) =>
-          (await membership()).approve(chosen, file, json, terminal),
+        (file) => async (cliOptions, json) =>
+          (await membership()).approve(cliOptions, file, json, terminal),
       ),
     )
     .command(
@@ -283,19 +283,19 @@ function membershipCommands(parser: Argv, { terminal, choose, onFile }: CommandP
       'Join a new federation as a founder, once all founders have approved the genesis',
       withFile([]),
       onFile(
-        (file) => async (chosen, json) => (await membership()).join(chosen, file, json, terminal),
+        (file) => async (cliOptions, json) => (await membership()).join(cliOptions, file, json, terminal),
       ),
     )
     .command(
       'manifest',
       'Export the list of members for new nodes',
       withOptions(['out']),
-      choose(async (chosen, json) => (await membership()).manifest(chosen, json, terminal)),
+      choose(async (cliOptions, json) => (await membership()).manifest(cliOptions, json, terminal)),
     )
 }
 
 /** Adds the command that manages the federation's own mixnet. */
-function mixnetCommands(parser: Argv, { terminal, choose }: CommandParts): Argv {
+function addMixnetCommands(parser: Argv, { terminal, choose }: CommandDeps): Argv {
   return parser.command(
     'mixnet <change> [node..]',
     "Manage the mix nodes and gateways of the federation's own mixnet: list, add HOST:PORT…, or remove HOST:PORT…; the port is " +
@@ -306,8 +306,8 @@ function mixnetCommands(parser: Argv, { terminal, choose }: CommandParts): Argv 
         .positional('node', { type: 'string', array: true }),
     (flags: Flags) => {
       const nodes = Array.isArray(flags.node) ? flags.node.map(String) : []
-      choose(async (chosen, json) =>
-        (await ownMixnet()).mixnet(chosen, String(flags.change), nodes, json, terminal),
+      choose(async (cliOptions, json) =>
+        (await ownMixnet()).mixnet(cliOptions, String(flags.change), nodes, json, terminal),
       )(flags)
     },
   )
@@ -315,14 +315,14 @@ function mixnetCommands(parser: Argv, { terminal, choose }: CommandParts): Argv 
 
 function withOptions(names: readonly OptionName[]) {
   return (command: Argv) => {
-    for (const name of [...everywhere, ...names]) {
-      const facts: OptionFacts = optionFacts[name]
-      const otherwise = facts.otherwise === undefined ? '' : `; default: ${facts.otherwise}`
-      const isFlag = facts.value.kind === 'flag'
+    for (const name of [...commonOptions, ...names]) {
+      const spec: OptionSpec = optionSpecs[name]
+      const defaultHint = spec.otherwise === undefined ? '' : `; default: ${spec.otherwise}`
+      const isFlag = spec.value.kind === 'flag'
       command.option(name, {
         type: isFlag ? 'boolean' : 'string',
         requiresArg: !isFlag,
-        describe: `${facts.describe} (${placeholder(name)}; ${environmentName(name)}${otherwise})`,
+        describe: `${spec.describe} (${placeholder(name)}; ${environmentName(name)}${defaultHint})`,
       })
     }
     return command.option('json', { type: 'boolean', describe: 'Print JSON' })

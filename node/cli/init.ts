@@ -12,64 +12,64 @@ import {
   initialiseFollower,
 } from '../membership/new-data-directory.js'
 import { usableSocketPath } from '../operator/protocol.js'
-import { typedPlace } from './node-directory.js'
+import { formatDataOption } from './node-directory.js'
 import {
-  type Chosen,
+  type CliOptions,
   dataDirectoryOf,
   type OptionName,
-  passphraseOf,
+  readPassphrase,
   UsageError,
 } from './options.js'
 import { announcedAddresses } from './overlay.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export function init(chosen: Chosen, json: boolean, terminal: Terminal): ExitCode {
-  const dataDirectory = dataDirectoryOf(chosen)
+export function init(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
+  const dataDirectory = dataDirectoryOf(cliOptions)
   usableSocketPath(dataPaths(dataDirectory).operatorSocket)
-  if (chosen.flag('member') && chosen.flag('mirror')) {
+  if (cliOptions.flag('member') && cliOptions.flag('mirror')) {
     throw new UsageError('Use either --member or --mirror, not both.')
   }
-  if (chosen.flag('member') || chosen.flag('mirror')) return follow(chosen, json, terminal)
-  refuse(chosen, ['genesis', 'announce'], 'without --member or --mirror')
-  return foundAlone(chosen, json, terminal)
+  if (cliOptions.flag('member') || cliOptions.flag('mirror')) return initFollower(cliOptions, json, terminal)
+  rejectOptions(cliOptions, ['genesis', 'announce'], 'without --member or --mirror')
+  return initSoleMember(cliOptions, json, terminal)
 }
 
-function foundAlone(chosen: Chosen, json: boolean, terminal: Terminal): ExitCode {
-  const dataDirectory = dataDirectoryOf(chosen)
-  const passphrase = passphraseOf(chosen)
+function initSoleMember(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
+  const dataDirectory = dataDirectoryOf(cliOptions)
+  const passphrase = readPassphrase(cliOptions)
   const federationId = bytesToHex(
     initialise({
       dataDirectory,
-      admissionBits: chosen.get('admission-bits'),
-      quarantineMs: chosen.get('quarantine-days') * 86_400_000,
+      admissionBits: cliOptions.get('admission-bits'),
+      quarantineMs: cliOptions.get('quarantine-days') * 86_400_000,
       ...(passphrase !== undefined && { passphrase }),
     }),
   )
   terminal.data(json ? JSON.stringify({ federationId, dataDirectory }) : federationId)
   if (!json) {
     terminal.notice(
-      `Created a new federation in ${dataDirectory}. Start the node: rookery-node start ${typedPlace(chosen)}`,
+      `Created a new federation in ${dataDirectory}. Start the node: rookery-node start ${formatDataOption(cliOptions)}`,
     )
   }
   return exitCodes.done
 }
 
-function follow(chosen: Chosen, json: boolean, terminal: Terminal): ExitCode {
-  refuse(chosen, ['admission-bits', 'quarantine-days'], 'when joining a federation')
-  const file = chosen.text('genesis')
-  if (chosen.flag('mirror')) {
+function initFollower(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
+  rejectOptions(cliOptions, ['admission-bits', 'quarantine-days'], 'when joining a federation')
+  const file = cliOptions.text('genesis')
+  if (cliOptions.flag('mirror')) {
     if (file === undefined) {
       throw new UsageError('Missing federation. Give its genesis file: --genesis FILE')
     }
-    refuse(chosen, ['announce'], 'when creating a mirror. Use it with start')
-    return mirror(chosen, file, json, terminal)
+    rejectOptions(cliOptions, ['announce'], 'when creating a mirror. Use it with start')
+    return initMirror(cliOptions, file, json, terminal)
   }
-  return memberToBe(chosen, file, json, terminal)
+  return initCandidateMember(cliOptions, file, json, terminal)
 }
 
-function mirror(chosen: Chosen, file: string, json: boolean, terminal: Terminal): ExitCode {
-  const dataDirectory = dataDirectoryOf(chosen)
-  const passphrase = passphraseOf(chosen)
+function initMirror(cliOptions: CliOptions, file: string, json: boolean, terminal: Terminal): ExitCode {
+  const dataDirectory = dataDirectoryOf(cliOptions)
+  const passphrase = readPassphrase(cliOptions)
   const chain = readGenesisFile(file, nodeSignatures)
   const role = 'mirror'
   const made = initialiseFollower({ dataDirectory, chain, role, passphrase })
@@ -78,7 +78,7 @@ function mirror(chosen: Chosen, file: string, json: boolean, terminal: Terminal)
   terminal.data(json ? JSON.stringify({ federationId, dataDirectory, role, nodeKey }) : nodeKey)
   if (!json) {
     terminal.notice(
-      `Created a mirror in ${dataDirectory}. Start it: rookery-node start ${typedPlace(chosen)}`,
+      `Created a mirror in ${dataDirectory}. Start it: rookery-node start ${formatDataOption(cliOptions)}`,
     )
   }
   return exitCodes.done
@@ -88,30 +88,30 @@ function mirror(chosen: Chosen, file: string, json: boolean, terminal: Terminal)
  * Creates a future member and prints its card. With a genesis file, the node follows that federation until it is added.
  * Without one, it becomes a founder of a new federation.
  */
-function memberToBe(
-  chosen: Chosen,
+function initCandidateMember(
+  cliOptions: CliOptions,
   file: string | undefined,
   json: boolean,
   terminal: Terminal,
 ): ExitCode {
-  const dataDirectory = dataDirectoryOf(chosen)
-  const passphrase = passphraseOf(chosen)
-  const multiaddrs = announcedAddresses(chosen) ?? []
+  const dataDirectory = dataDirectoryOf(cliOptions)
+  const passphrase = readPassphrase(cliOptions)
+  const multiaddrs = announcedAddresses(cliOptions) ?? []
   const chain = file === undefined ? undefined : readGenesisFile(file, nodeSignatures)
   const reachable = { multiaddrs, issuedAtMs: Date.now() }
   const card =
     chain === undefined
       ? initialiseFounder({ dataDirectory, passphrase, ...reachable })
-      : followerCard({ dataDirectory, chain, role: 'member', passphrase }, reachable)
+      : createFollowerWithCard({ dataDirectory, chain, role: 'member', passphrase }, reachable)
   const federationId = chain && bytesToHex(chain[0].manifest.federationId)
-  const shown = formatCard(card)
+  const printableCard = formatCard(card)
   if (json) {
     const nodeKey = bytesToHex(card.nodeKey)
-    const made = { federationId, dataDirectory, role: 'member', nodeKey, card: shown }
+    const made = { federationId, dataDirectory, role: 'member', nodeKey, card: printableCard }
     terminal.data(JSON.stringify(made))
     return exitCodes.done
   }
-  terminal.data(JSON.stringify(shown, undefined, 2))
+  terminal.data(JSON.stringify(printableCard, undefined, 2))
   terminal.notice(
     chain === undefined
       ? 'Created the keys of a founder. Send the card above to the person who creates the genesis.'
@@ -120,7 +120,7 @@ function memberToBe(
   return exitCodes.done
 }
 
-function followerCard(
+function createFollowerWithCard(
   options: FollowOptions,
   reachable: Pick<CardContent, 'multiaddrs' | 'issuedAtMs'>,
 ): Presence {
@@ -135,7 +135,7 @@ function followerCard(
   return signCard({ ...content, ...reachable }, nodeKey)
 }
 
-function refuse(chosen: Chosen, options: readonly OptionName[], where: string): void {
-  const wrong = options.find((name) => chosen.has(name))
+function rejectOptions(cliOptions: CliOptions, options: readonly OptionName[], where: string): void {
+  const wrong = options.find((name) => cliOptions.has(name))
   if (wrong !== undefined) throw new UsageError(`--${wrong} does not work ${where}.`)
 }

@@ -3,13 +3,13 @@ import { entropyToMnemonic } from '@scure/bip39'
 import { wordlist } from '@scure/bip39/wordlists/english.js'
 import { qrCodeSvg } from '../../client/platform/files/qr-code.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
-import { counted } from '../../proto/basics/count-with-noun.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { parseInvite, withInvitationCode } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 import type { ReservedName } from '../invitations/reserve-names.js'
 import { writeDurably } from '../keys/durable-file.js'
-import { askRunning, initialisedPaths } from './node-directory.js'
-import { type Chosen, UsageError } from './options.js'
+import { askRunningNode, initialisedPaths } from './node-directory.js'
+import { type CliOptions, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 /**
@@ -17,14 +17,14 @@ import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
  * by codes, names or `all`. Without arguments, it prints the counts.
  */
 export async function invitations(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   words: readonly string[],
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
   const [first, ...rest] = words
   if (first !== undefined && /^\d+$/.test(first) && rest.length === 0) {
-    return print(chosen, Number(first), json, terminal)
+    return createInvitations(cliOptions, Number(first), json, terminal)
   }
   if (first !== undefined && first !== 'stop' && first !== 'allow') {
     throw new UsageError(
@@ -36,16 +36,16 @@ export async function invitations(
       `Missing code or name. Use: rookery-node invitations ${first} CODE…, NAME… or all.`,
     )
   }
-  const given = first === undefined ? {} : { [first]: rest }
-  const answer = await askRunning(initialisedPaths(chosen), 'invitations', given)
+  const request = first === undefined ? {} : { [first]: rest }
+  const answer = await askRunningNode(initialisedPaths(cliOptions), 'invitations', request)
   if (json) terminal.data(JSON.stringify(answer))
-  else for (const line of linesOf(answer)) terminal.data(line)
+  else for (const line of formatInvitationsAnswer(answer)) terminal.data(line)
   return exitCodes.done
 }
 
-function linesOf(answer: Readonly<Record<string, unknown>>): readonly string[] {
+function formatInvitationsAnswer(answer: Readonly<Record<string, unknown>>): readonly string[] {
   if (typeof answer.stopped === 'number') {
-    return [`Cancelled ${counted(answer.stopped, 'invitation')}.`]
+    return [`Cancelled ${countWithNoun(answer.stopped, 'invitation')}.`]
   }
   const stopped = Array.isArray(answer.stopped) ? answer.stopped.join(', ') : ''
   return [
@@ -57,27 +57,27 @@ function linesOf(answer: Readonly<Record<string, unknown>>): readonly string[] {
   ]
 }
 
-async function print(
-  chosen: Chosen,
+async function createInvitations(
+  cliOptions: CliOptions,
   count: number,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const out = chosen.text('out')
-  const paths = initialisedPaths(chosen)
+  const out = cliOptions.text('out')
+  const paths = initialisedPaths(cliOptions)
   // Fetch the invite first. If that failed later, there would be valid codes that the operator never saw.
-  const invite = String((await askRunning(paths, 'invite')).invite)
-  const { codes, areNeeded } = await askRunning(paths, 'invitations', { make: count })
+  const invite = String((await askRunningNode(paths, 'invite')).invite)
+  const { codes, areNeeded } = await askRunningNode(paths, 'invitations', { make: count })
   const cards = (Array.isArray(codes) ? codes.map(String) : []).map((code) => {
-    return cardOf(invite, code, chosen.text('page'))
+    return buildInvitationCard(invite, code, cliOptions.text('page'))
   })
   try {
     if (out !== undefined) {
-      writeDurably(out, sheetOf(cards, chosen.text('page')), { replace: false })
+      writeDurably(out, renderPrintSheet(cards, cliOptions.text('page')), { replace: false })
     }
   } catch (error) {
     // Cancel the codes, since the operator has not seen them.
-    await askRunning(paths, 'invitations', { stop: codes })
+    await askRunningNode(paths, 'invitations', { stop: codes })
     throw error
   }
   if (json) {
@@ -94,7 +94,7 @@ async function print(
   return exitCodes.done
 }
 
-interface Card {
+interface InvitationCard {
   readonly code: string
   /** The link to send to the invited person. */
   readonly link: string
@@ -106,7 +106,7 @@ interface Card {
  * Builds the link and the QR code text for an invitation code.
  * @param page The URL of a chat page that the link should open, if any.
  */
-function cardOf(invite: string, code: string, page: string | undefined): Card {
+function buildInvitationCard(invite: string, code: string, page: string | undefined): InvitationCard {
   const long = withInvitationCode(invite, code)
   if (page !== undefined) {
     const link = `${page.replace(/#.*$/, '')}#/?${long}`
@@ -117,7 +117,7 @@ function cardOf(invite: string, code: string, page: string | undefined): Card {
 }
 
 /** Returns an HTML page of invitation cards to print and cut up. */
-function sheetOf(cards: readonly Card[], page: string | undefined): string {
+function renderPrintSheet(cards: readonly InvitationCard[], page: string | undefined): string {
   const advice =
     page === undefined
       ? 'Scan this code, and type the text after <code>rookery init</code>.'
@@ -150,12 +150,12 @@ ${shown.join('\n')}
  * name to a user later.
  */
 export async function reserve(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   names: readonly string[],
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const answer = await askRunning(initialisedPaths(chosen), 'reserve', { names }, (progress) => {
+  const answer = await askRunningNode(initialisedPaths(cliOptions), 'reserve', { names }, (progress) => {
     const { name, outcome } = progress as ReservedName
     if (!json) terminal.notice(`${name}: ${outcome}`)
   })

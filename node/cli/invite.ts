@@ -12,19 +12,19 @@ import { formatShortInvite } from '../../proto/invites/short-invite.js'
 import { type DataPaths, lastMixnetAddress } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { openChain } from '../membership/federation.js'
+import { verifyStoredChain } from '../membership/federation.js'
 import { askOperatorJson } from '../operator/client.js'
 import { OperatorError } from '../operator/protocol.js'
 import { initialisedPaths, withStore } from './node-directory.js'
-import { type Chosen, UsageError } from './options.js'
+import { type CliOptions, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export async function invite(chosen: Chosen, json: boolean, terminal: Terminal): Promise<ExitCode> {
-  const paths = initialisedPaths(chosen)
+export async function invite(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+  const paths = initialisedPaths(cliOptions)
   const running = await askOperatorJson(paths.operatorSocket, 'invite')
   const text = running ? String(running.invite) : storedInvite(paths)
   const short = formatShortInvite(parseInvite(text))
-  const out = chosen.text('out')
+  const out = cliOptions.text('out')
   const file = out && publish(out, text)
   if (json) {
     terminal.data(JSON.stringify({ invite: text, ...(short && { short }), ...(file && { file }) }))
@@ -36,19 +36,19 @@ export async function invite(chosen: Chosen, json: boolean, terminal: Terminal):
       `Also written to ${file}. If you publish that file at https://YOUR.SITE${inviteFilePath},`,
     )
     terminal.notice('people can join with: rookery init YOUR.SITE')
-  } else if (short !== undefined) await showShort(short, terminal)
+  } else if (short !== undefined) await showShortInvite(short, terminal)
   return exitCodes.done
 }
 
 /** Shows the short invite and its QR code, but only on a terminal. Scripts read the full invite from stdout. */
-async function showShort(short: string, { width, notice }: Terminal): Promise<void> {
+async function showShortInvite(short: string, { width, notice }: Terminal): Promise<void> {
   if (width === undefined) return
   notice(`Short version:\n${short}`)
   const { qrCodeLines, qrCodeWidth } = await import('../../client/platform/files/qr-code.js')
   if (qrCodeWidth(short) <= width) for (const line of qrCodeLines(short)) notice(line)
 }
 
-const otherFileBytesMax = 65_536
+const existingFileBytesMax = 65_536
 
 /**
  * Writes the invite to a file, and returns the file's path.
@@ -69,7 +69,7 @@ function publish(out: string, text: string): string {
 
 function holdsInvite(file: string): boolean {
   try {
-    const text = readText(file, { what: file, bytesMax: otherFileBytesMax })
+    const text = readText(file, { what: file, bytesMax: existingFileBytesMax })
     return text.trim() === '' || parseInvite(text) !== undefined
   } catch (error) {
     if (error instanceof RefusedError || error instanceof FileError) return false
@@ -85,7 +85,7 @@ function storedInvite(paths: DataPaths): string {
     )
   }
   const federationId = withStore(paths, (store) => {
-    const [{ manifest }] = openChain(store.manifests(), nodeSignatures)
+    const [{ manifest }] = verifyStoredChain(store.manifests(), nodeSignatures)
     return manifest.federationId
   })
   return formatInvite({ federationId, addresses: [address] })

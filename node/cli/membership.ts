@@ -1,28 +1,28 @@
 /** The membership commands: `card`, `propose`, `approve`, `join` and `manifest`. See docs/protocol/epochs.md. */
 import { existsSync } from 'node:fs'
-import { shellWord } from '../../client/platform/command-line/shell-words.js'
+import { quoteForShell } from '../../client/platform/command-line/shell-words.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { approveGenesis, joinFounded } from '../membership/founding.js'
+import { approveGenesis, joinAsFounder } from '../membership/founding.js'
 import {
   formatGenesisFile,
   readCardFile,
   readGenesisFile,
   readJsonFile,
-  readManifestsOf,
+  readUnverifiedManifests,
   writeGenesisFile,
 } from '../membership/genesis-file.js'
 import { MembershipError } from '../membership/members-count.js'
 import type { MembershipAnswer } from '../membership/membership.js'
 import { askOperatorJson } from '../operator/client.js'
-import { askRunning, initialisedPaths, typedPlace, withStore } from './node-directory.js'
-import { type Chosen, dataDirectoryOf, openingPassphraseOf, UsageError } from './options.js'
+import { askRunningNode, initialisedPaths, formatDataOption, withStore } from './node-directory.js'
+import { type CliOptions, dataDirectoryOf, readExistingPassphrase, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export async function card(chosen: Chosen, json: boolean, terminal: Terminal): Promise<ExitCode> {
-  const told = await askRunning(initialisedPaths(chosen), 'card')
-  terminal.data(JSON.stringify(told, undefined, json ? 0 : 2))
+export async function card(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+  const output = await askRunningNode(initialisedPaths(cliOptions), 'card')
+  terminal.data(JSON.stringify(output, undefined, json ? 0 : 2))
   return exitCodes.done
 }
 
@@ -31,31 +31,31 @@ export async function card(chosen: Chosen, json: boolean, terminal: Terminal): P
  * operators.
  */
 export async function propose(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   change: string,
   items: readonly string[],
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(chosen)
-  const out = newFileOf(chosen)
-  const given = { change, ...changeOf(chosen, change, items) }
-  const answer = (await askRunning(paths, 'propose', given)) as unknown as MembershipAnswer
+  const paths = initialisedPaths(cliOptions)
+  const out = newOutputPath(cliOptions)
+  const request = { change, ...parseChangeArguments(cliOptions, change, items) }
+  const answer = (await askRunningNode(paths, 'propose', request)) as unknown as MembershipAnswer
   const file = out ?? `proposal-${answer.epoch}-${Date.now()}.json`
-  return finish(answer, file, json, terminal)
+  return reportProposalOutcome(answer, file, json, terminal)
 }
 
 /**
  * Returns the path given with `--out`, if any.
  * @throws UsageError if that file already exists
  */
-function newFileOf(chosen: Chosen): string | undefined {
-  const out = chosen.text('out')
+function newOutputPath(cliOptions: CliOptions): string | undefined {
+  const out = cliOptions.text('out')
   if (out !== undefined && existsSync(out)) throw new UsageError(`${out} already exists.`)
   return out
 }
 
-function changeOf(chosen: Chosen, change: string, items: readonly string[]) {
+function parseChangeArguments(cliOptions: CliOptions, change: string, items: readonly string[]) {
   switch (change) {
     case 'add':
       return { cards: items.map(readCardFile) }
@@ -64,7 +64,7 @@ function changeOf(chosen: Chosen, change: string, items: readonly string[]) {
     case 'replace':
       return { nodeKeys: items.slice(0, 1), cards: items.slice(1).map(readCardFile) }
     case 'policy':
-      return { policy: policyOf(chosen) }
+      return { policy: parsePolicyOptions(cliOptions) }
     case 'renew':
       return {}
     default:
@@ -72,12 +72,12 @@ function changeOf(chosen: Chosen, change: string, items: readonly string[]) {
   }
 }
 
-function policyOf(chosen: Chosen): object {
+function parsePolicyOptions(cliOptions: CliOptions): object {
   const policy = {
-    ...(chosen.has('names') && { names: chosen.text('names') }),
-    ...(chosen.has('admission-bits') && { admissionBits: chosen.get('admission-bits') }),
-    ...(chosen.has('quarantine-days') && {
-      quarantineMs: chosen.get('quarantine-days') * 86_400_000,
+    ...(cliOptions.has('names') && { names: cliOptions.text('names') }),
+    ...(cliOptions.has('admission-bits') && { admissionBits: cliOptions.get('admission-bits') }),
+    ...(cliOptions.has('quarantine-days') && {
+      quarantineMs: cliOptions.get('quarantine-days') * 86_400_000,
     }),
   }
   if (Object.keys(policy).length > 0) return policy
@@ -86,20 +86,20 @@ function policyOf(chosen: Chosen): object {
 
 /** Adds this node's approval to a proposal, or to the genesis of a federation that is being founded. */
 export async function approve(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
   const parsed = readJsonFile(file)
-  if (parsed.rookery === 'genesis') return approveFounding(chosen, file, json, terminal)
-  const paths = initialisedPaths(chosen)
-  const given = { proposal: parsed }
-  const answer = (await askRunning(paths, 'approve', given)) as unknown as MembershipAnswer
-  return finish(answer, file, json, terminal)
+  if (parsed.rookery === 'genesis') return approveFounding(cliOptions, file, json, terminal)
+  const paths = initialisedPaths(cliOptions)
+  const request = { proposal: parsed }
+  const answer = (await askRunningNode(paths, 'approve', request)) as unknown as MembershipAnswer
+  return reportProposalOutcome(answer, file, json, terminal)
 }
 
-function finish(
+function reportProposalOutcome(
   answer: MembershipAnswer,
   file: string,
   json: boolean,
@@ -121,23 +121,23 @@ function finish(
     )
   } else if (outcome === 'incomplete') {
     terminal.notice(
-      `${approvals} of ${needed} approvals. Next operator: rookery-node approve ${shellWord(file)}`,
+      `${approvals} of ${needed} approvals. Next operator: rookery-node approve ${quoteForShell(file)}`,
     )
   }
   return exitCodes.done
 }
 
 function approveFounding(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): ExitCode {
-  const [genesis, ...later] = readManifestsOf(file)
+  const [genesis, ...later] = readUnverifiedManifests(file)
   if (genesis === undefined || later.length > 0 || genesis.manifest.epoch !== 0) {
     throw new MembershipError(`${file} is not a genesis awaiting approval.`)
   }
-  const approved = approveGenesis(dataDirectoryOf(chosen), genesis, openingPassphraseOf(chosen))
+  const approved = approveGenesis(dataDirectoryOf(cliOptions), genesis, readExistingPassphrase(cliOptions))
   writeGenesisFile(file, [approved], { replace: true })
   const needed = approved.manifest.members.length
   const approvals = approved.approvals.length
@@ -145,40 +145,40 @@ function approveFounding(
   else {
     terminal.data(file)
     const next = approvals < needed ? 'approve' : 'join'
-    const place = next === 'join' ? ` ${typedPlace(chosen)}` : ''
+    const dataOption = next === 'join' ? ` ${formatDataOption(cliOptions)}` : ''
     terminal.notice(
-      `${approvals} of ${needed} approvals. Next: rookery-node ${next} ${shellWord(file)}${place}`,
+      `${approvals} of ${needed} approvals. Next: rookery-node ${next} ${quoteForShell(file)}${dataOption}`,
     )
   }
   return exitCodes.done
 }
 
 /** Installs a genesis that all founders have approved in this member's store. */
-export function join(chosen: Chosen, file: string, json: boolean, terminal: Terminal): ExitCode {
-  const directory = dataDirectoryOf(chosen)
+export function join(cliOptions: CliOptions, file: string, json: boolean, terminal: Terminal): ExitCode {
+  const directory = dataDirectoryOf(cliOptions)
   const { nodeKey } = dataPaths(directory)
   if (!existsSync(nodeKey)) {
     throw new UsageError(
-      `${directory} has no keys. Create them: rookery-node init --member ${typedPlace(chosen)}`,
+      `${directory} has no keys. Create them: rookery-node init --member ${formatDataOption(cliOptions)}`,
     )
   }
-  const [genesis] = readManifestsOf(file)
+  const [genesis] = readUnverifiedManifests(file)
   if (genesis === undefined) throw new RangeError('A genesis file has a genesis')
-  const federationId = joinFounded(directory, genesis)
+  const federationId = joinAsFounder(directory, genesis)
   terminal.data(json ? JSON.stringify({ federationId, dataDirectory: directory }) : federationId)
   if (!json)
-    terminal.notice(`The node is a member. Start it: rookery-node start ${typedPlace(chosen)}`)
+    terminal.notice(`The node is a member. Start it: rookery-node start ${formatDataOption(cliOptions)}`)
   return exitCodes.done
 }
 
 /** Exports the chain of manifests as a genesis file, from which a new node or client can start. */
 export async function manifest(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(chosen)
-  const out = newFileOf(chosen)
+  const paths = initialisedPaths(cliOptions)
+  const out = newOutputPath(cliOptions)
   const running = await askOperatorJson(paths.operatorSocket, 'manifest')
   if (out !== undefined) {
     if (running === undefined) {
@@ -194,7 +194,7 @@ export async function manifest(
     else terminal.notice(`Wrote the verified manifests up to epoch ${chain.length - 1} to ${out}`)
     return exitCodes.done
   }
-  const told = running ?? JSON.parse(formatGenesisFile(withStore(paths, (s) => s.manifests())))
-  terminal.data(JSON.stringify(told, undefined, json ? 0 : 2))
+  const output = running ?? JSON.parse(formatGenesisFile(withStore(paths, (s) => s.manifests())))
+  terminal.data(JSON.stringify(output, undefined, json ? 0 : 2))
   return exitCodes.done
 }

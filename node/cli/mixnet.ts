@@ -8,22 +8,22 @@ import {
   nymApiUrls,
   openCarrier,
 } from '../../client/mixnet/open-carrier.js'
-import { type ServedPlace, urlOf } from '../../client/platform/files/ports.js'
+import { type ListenAddress, localServerUrl } from '../../client/platform/files/ports.js'
 import { quoted } from '../../proto/basics/brief.js'
 import type { NodeOptions } from '../compose.js'
-import { placeOf } from './http.js'
-import { type Chosen, type OptionName, UsageError } from './options.js'
+import { parseListenAddress } from './http.js'
+import { type CliOptions, type OptionName, UsageError } from './options.js'
 
 /** An attempt count high enough that `awaitGateway` gives up the node's current gateway and picks another. */
-const ownAttemptsOver = Number.POSITIVE_INFINITY
+const attemptsExhausted = Number.POSITIVE_INFINITY
 /**
  * The maximum number of tries to pick a new gateway. `best` picks at random, and a small network may have only gateways
  * that the node already uses.
  */
-const drawsMax = 10
+const picksMax = 10
 
 /** Returns the functions with which a node connects to the configured mixnet and chooses its gateways. */
-export function mixnetOf(
+export function createMixnetAccess(
   configuration: CarrierConfiguration,
 ): Pick<NodeOptions, 'openCarrier' | 'chooseGateway'> {
   if (configuration.kind === 'nym-client') {
@@ -35,19 +35,19 @@ export function mixnetOf(
       const chosen = gateway === undefined ? {} : { preferredGateway: gateway }
       return openCarrier({ ...configuration, connectTimeoutMs, ...chosen }, events, identity)
     },
-    async chooseGateway(wish, known, signal) {
+    async chooseGateway(requested, known, signal) {
       const directory = new NetworkDirectory({ apiUrls: [apiUrl].flat(), fetch })
-      const left = wish === bestGateway ? known.at(-1) : undefined
-      const wished = { registered: left, mayMove: true, preferred: wish, tls }
+      const left = requested === bestGateway ? known.at(-1) : undefined
+      const criteria = { registered: left, mayMove: true, preferred: requested, tls }
       let waitsFor = 'nym-api does not answer'
       const onWaiting = (reason: string) => {
         waitsFor = reason
       }
       try {
-        for (let draw = 1; ; draw++) {
-          const chosen = await awaitGateway(directory, wished, ownAttemptsOver, onWaiting, signal)
-          const isNew = wish !== bestGateway || !known.includes(chosen.identity)
-          if (isNew || draw === drawsMax) return chosen.identity
+        for (let pick = 1; ; pick++) {
+          const chosen = await awaitGateway(directory, criteria, attemptsExhausted, onWaiting, signal)
+          const isNew = requested !== bestGateway || !known.includes(chosen.identity)
+          if (isNew || pick === picksMax) return chosen.identity
         }
       } catch (error) {
         throw signal.aborted ? new Error(waitsFor, { cause: error }) : error
@@ -60,21 +60,21 @@ export function mixnetOf(
  * Returns the transport configuration that the options describe.
  * @throws UsageError for options that conflict
  */
-export function carrierConfiguration(chosen: Chosen): CarrierConfiguration {
+export function parseTransportOptions(chosen: CliOptions): CarrierConfiguration {
   const kind = chosen.get('mixnet')
-  const apiUrl = chosen.list('mixnet-api') ?? ownApiOf(chosen)
+  const apiUrl = chosen.list('mixnet-api') ?? ownNymApiUrls(chosen)
   const toGateway = {
-    preferredGateway: gatewayOf(chosen),
+    preferredGateway: parseGatewayOption(chosen),
     forceTls: chosen.flag('tls'),
     // A node's address is public, so cover traffic would hide nothing, and would leave little capacity for replies.
     coverTraffic: false,
   }
   switch (kind) {
     case 'nym':
-      refuse(chosen, kind, ['nym-client', 'mixnet-hop-delay-ms'])
+      rejectOptions(chosen, kind, ['nym-client', 'mixnet-hop-delay-ms'])
       return { kind, ...toGateway, ...(apiUrl !== undefined && { apiUrl }) }
     case 'local': {
-      refuse(chosen, kind, ['nym-client'])
+      rejectOptions(chosen, kind, ['nym-client'])
       if (apiUrl === undefined) {
         throw new UsageError(
           '--mixnet local needs the nym-api of your network: --mixnet-api http://127.0.0.1:PORT/api',
@@ -89,7 +89,7 @@ export function carrierConfiguration(chosen: Chosen): CarrierConfiguration {
       }
     }
     case 'nym-client': {
-      refuse(chosen, kind, ['mixnet-api', 'gateway', 'tls', 'mixnet-hop-delay-ms'])
+      rejectOptions(chosen, kind, ['mixnet-api', 'gateway', 'tls', 'mixnet-hop-delay-ms'])
       const url = chosen.text('nym-client')
       return { kind, ...(url !== undefined && { url }) }
     }
@@ -100,25 +100,25 @@ export function carrierConfiguration(chosen: Chosen): CarrierConfiguration {
  * Returns the address at which this node serves nym-api, or undefined if it serves none.
  * @throws UsageError
  */
-export function nymApiChoice(chosen: Chosen): ServedPlace | undefined {
-  const place = chosen.text('serve-nym-api')
-  return place === undefined ? undefined : placeOf('serve-nym-api', place)
+export function parseNymApiAddress(chosen: CliOptions): ListenAddress | undefined {
+  const address = chosen.text('serve-nym-api')
+  return address === undefined ? undefined : parseListenAddress('serve-nym-api', address)
 }
 
 /**
  * Returns the URL of the nym-api that this node serves itself. It is the default for `--mixnet-api` on a local mixnet.
  */
-function ownApiOf(chosen: Chosen): readonly string[] | undefined {
-  const place = nymApiChoice(chosen)
-  if (place === undefined || place.port === 0 || chosen.get('mixnet') !== 'local') return undefined
-  return [`${urlOf(place)}api`]
+function ownNymApiUrls(chosen: CliOptions): readonly string[] | undefined {
+  const address = parseNymApiAddress(chosen)
+  if (address === undefined || address.port === 0 || chosen.get('mixnet') !== 'local') return undefined
+  return [`${localServerUrl(address)}api`]
 }
 
 /**
  * Returns the validated value of `--gateway`.
  * @throws UsageError
  */
-export function gatewayOf(chosen: Chosen): string {
+export function parseGatewayOption(chosen: CliOptions): string {
   const gateway = chosen.get('gateway')
   if (isGatewayName(gateway)) return gateway
   throw new UsageError(
@@ -126,7 +126,7 @@ export function gatewayOf(chosen: Chosen): string {
   )
 }
 
-function refuse(chosen: Chosen, kind: string, options: readonly OptionName[]): void {
+function rejectOptions(chosen: CliOptions, kind: string, options: readonly OptionName[]): void {
   const wrong = options.find((name) => chosen.has(name))
   if (wrong === undefined) return
   throw new UsageError(`--${wrong} does not work with --mixnet ${kind}.`)

@@ -1,15 +1,15 @@
 /** The `move` command. It moves the node to another gateway, which gives it a new mixnet address. */
 import type { MoveProgress } from '../addresses/another-gateway.js'
 import type { FormerAddressStatus } from '../addresses/former-status.js'
-import { gatewayOf } from './mixnet.js'
-import { askRunning, initialisedPaths } from './node-directory.js'
-import type { Chosen } from './options.js'
+import { parseGatewayOption } from './mixnet.js'
+import { askRunningNode, initialisedPaths } from './node-directory.js'
+import type { CliOptions } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 /** Moves the running node, and returns when its new address works. */
-export async function move(chosen: Chosen, json: boolean, terminal: Terminal): Promise<ExitCode> {
-  const wish = { gateway: gatewayOf(chosen), keepDays: chosen.get('keep-days') }
-  const moved = await askRunning(initialisedPaths(chosen), 'move', wish, showProgress(terminal))
+export async function move(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+  const request = { gateway: parseGatewayOption(cliOptions), keepDays: cliOptions.get('keep-days') }
+  const moved = await askRunningNode(initialisedPaths(cliOptions), 'move', request, createProgressPrinter(terminal))
   if (json) {
     terminal.data(JSON.stringify(moved))
     return exitCodes.done
@@ -23,7 +23,7 @@ export async function move(chosen: Chosen, json: boolean, terminal: Terminal): P
 }
 
 /** Returns a callback that prints progress when it changes. The node repeats its progress as a keep-alive. */
-function showProgress(terminal: Terminal): (progress: unknown) => void {
+function createProgressPrinter(terminal: Terminal): (progress: unknown) => void {
   let last = ''
   return (progress) => {
     const { doing, reason } = progress as MoveProgress

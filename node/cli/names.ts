@@ -3,15 +3,15 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { writingTo } from '../../client/platform/files/disk.js'
+import { withDiskErrors } from '../../client/platform/files/disk.js'
 import { readFileOrStdin, writeFileOrStdout } from '../../client/platform/files/piped-file.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { counted } from '../../proto/basics/count-with-noun.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { DataPaths } from '../keys/data-directory.js'
-import { publicKeyOf } from '../keys/key-file.js'
+import { readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { openChain } from '../membership/federation.js'
+import { verifyStoredChain } from '../membership/federation.js'
 import { importSnapshot } from '../names/import-snapshot.js'
 import { verifySnapshot, writeSnapshot } from '../names/snapshot.js'
 import { verifyStore } from '../names/verify-store.js'
@@ -19,7 +19,7 @@ import { askOperator } from '../operator/client.js'
 import { takeLock } from '../store/lock.js'
 import { openStore, type Store } from '../store/store.js'
 import { initialisedPaths, withStore } from './node-directory.js'
-import { type Chosen, UsageError } from './options.js'
+import { type CliOptions, UsageError } from './options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 import { reportWrittenFile } from './written-file.js'
 
@@ -28,12 +28,12 @@ import { reportWrittenFile } from './written-file.js'
  * @param file The file to write, or `-` for stdout.
  */
 export async function exportNames(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(chosen)
+  const paths = initialisedPaths(cliOptions)
   if (file !== '-' && existsSync(file)) {
     throw new UsageError(`${file} already exists. Nothing was changed.`)
   }
@@ -42,7 +42,7 @@ export async function exportNames(
   reportWrittenFile(terminal, file, {
     json,
     facts: { certificates, epoch, federationId: bytesToHex(federationId) },
-    sentence: (place) => `${counted(certificates, 'certificate')}, all verified, in ${place}`,
+    sentence: (destination) => `${countWithNoun(certificates, 'certificate')}, all verified, in ${destination}`,
   })
   return exitCodes.done
 }
@@ -53,9 +53,9 @@ async function writeVerified(paths: DataPaths, file: string) {
   try {
     if (running !== undefined) await writeChunks(temporary, running)
     else await withStoppedStore(paths, (store) => writeChunks(temporary, writeSnapshot(store)))
-    const facts = await verifySnapshot(createReadStream(temporary), nodeSignatures)
+    const summary = await verifySnapshot(createReadStream(temporary), nodeSignatures)
     await rename(temporary, file)
-    return facts
+    return summary
   } finally {
     await rm(temporary, { force: true })
   }
@@ -65,7 +65,7 @@ async function writeChunks(
   path: string,
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): Promise<void> {
-  await writingTo(dirname(path), async () => {
+  await withDiskErrors(dirname(path), async () => {
     const file = await open(path, 'wx', 0o600)
     try {
       for await (const chunk of chunks) await file.writeFile(chunk)
@@ -81,17 +81,17 @@ async function writeChunks(
  * @param file The file to read, or `-` for stdin.
  */
 export async function importNames(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   file: string,
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const paths = initialisedPaths(chosen)
+  const paths = initialisedPaths(cliOptions)
   if (file !== '-' && !existsSync(file)) throw new UsageError(`${file} does not exist.`)
-  const nodeKey = publicKeyOf(paths.nodeKey, 'node key')
+  const nodeKey = readPublicKey(paths.nodeKey, 'node key')
   const read = (path: string) =>
     withStoppedStore(paths, (store) => {
-      const { members } = newestOf(openChain(store.manifests(), nodeSignatures)).manifest
+      const { members } = newestManifestOf(verifyStoredChain(store.manifests(), nodeSignatures)).manifest
       return importSnapshot({
         store,
         signatures: nodeSignatures,
@@ -99,7 +99,7 @@ export async function importNames(
         nowMs: Date.now(),
         isMember: members.some((one) => Buffer.compare(one.nodeKey, nodeKey) === 0),
         onProgress: (step, certificates) =>
-          terminal.notice(`${counted(certificates, 'certificate')} ${step}`),
+          terminal.notice(`${countWithNoun(certificates, 'certificate')} ${step}`),
       })
     })
   const imported = await readFileOrStdin(file, read)
@@ -107,8 +107,8 @@ export async function importNames(
   else {
     const { certificatesAdded, certificates, manifestsAdded } = imported
     terminal.notice(
-      `${counted(certificates, 'certificate')}, all verified. Imported ${certificatesAdded} of them and ` +
-        counted(manifestsAdded, 'manifest'),
+      `${countWithNoun(certificates, 'certificate')}, all verified. Imported ${certificatesAdded} of them and ` +
+        countWithNoun(manifestsAdded, 'manifest'),
     )
   }
   return exitCodes.done
@@ -136,8 +136,8 @@ async function withStoppedStore<Result>(
 }
 
 /** Verifies all stored certificates. It uses a separate read-only connection, so the node may be running. */
-export function verify(chosen: Chosen, json: boolean, terminal: Terminal): ExitCode {
-  const paths = initialisedPaths(chosen)
+export function verify(cliOptions: CliOptions, json: boolean, terminal: Terminal): ExitCode {
+  const paths = initialisedPaths(cliOptions)
   const findings = withStore(paths, (store) =>
     verifyStore(store, nodeSignatures, (checked, of) => {
       if (checked % 10_000 === 0) terminal.notice(`${checked} of ${of} certificates checked`)
@@ -149,9 +149,9 @@ export function verify(chosen: Chosen, json: boolean, terminal: Terminal): ExitC
   else {
     for (const fault of faults) terminal.data(fault)
     if (faultsCount > faults.length) terminal.data(`and ${faultsCount - faults.length} more`)
-    const missing = gaps === 0 ? '' : `; ${counted(gaps, 'has', 'have')} no predecessor here yet`
+    const missing = gaps === 0 ? '' : `; ${countWithNoun(gaps, 'has', 'have')} no predecessor here yet`
     if (faultsCount === 0) {
-      const all = counted(certificates, 'certificate')
+      const all = countWithNoun(certificates, 'certificate')
       terminal.data(`${all} up to epoch ${epoch}, all valid${missing}`)
     }
   }

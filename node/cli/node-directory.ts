@@ -1,32 +1,32 @@
 /** Helpers for commands that work on the data directory of an existing node, running or not. */
 
-import { shellWord } from '../../client/platform/command-line/shell-words.js'
-import { isThere } from '../../client/platform/files/folders.js'
+import { quoteForShell } from '../../client/platform/command-line/shell-words.js'
+import { pathExists } from '../../client/platform/files/folders.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
-import { noNodeSentence } from '../membership/new-data-directory.js'
+import { missingNodeMessage } from '../membership/new-data-directory.js'
 import { askOperatorJson } from '../operator/client.js'
 import { OperatorError } from '../operator/protocol.js'
 import { openStore, type Store } from '../store/store.js'
-import { type Chosen, dataDirectoryOf, UsageError } from './options.js'
+import { type CliOptions, dataDirectoryOf, UsageError } from './options.js'
 
 /**
  * Returns the `--data` or `--config` argument for a command suggested in a message, so that it addresses the same node.
  */
-export function typedPlace(chosen: Chosen): string {
-  const file = chosen.text('config')
+export function formatDataOption(cliOptions: CliOptions): string {
+  const file = cliOptions.text('config')
   return file === undefined
-    ? `--data ${shellWord(dataDirectoryOf(chosen))}`
-    : `--config ${shellWord(file)}`
+    ? `--data ${quoteForShell(dataDirectoryOf(cliOptions))}`
+    : `--config ${quoteForShell(file)}`
 }
 
 /**
  * Returns the paths in the selected data directory.
  * @throws UsageError if the directory holds no node
  */
-export function initialisedPaths(chosen: Chosen): DataPaths {
-  const paths = dataPaths(dataDirectoryOf(chosen))
-  if (isThere(paths.store, '--data')) return paths
-  throw new UsageError(noNodeSentence(paths))
+export function initialisedPaths(cliOptions: CliOptions): DataPaths {
+  const paths = dataPaths(dataDirectoryOf(cliOptions))
+  if (pathExists(paths.store, '--data')) return paths
+  throw new UsageError(missingNodeMessage(paths))
 }
 
 /** Runs `read` on a read-only connection to the node's store. The node may be running. */
@@ -43,16 +43,16 @@ export function withStore<Result>(paths: DataPaths, read: (store: Store) => Resu
  * Sends a request to the running node over its operator socket, and returns the answer.
  * @throws NotRunningError, or OperatorError with the node's error message
  */
-export async function askRunning(
+export async function askRunningNode(
   paths: DataPaths,
   ask: string,
-  given: object = {},
+  args: object = {},
   onProgress?: (progress: unknown) => void,
 ): Promise<Record<string, unknown>> {
-  const answer = await askOperatorJson(paths.operatorSocket, ask, given, onProgress)
+  const answer = await askOperatorJson(paths.operatorSocket, ask, args, onProgress)
   if (answer !== undefined) return answer
   throw new NotRunningError(
-    `The node in ${paths.directory} is not running. Start it: rookery-node start --data ${shellWord(paths.directory)}`,
+    `The node in ${paths.directory} is not running. Start it: rookery-node start --data ${quoteForShell(paths.directory)}`,
   )
 }
 

@@ -6,16 +6,16 @@
 
 import { existsSync } from 'node:fs'
 import { bestGateway } from '../../client/mixnet/gateway-choice.js'
-import { isOfService, settingsIn } from '../../client/platform/files/environment.js'
+import { isServiceDiscoveryVariable, readPrefixedVariables } from '../../client/platform/files/environment.js'
 import { FileError } from '../../client/platform/files/errors.js'
-import { expandedPath } from '../../client/platform/files/folders.js'
+import { expandTilde } from '../../client/platform/files/folders.js'
 import { readPassphraseFile } from '../../client/platform/files/passphrase-file.js'
 import { readJson } from '../../client/platform/files/text-file.js'
-import { briefSentence, quoted } from '../../proto/basics/brief.js'
+import { truncateErrorMessage, quoted } from '../../proto/basics/brief.js'
 import { admissionBitsMax, durationMsMax } from '../../proto/limits.js'
 import { keepDaysDefault, keepDaysMax } from '../addresses/keep-days.js'
 import { dataPaths } from '../keys/data-directory.js'
-import { isPlain, KeyFileError, openKeyFile } from '../keys/key-file.js'
+import { isKeyFileUnencrypted, KeyFileError, openKeyFile } from '../keys/key-file.js'
 import { logLevels } from '../log-levels.js'
 import { defaultPolicy } from '../membership/default-policy.js'
 import { defaultListen, defaultSettings } from '../settings.js'
@@ -23,12 +23,12 @@ import { defaultListen, defaultSettings } from '../settings.js'
 /** The command or its options are invalid, and nothing was done. The program exits with code 2. */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
-  constructor(sentence = '', options?: ErrorOptions) {
-    super(briefSentence(sentence), options)
+  constructor(message = '', options?: ErrorOptions) {
+    super(truncateErrorMessage(message), options)
   }
 }
 
-type Kind =
+type ValueKind =
   | { readonly kind: 'text'; readonly is: string }
   | { readonly kind: 'place'; readonly is: string }
   | { readonly kind: 'url'; readonly is: string; readonly protocols: readonly string[] }
@@ -41,41 +41,41 @@ type Kind =
   /** A list of strings, given by repeating the option or separated by commas. */
   | { readonly kind: 'list'; readonly is: string }
 
-export interface OptionFacts {
+export interface OptionSpec {
   readonly describe: string
-  readonly value: Kind
+  readonly value: ValueKind
   /** The default value, if the option has one. */
   readonly otherwise?: string | number
 }
 
-const text = (is: string): Kind => ({ kind: 'text', is })
-const place = (is: 'DIR' | 'FILE'): Kind => ({ kind: 'place', is })
-const whole = (min: number, max: number): Kind => ({ kind: 'whole', min, max })
-const flag: Kind = { kind: 'flag' }
-const list = (is: string): Kind => ({ kind: 'list', is })
-const url = (...protocols: string[]): Kind => ({ kind: 'url', is: 'URL', protocols })
+const text = (is: string): ValueKind => ({ kind: 'text', is })
+const pathValue = (is: 'DIR' | 'FILE'): ValueKind => ({ kind: 'place', is })
+const integer = (min: number, max: number): ValueKind => ({ kind: 'whole', min, max })
+const flag: ValueKind = { kind: 'flag' }
+const list = (is: string): ValueKind => ({ kind: 'list', is })
+const url = (...protocols: string[]): ValueKind => ({ kind: 'url', is: 'URL', protocols })
 
-const urls = (...protocols: string[]): Kind => ({ kind: 'urls', is: 'URL', protocols })
+const urls = (...protocols: string[]): ValueKind => ({ kind: 'urls', is: 'URL', protocols })
 
 export const mixnetKinds = ['nym', 'local', 'nym-client'] as const
 const dayMs = 86_400_000
 export const megabyte = 2 ** 20
 
-export const optionFacts = {
-  data: { describe: 'Data directory of the node', value: place('DIR') },
-  config: { describe: 'JSON file with options', value: place('FILE') },
+export const optionSpecs = {
+  data: { describe: 'Data directory of the node', value: pathValue('DIR') },
+  config: { describe: 'JSON file with options', value: pathValue('FILE') },
   'passphrase-file': {
     describe: 'File with the passphrase for the private keys in its first line',
-    value: place('FILE'),
+    value: pathValue('FILE'),
   },
   'admission-bits': {
     describe: 'Proof of work for a registration, in bits',
-    value: whole(0, admissionBitsMax),
+    value: integer(0, admissionBitsMax),
     otherwise: defaultPolicy.admissionBits,
   },
   'quarantine-days': {
     describe: 'How long a retired name cannot be registered again',
-    value: whole(0, Math.floor(durationMsMax / dayMs)),
+    value: integer(0, Math.floor(durationMsMax / dayMs)),
     otherwise: defaultPolicy.quarantineMs / dayMs,
   },
   names: {
@@ -96,7 +96,7 @@ export const optionFacts = {
   },
   genesis: {
     describe: 'genesis.json of the federation to join',
-    value: place('FILE'),
+    value: pathValue('FILE'),
   },
   force: {
     describe: 'Overwrite an existing file',
@@ -108,7 +108,7 @@ export const optionFacts = {
   },
   out: {
     describe: 'File to write',
-    value: place('FILE'),
+    value: pathValue('FILE'),
   },
   listen: {
     describe: `Address to listen on for other nodes (with several members: ${defaultListen})`,
@@ -144,7 +144,7 @@ export const optionFacts = {
   },
   'keep-days': {
     describe: 'How long the old mixnet address keeps working',
-    value: whole(1, keepDaysMax),
+    value: integer(1, keepDaysMax),
     otherwise: keepDaysDefault,
   },
   tls: {
@@ -153,7 +153,7 @@ export const optionFacts = {
   },
   'mixnet-hop-delay-ms': {
     describe: 'Average delay at each mix node, for --mixnet local',
-    value: whole(0, 60_000),
+    value: integer(0, 60_000),
   },
   'nym-client': {
     describe: 'Websocket URL of the nym-client, for --mixnet nym-client',
@@ -161,7 +161,7 @@ export const optionFacts = {
   },
   'loop-probe-seconds': {
     describe: 'How often the node checks that others can reach it',
-    value: whole(10, 86_400),
+    value: integer(10, 86_400),
     otherwise: defaultSettings.loopProbeMs / 1_000,
   },
   http: {
@@ -170,19 +170,19 @@ export const optionFacts = {
   },
   'http-token-file': {
     describe: 'File with the token for HTTP access in its first line',
-    value: place('FILE'),
+    value: pathValue('FILE'),
   },
   'http-tls-cert': {
     describe: 'Certificate for HTTPS, with its chain: PEM',
-    value: place('FILE'),
+    value: pathValue('FILE'),
   },
   'http-tls-key': {
     describe: 'Private key of the certificate: PEM',
-    value: place('FILE'),
+    value: pathValue('FILE'),
   },
   'http-client-ca': {
     describe: 'Require HTTPS clients to have a certificate from this CA: PEM',
-    value: place('FILE'),
+    value: pathValue('FILE'),
   },
   'http-lookups': {
     describe:
@@ -205,13 +205,13 @@ export const optionFacts = {
   },
   'epoch-seconds': {
     describe: 'Length of an epoch of that mixnet; must be the same at every member',
-    value: whole(10, 1_209_600),
+    value: integer(10, 1_209_600),
     otherwise: defaultSettings.epochMs / 1_000,
   },
   'rotation-epochs': {
     describe:
       'Number of epochs that the keys of its nodes are valid; must be the same at every member',
-    value: whole(2, 10_000),
+    value: integer(2, 10_000),
     otherwise: defaultSettings.rotationEpochs,
   },
   'log-level': {
@@ -221,59 +221,59 @@ export const optionFacts = {
   },
   'requests-per-minute': {
     describe: 'Limit for one sender',
-    value: whole(1, 60_000_000),
+    value: integer(1, 60_000_000),
     otherwise: defaultSettings.requestsPerMinute,
   },
   'node-requests-per-second': {
     describe: 'Limit for all senders together; lower when the mixnet is slow',
-    value: whole(1, 1_000_000),
+    value: integer(1, 1_000_000),
     otherwise: defaultSettings.nodeRequestsPerSecond,
   },
   'session-hours': {
     describe: 'How long a login is valid',
-    value: whole(1, 25),
+    value: integer(1, 25),
     otherwise: defaultSettings.sessionSeconds / 3_600,
   },
   'sessions-max': {
     describe: 'Limit of sessions at the same time',
-    value: whole(1, 1_000_000),
+    value: integer(1, 1_000_000),
     otherwise: defaultSettings.routesMax,
   },
   'mailbox-messages': {
     describe: 'Limit of stored messages for one name',
-    value: whole(1, 1_000_000),
+    value: integer(1, 1_000_000),
     otherwise: defaultSettings.mailboxes.messagesPerName,
   },
   'mailbox-megabytes': {
     describe: 'Limit of their total size',
-    value: whole(1, 100_000),
+    value: integer(1, 100_000),
     otherwise: defaultSettings.mailboxes.bytesPerName / megabyte,
   },
   'mailboxes-megabytes': {
     describe: 'Limit of stored messages for all names together',
-    value: whole(1, 10_000_000),
+    value: integer(1, 10_000_000),
     otherwise: defaultSettings.mailboxes.bytesMax / megabyte,
   },
   'shelf-megabytes': {
     describe: 'Limit of stored files for all names together',
-    value: whole(1, 10_000_000),
+    value: integer(1, 10_000_000),
     otherwise: defaultSettings.shelf.bytesMax / megabyte,
   },
-} as const satisfies Record<string, OptionFacts>
+} as const satisfies Record<string, OptionSpec>
 
-export type OptionName = keyof typeof optionFacts
-export const optionNames = Object.keys(optionFacts) as OptionName[]
+export type OptionName = keyof typeof optionSpecs
+export const optionNames = Object.keys(optionSpecs) as OptionName[]
 
-const factsOf = (name: OptionName): OptionFacts => optionFacts[name]
+const specOf = (name: OptionName): OptionSpec => optionSpecs[name]
 
 /**
  * The type of an option's value: one of its choices, or the type of its default. Without a default it may be undefined.
  */
-type ValueOf<Name extends OptionName> = (typeof optionFacts)[Name] extends {
+type ValueOf<Name extends OptionName> = (typeof optionSpecs)[Name] extends {
   readonly value: { readonly kind: 'choice'; readonly of: readonly (infer Choice)[] }
 }
   ? Choice
-  : (typeof optionFacts)[Name] extends { readonly otherwise: infer Value }
+  : (typeof optionSpecs)[Name] extends { readonly otherwise: infer Value }
     ? Value extends number
       ? number
       : string
@@ -287,7 +287,7 @@ export function environmentName(name: OptionName): string {
 
 /** Returns the placeholder for an option's value in the help text. */
 export function placeholder(name: OptionName): string {
-  const { value } = factsOf(name)
+  const { value } = specOf(name)
   if (value.kind === 'choice') return value.of.join('|')
   if (value.kind === 'flag') return 'true'
   return value.kind === 'whole' ? 'N' : value.is
@@ -295,7 +295,7 @@ export function placeholder(name: OptionName): string {
 
 type OptionValue = string | number | boolean | readonly string[]
 
-export interface Chosen {
+export interface CliOptions {
   get<Name extends OptionName>(name: Name): ValueOf<Name>
   text(name: OptionName): string | undefined
   flag(name: OptionName): boolean
@@ -312,42 +312,42 @@ export interface Chosen {
  * @param flags The flags as parsed from the command line.
  * @throws UsageError that says where the invalid value was given and which values are allowed
  */
-export function chooseOptions(
+export function parseCliOptions(
   flags: Readonly<Record<string, unknown>>,
   environment: Readonly<Record<string, string | undefined>>,
-): Chosen {
-  const given = new Map<OptionName, OptionValue>()
-  const note = (name: OptionName, value: unknown, where: string) => {
-    if (!given.has(name)) given.set(name, checked(value, factsOf(name).value, where))
+): CliOptions {
+  const values = new Map<OptionName, OptionValue>()
+  const setIfAbsent = (name: OptionName, value: unknown, where: string) => {
+    if (!values.has(name)) values.set(name, parseValue(value, specOf(name).value, where))
   }
   for (const name of optionNames) {
-    if (flags[name] !== undefined) note(name, flags[name], `--${name}`)
+    if (flags[name] !== undefined) setIfAbsent(name, flags[name], `--${name}`)
   }
-  for (const [variable, value] of Object.entries(settingsIn(environment, environmentPrefix))) {
+  for (const [variable, value] of Object.entries(readPrefixedVariables(environment, environmentPrefix))) {
     const name = optionNames.find((candidate) => environmentName(candidate) === variable)
-    if (name === undefined && isOfService(variable)) continue
+    if (name === undefined && isServiceDiscoveryVariable(variable)) continue
     if (name === undefined) throw new UsageError(`Unknown option: ${variable}`)
-    note(name, value, variable)
+    setIfAbsent(name, value, variable)
   }
-  const file = given.get('config')
+  const file = values.get('config')
   if (file !== undefined) {
     for (const [key, value] of Object.entries(readConfiguration(String(file)))) {
       const name = optionNames.find((candidate) => candidate === key && key !== 'config')
       if (name === undefined) throw new UsageError(`${file}: unknown option "${key}"`)
-      note(name, value, `${file}: "${key}"`)
+      setIfAbsent(name, value, `${file}: "${key}"`)
     }
   }
   return {
     // The cast is needed because `optionSpecs` gives each option its own type, which a Map cannot express.
     get: <Name extends OptionName>(name: Name) =>
-      (given.get(name) ?? factsOf(name).otherwise) as ValueOf<Name>,
-    text: (name) => given.get(name)?.toString(),
-    flag: (name) => given.get(name) === true,
+      (values.get(name) ?? specOf(name).otherwise) as ValueOf<Name>,
+    text: (name) => values.get(name)?.toString(),
+    flag: (name) => values.get(name) === true,
     list: (name) => {
-      const value = given.get(name)
+      const value = values.get(name)
       return Array.isArray(value) ? value : undefined
     },
-    has: (name) => given.has(name),
+    has: (name) => values.has(name),
   }
 }
 
@@ -358,7 +358,7 @@ const configurationBytesMax = 1_048_576
 
 function readConfiguration(path: string): Record<string, unknown> {
   const what = `The configuration file ${path}`
-  const parsed = contentOf(() => readJson(path, { what, bytesMax: configurationBytesMax }))
+  const parsed = withFileUsageErrors(() => readJson(path, { what, bytesMax: configurationBytesMax }))
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
     throw new UsageError(`${path} is not a JSON object of options.`)
   }
@@ -369,7 +369,7 @@ function readConfiguration(path: string): Record<string, unknown> {
  * Runs `read`, and turns a FileError into a UsageError.
  * @throws UsageError if the file cannot be used
  */
-export function contentOf<Content>(read: () => Content): Content {
+export function withFileUsageErrors<Content>(read: () => Content): Content {
   try {
     return read()
   } catch (cause) {
@@ -378,12 +378,12 @@ export function contentOf<Content>(read: () => Content): Content {
   }
 }
 
-function checked(value: unknown, kind: Kind, where: string): OptionValue {
-  const shown = JSON.stringify(value)
-  if (kind.kind === 'list') return checkedList(value, where)
+function parseValue(value: unknown, kind: ValueKind, where: string): OptionValue {
+  const printedValue = JSON.stringify(value)
+  if (kind.kind === 'list') return parseList(value, where)
   if (kind.kind === 'urls') {
     const { protocols } = kind
-    return checkedList(value, where).map((one) => checkedUrl(one, protocols, where))
+    return parseList(value, where).map((one) => parseUrl(one, protocols, where))
   }
   if (Array.isArray(value)) throw new UsageError(`${where} can only be given once.`)
   if (kind.kind === 'whole') {
@@ -392,32 +392,32 @@ function checked(value: unknown, kind: Kind, where: string): OptionValue {
       return Number(number)
     }
     throw new UsageError(
-      `${where} must be a whole number from ${kind.min} to ${kind.max}, not ${shown}.`,
+      `${where} must be a whole number from ${kind.min} to ${kind.max}, not ${printedValue}.`,
     )
   }
   if (kind.kind === 'flag') {
     const isTrue = value === true || value === 'true' || value === ''
     if (isTrue || value === false || value === 'false') return isTrue
-    throw new UsageError(`${where} must be true or false, not ${shown}.`)
+    throw new UsageError(`${where} must be true or false, not ${printedValue}.`)
   }
   if (typeof value !== 'string' || value === '') throw new UsageError(`${where} has no value.`)
   if (kind.kind === 'choice') {
     const choice = kind.of.find((one) => one === value.trim().toLowerCase())
     if (choice !== undefined) return choice
-    throw new UsageError(`${where} must be one of ${kind.of.join(', ')}, not ${shown}.`)
+    throw new UsageError(`${where} must be one of ${kind.of.join(', ')}, not ${printedValue}.`)
   }
-  if (kind.kind === 'place') return expandedPath(value)
-  return kind.kind === 'url' ? checkedUrl(value, kind.protocols, where) : value
+  if (kind.kind === 'place') return expandTilde(value)
+  return kind.kind === 'url' ? parseUrl(value, kind.protocols, where) : value
 }
 
-function checkedUrl(value: string, protocols: readonly string[], where: string): string {
+function parseUrl(value: string, protocols: readonly string[], where: string): string {
   const { protocol } = URL.canParse(value) ? new URL(value) : { protocol: '' }
   if (protocols.includes(protocol)) return value
   const forms = protocols.map((one) => `${one}//…`).join(' or ')
   throw new UsageError(`${where} must be a URL ${forms}, not ${quoted(value)}.`)
 }
 
-function checkedList(value: unknown, where: string): readonly string[] {
+function parseList(value: unknown, where: string): readonly string[] {
   const values: readonly unknown[] = Array.isArray(value) ? value : [value]
   return values.flatMap((one) => {
     if (typeof one === 'string') return one.split(',').flatMap((part) => part.trim() || [])
@@ -429,8 +429,8 @@ function checkedList(value: unknown, where: string): readonly string[] {
  * Returns the data directory given with `--data`.
  * @throws UsageError if there is none
  */
-export function dataDirectoryOf(chosen: Chosen): string {
-  const directory = chosen.text('data')
+export function dataDirectoryOf(cliOptions: CliOptions): string {
+  const directory = cliOptions.text('data')
   if (directory !== undefined) return directory
   throw new UsageError(`Missing data directory. Use --data DIR or ${environmentName('data')}.`)
 }
@@ -439,10 +439,10 @@ export function dataDirectoryOf(chosen: Chosen): string {
  * Returns the passphrase for new keys, if one is set.
  * @throws UsageError if its file is empty or cannot be used
  */
-export function passphraseOf(chosen: Chosen): Uint8Array | undefined {
-  const path = chosen.text('passphrase-file')
+export function readPassphrase(cliOptions: CliOptions): Uint8Array | undefined {
+  const path = cliOptions.text('passphrase-file')
   if (path === undefined) return undefined
-  const { text, fault } = contentOf(() => readPassphraseFile(path))
+  const { text, fault } = withFileUsageErrors(() => readPassphraseFile(path))
   if (text === undefined) throw new UsageError(fault)
   if (text === '') {
     throw new UsageError(`${path}: the first line is empty. It must contain the passphrase.`)
@@ -455,13 +455,13 @@ export function passphraseOf(chosen: Chosen): Uint8Array | undefined {
  * passphrase file differently, so this picks the reading that opens the node key.
  * @throws UsageError if the passphrase file is empty or cannot be used
  */
-export function openingPassphraseOf(chosen: Chosen): Uint8Array | undefined {
-  const path = chosen.text('passphrase-file')
-  const { nodeKey } = dataPaths(dataDirectoryOf(chosen))
-  if (path === undefined || !existsSync(nodeKey)) return passphraseOf(chosen)
-  const all = possiblePassphrasesOf(chosen)
-  if (all.length === 1 || isPlain(nodeKey, 'node key')) return passphraseOf(chosen)
-  return all.find((one) => isOpenedBy(nodeKey, one)) ?? passphraseOf(chosen)
+export function readExistingPassphrase(cliOptions: CliOptions): Uint8Array | undefined {
+  const path = cliOptions.text('passphrase-file')
+  const { nodeKey } = dataPaths(dataDirectoryOf(cliOptions))
+  if (path === undefined || !existsSync(nodeKey)) return readPassphrase(cliOptions)
+  const all = readPassphraseCandidates(cliOptions)
+  if (all.length === 1 || isKeyFileUnencrypted(nodeKey, 'node key')) return readPassphrase(cliOptions)
+  return all.find((one) => isOpenedBy(nodeKey, one)) ?? readPassphrase(cliOptions)
 }
 
 /**
@@ -469,12 +469,12 @@ export function openingPassphraseOf(chosen: Chosen): Uint8Array | undefined {
  * empty if no passphrase is set.
  * @throws UsageError if the passphrase file is empty or cannot be used
  */
-export function possiblePassphrasesOf(chosen: Chosen): readonly Uint8Array[] {
-  const path = chosen.text('passphrase-file')
+export function readPassphraseCandidates(cliOptions: CliOptions): readonly Uint8Array[] {
+  const path = cliOptions.text('passphrase-file')
   if (path === undefined) return []
-  const { text, earlier } = contentOf(() => readPassphraseFile(path))
+  const { text, earlier } = withFileUsageErrors(() => readPassphraseFile(path))
   // Called only for its error, which explains what is wrong with the file.
-  if (earlier.length === 0) passphraseOf(chosen)
+  if (earlier.length === 0) readPassphrase(cliOptions)
   return [text ?? '', ...earlier].map(passphraseBytes)
 }
 

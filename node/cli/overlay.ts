@@ -2,20 +2,20 @@
 import { openOverlay } from '../../cluster/overlay/open-overlay.js'
 import { expectTcpMultiaddr, MultiaddrError } from '../peers/multiaddrs.js'
 import { nodeOfMultiaddr } from '../peers/peer-address.js'
-import type { OverlayChoice } from '../peers/peering.js'
-import { type Chosen, type OptionName, UsageError } from './options.js'
+import type { OverlayConfig } from '../peers/peering.js'
+import { type CliOptions, type OptionName, UsageError } from './options.js'
 
 /**
  * Returns the configuration of the overlay.
  * @throws UsageError for an invalid multiaddr
  */
-export function overlayChoice(chosen: Chosen): OverlayChoice {
+export function parseOverlayOptions(cliOptions: CliOptions): OverlayConfig {
   return {
     open: openOverlay,
-    listen: addresses(chosen, 'listen', expectTcpMultiaddr),
-    announce: announcedAddresses(chosen),
-    peers: addresses(chosen, 'peer', nodeOfMultiaddr),
-    faultInjection: chosen.flag('fault-injection'),
+    listen: parseMultiaddrs(cliOptions, 'listen', expectTcpMultiaddr),
+    announce: announcedAddresses(cliOptions),
+    peers: parseMultiaddrs(cliOptions, 'peer', nodeOfMultiaddr),
+    faultInjection: cliOptions.flag('fault-injection'),
   }
 }
 
@@ -23,17 +23,17 @@ export function overlayChoice(chosen: Chosen): OverlayChoice {
  * Returns the multiaddrs given with `--announce`, if any.
  * @throws UsageError for an invalid multiaddr
  */
-export function announcedAddresses(chosen: Chosen): readonly string[] | undefined {
-  return addresses(chosen, 'announce', expectTcpMultiaddr)
+export function announcedAddresses(cliOptions: CliOptions): readonly string[] | undefined {
+  return parseMultiaddrs(cliOptions, 'announce', expectTcpMultiaddr)
 }
 
-function addresses<Read>(
-  chosen: Chosen,
+function parseMultiaddrs<Read>(
+  cliOptions: CliOptions,
   name: OptionName,
   read: (text: string) => Read,
 ): readonly Read[] | undefined {
   try {
-    return chosen.list(name)?.map(read)
+    return cliOptions.list(name)?.map(read)
   } catch (cause) {
     if (!(cause instanceof MultiaddrError)) throw cause
     throw new UsageError(`--${name}: ${cause.message}`, { cause })

@@ -1,14 +1,14 @@
 /** The `mixnet` command. It lists, adds and removes the mix nodes and gateways of the federation's own mixnet. */
 import type { MixnetAnswer, NymNodeLine } from '../nym-api/operator-answers.js'
-import { askRunning, initialisedPaths } from './node-directory.js'
-import { type Chosen, UsageError } from './options.js'
-import { tableLines } from './table.js'
+import { askRunningNode, initialisedPaths } from './node-directory.js'
+import { type CliOptions, UsageError } from './options.js'
+import { formatTable } from './table.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 const changes = ['add', 'remove', 'list']
 
 export async function mixnet(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   change: string,
   what: readonly string[],
   json: boolean,
@@ -23,11 +23,11 @@ export async function mixnet(
       `Missing node. Give the address of its HTTP interface: rookery-node mixnet ${change} HOST:PORT`,
     )
   }
-  const given = { change, what }
-  const mixnet = (await askRunning(
-    initialisedPaths(chosen),
+  const request = { change, what }
+  const mixnet = (await askRunningNode(
+    initialisedPaths(cliOptions),
     'mixnet',
-    given,
+    request,
   )) as unknown as MixnetAnswer
   if (json) {
     terminal.data(JSON.stringify(mixnet))
@@ -35,7 +35,7 @@ export async function mixnet(
   }
   if (mixnet.nodes.length === 0)
     terminal.data('No nodes yet. Add one: rookery-node mixnet add HOST:PORT')
-  else for (const line of tableLines(columns, mixnet.nodes)) terminal.data(line)
+  else for (const line of formatTable(columns, mixnet.nodes)) terminal.data(line)
   for (const { identity, fault } of mixnet.nodes) {
     if (fault !== null) terminal.notice(`${identity.slice(0, 8)}: ${fault}`)
   }

@@ -1,4 +1,4 @@
-import { outliveReaders } from './readers.js'
+import { ignoreOutputErrors } from './readers.js'
 import type { Terminal } from './terminal.js'
 
 /** Implements `Terminal` with the standard streams and signals of this process. */
@@ -12,7 +12,7 @@ export const processTerminal: Terminal = {
 }
 
 function stopRequested(): Promise<string> {
-  outliveReaders()
+  ignoreOutputErrors()
   return new Promise((resolve) => {
     // Listen only once, so that a second signal ends the process immediately.
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, resolve)

@@ -1,19 +1,19 @@
 /** The command line of rookery-node. */
 import yargs, { type Argv } from 'yargs'
 import {
-  completionAdvice,
+  completionHint,
   completionCommand,
 } from '../../client/platform/command-line/completion.js'
-import { withQuestions } from '../../client/platform/command-line/questions.js'
-import { explained } from '../../client/platform/command-line/suggestions.js'
-import { withoutUnusedHelp } from '../../client/platform/command-line/yargs.js'
-import { diskFault } from '../../client/platform/files/disk.js'
+import { rewriteHelpAndVersion } from '../../client/platform/command-line/questions.js'
+import { explainUsageError } from '../../client/platform/command-line/suggestions.js'
+import { disableHelpCache } from '../../client/platform/command-line/yargs.js'
+import { describeDiskError } from '../../client/platform/files/disk.js'
 import { BackupError } from '../backup/backup-file.js'
 import { SocketPathError } from '../operator/protocol.js'
 import { programVersion } from '../version.js'
-import { addCommands, type Choice } from './commands.js'
+import { addCommands, type CommandSelection } from './commands.js'
 import { NotRunningError } from './node-directory.js'
-import { chooseOptions, UsageError } from './options.js'
+import { parseCliOptions, UsageError } from './options.js'
 import type { WrapNode } from './start.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
@@ -29,15 +29,15 @@ export async function run(
   terminal: Terminal,
   wrap?: WrapNode,
 ): Promise<ExitCode> {
-  const choice: Choice = { isHealthCheck: args[0] === 'health' }
+  const selection: CommandSelection = { isHealthCheck: args[0] === 'health' }
   let script: string | undefined
-  const described = withoutUnusedHelp(yargs())
+  const described = disableHelpCache(yargs())
     .scriptName(name)
     .usage('$0 COMMAND\n\nRuns a Rookery node, which stores names and messages.')
     .detectLocale(false)
     .version(programVersion)
     .alias('version', 'v')
-  const parser = addCommands(described, choice, { terminal, wrap })
+  const parser = addCommands(described, selection, { terminal, wrap })
     .command(
       completionCommand(
         name,
@@ -58,28 +58,28 @@ export async function run(
     .parserConfiguration({ 'camel-case-expansion': false, 'duplicate-arguments-array': true })
     .epilogue(
       `You can also set each option in the environment as ROOKERY_NODE_…, or in the --config file.
-${completionAdvice(name)}`,
+${completionHint(name)}`,
     )
-  const code = await told(terminal, async () => {
-    const answer = await parse(parser, withQuestions(args))
-    const shown = script ?? answer
-    if (choice.command === undefined) {
-      if (shown !== '') terminal.data(shown)
+  const code = await withErrorReporting(terminal, async () => {
+    const answer = await parse(parser, rewriteHelpAndVersion(args))
+    const outputText = script ?? answer
+    if (selection.command === undefined) {
+      if (outputText !== '') terminal.data(outputText)
       return exitCodes.done
     }
-    const { run: command, flags } = choice.command
-    const chosen = chooseOptions(flags, terminal.environment)
+    const { run: command, flags } = selection.command
+    const cliOptions = parseCliOptions(flags, terminal.environment)
     try {
-      return await command(chosen, flags.json === true)
+      return await command(cliOptions, flags.json === true)
     } catch (cause) {
       // A BackupError already names its file, which may be on a different disk from the data directory.
       if (cause instanceof BackupError) throw cause
-      const sentence = diskFault(cause, chosen.text('data') ?? 'the data directory')
-      throw sentence === undefined ? cause : new Error(sentence, { cause })
+      const diskMessage = describeDiskError(cause, cliOptions.text('data') ?? 'the data directory')
+      throw diskMessage === undefined ? cause : new Error(diskMessage, { cause })
     }
   })
   // Docker accepts only 0 and 1 from a health check, and reserves the other exit codes.
-  return choice.isHealthCheck && code !== exitCodes.done ? exitCodes.failed : code
+  return selection.isHealthCheck && code !== exitCodes.done ? exitCodes.failed : code
 }
 
 /**
@@ -93,7 +93,7 @@ function parse(parser: Argv, args: readonly string[]): Promise<string> {
       command.showHelp((text) => {
         help = text
       })
-      reject(new UsageError(explained(message ?? error?.message, args, help)))
+      reject(new UsageError(explainUsageError(message ?? error?.message, args, help)))
     })
     parser.parse([...args], {}, (error, _argv, output) => {
       if (error) reject(new UsageError(error.message))
@@ -105,7 +105,7 @@ function parse(parser: Argv, args: readonly string[]): Promise<string> {
 /**
  * Runs a command, and maps its error to an exit code. Errors are printed in one line, and only bugs get a stack trace.
  */
-async function told(terminal: Terminal, run: () => Promise<ExitCode>): Promise<ExitCode> {
+async function withErrorReporting(terminal: Terminal, run: () => Promise<ExitCode>): Promise<ExitCode> {
   try {
     return await run()
   } catch (error) {

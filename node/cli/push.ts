@@ -1,17 +1,17 @@
 /** Turns `--push` and `--push-service` into the node's Web Push configuration. */
 import { quoted } from '../../proto/basics/brief.js'
-import type { PushChoice } from '../push/push-request.js'
-import { type Chosen, UsageError } from './options.js'
+import type { PushConfig } from '../push/push-request.js'
+import { type CliOptions, UsageError } from './options.js'
 
 /**
  * Returns the Web Push configuration, or undefined if this node sends no push notifications.
  * @throws UsageError
  */
-export function pushChoice(chosen: Chosen): PushChoice | undefined {
-  const contact = chosen.text('push')
-  const services = chosen.list('push-service') ?? []
+export function parsePushOptions(cliOptions: CliOptions): PushConfig | undefined {
+  const contact = cliOptions.text('push')
+  const services = cliOptions.list('push-service') ?? []
   if (contact !== undefined) {
-    return { contact: contactOf(contact), services: services.map((one) => new URL(one).origin) }
+    return { contact: parseContact(contact), services: services.map((one) => new URL(one).origin) }
   }
   if (services.length === 0) return undefined
   throw new UsageError('--push-service needs --push.')
@@ -21,7 +21,7 @@ export function pushChoice(chosen: Chosen): PushChoice | undefined {
  * Returns the operator's contact as a `mailto:` or `https:` URI, as RFC 8292 specifies. Some push services refuse
  * anything else.
  */
-function contactOf(text: string): string {
+function parseContact(text: string): string {
   if (/^[^\s@:/?#]+@[^\s@:/?#]+\.[^\s@:/?#]+$/.test(text)) return `mailto:${text}`
   if (URL.canParse(text) && new URL(text).protocol === 'https:') return text
   throw new UsageError(`--push must be an e-mail address or an https:// page, not ${quoted(text)}.`)

@@ -4,17 +4,17 @@
  */
 import process from 'node:process'
 
-let isForOthers = false
+let ignoresOutputErrors = false
 
 /**
  * Makes the process exit when stdout fails. It exits silently if the reader has gone, and reports any other error.
  * @param program The program's name, as the prefix of the error message.
  */
-export function heedReaders(program: string): void {
+export function exitOnOutputError(program: string): void {
   // Ignore errors on stderr: losing notices is acceptable.
   process.stderr.on('error', () => {})
   process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-    if (isForOthers) return
+    if (ignoresOutputErrors) return
     if (code !== 'EPIPE') {
       process.stderr.write(`${program}: could not write the output: ${message}\n`)
     }
@@ -26,6 +26,6 @@ export function heedReaders(program: string): void {
  * Keeps the process running from here on even if stdout fails. This is for work that does not depend on a reader, such
  * as running a node, and that ends on a signal.
  */
-export function outliveReaders(): void {
-  isForOthers = true
+export function ignoreOutputErrors(): void {
+  ignoresOutputErrors = true
 }

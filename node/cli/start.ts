@@ -1,13 +1,13 @@
-import { diskFault } from '../../client/platform/files/disk.js'
+import { describeDiskError } from '../../client/platform/files/disk.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type NodeOptions, type RunningNode, startNode } from '../compose.js'
 import { createLoggers } from '../loggers.js'
 import { defaultSettings, type NodeSettings } from '../settings.js'
-import { httpChoice } from './http.js'
-import { carrierConfiguration, mixnetOf, nymApiChoice } from './mixnet.js'
-import { type Chosen, dataDirectoryOf, megabyte, openingPassphraseOf } from './options.js'
-import { overlayChoice } from './overlay.js'
-import { pushChoice } from './push.js'
+import { parseHttpOptions } from './http.js'
+import { parseTransportOptions, createMixnetAccess, parseNymApiAddress } from './mixnet.js'
+import { type CliOptions, dataDirectoryOf, megabyte, readExistingPassphrase } from './options.js'
+import { parseOverlayOptions } from './overlay.js'
+import { parsePushOptions } from './push.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 export type WrapNode = (options: NodeOptions) => NodeOptions
@@ -17,29 +17,29 @@ export type WrapNode = (options: NodeOptions) => NodeOptions
  * client that is still starting would keep it alive for minutes.
  */
 export async function start(
-  chosen: Chosen,
+  cliOptions: CliOptions,
   json: boolean,
   terminal: Terminal,
   wrap: WrapNode = (options) => options,
 ): Promise<ExitCode> {
-  const configuration = carrierConfiguration(chosen)
-  const http = httpChoice(chosen)
-  const push = pushChoice(chosen)
-  const loggers = createLoggers(chosen.get('log-level'), {
+  const configuration = parseTransportOptions(cliOptions)
+  const http = parseHttpOptions(cliOptions)
+  const push = parsePushOptions(cliOptions)
+  const loggers = createLoggers(cliOptions.get('log-level'), {
     write: (line) => terminal.notice(line.trimEnd()),
   })
   const stopRequested = terminal.stopRequested()
   const starting = startNode(
     wrap({
-      dataDirectory: dataDirectoryOf(chosen),
-      passphrase: openingPassphraseOf(chosen),
-      settings: settingsOf(chosen),
+      dataDirectory: dataDirectoryOf(cliOptions),
+      passphrase: readExistingPassphrase(cliOptions),
+      settings: settingsOf(cliOptions),
       loggers,
       clock: Date.now,
-      ...mixnetOf(configuration),
-      overlay: overlayChoice(chosen),
+      ...createMixnetAccess(configuration),
+      overlay: parseOverlayOptions(cliOptions),
       http,
-      nymApi: nymApiChoice(chosen),
+      nymApi: parseNymApiAddress(cliOptions),
       push,
     }),
   )
@@ -50,7 +50,7 @@ export async function start(
     loggers.node.info('stopped while starting')
     return terminal.abandon(exitCodes.done)
   }
-  terminal.data(json ? JSON.stringify(readiness(node)) : `Ready. Invite: ${node.invite}`)
+  terminal.data(json ? JSON.stringify(readyReportOf(node)) : `Ready. Invite: ${node.invite}`)
   if (!json && node.http !== undefined) terminal.data(`Dashboard: ${node.http}`)
   if (!json && node.nymApi !== undefined) terminal.data(`nym-api: ${node.nymApi}`)
   const end = await Promise.race([
@@ -62,13 +62,13 @@ export async function start(
     await node.close()
     return terminal.abandon(exitCodes.done)
   }
-  const disk = diskFault(end.fault, dataDirectoryOf(chosen))
+  const disk = describeDiskError(end.fault, dataDirectoryOf(cliOptions))
   loggers.node.error({ err: end.fault }, `fatal error, stopping${disk ? `. ${disk}` : ''}`)
   await node.close().catch((error: unknown) => loggers.node.error({ err: error }, 'closing failed'))
   return terminal.abandon(exitCodes.failed)
 }
 
-function readiness(node: RunningNode) {
+function readyReportOf(node: RunningNode) {
   return {
     ready: true,
     invite: node.invite,
@@ -82,9 +82,9 @@ function readiness(node: RunningNode) {
   }
 }
 
-function settingsOf(chosen: Chosen): NodeSettings {
-  const requestsPerMinute = chosen.get('requests-per-minute')
-  const nodeRequestsPerSecond = chosen.get('node-requests-per-second')
+function settingsOf(cliOptions: CliOptions): NodeSettings {
+  const requestsPerMinute = cliOptions.get('requests-per-minute')
+  const nodeRequestsPerSecond = cliOptions.get('node-requests-per-second')
   const { requestBurst, nodeRequestBurst } = defaultSettings
   return {
     ...defaultSettings,
@@ -93,17 +93,17 @@ function settingsOf(chosen: Chosen): NodeSettings {
     // A burst covers at least one second of requests, so that the configured rate can be reached.
     requestBurst: Math.max(requestBurst, Math.ceil(requestsPerMinute / 60)),
     nodeRequestBurst: Math.max(nodeRequestBurst, nodeRequestsPerSecond),
-    sessionSeconds: chosen.get('session-hours') * 3_600,
-    routesMax: chosen.get('sessions-max'),
-    loopProbeMs: chosen.get('loop-probe-seconds') * 1_000,
-    epochMs: chosen.get('epoch-seconds') * 1_000,
-    rotationEpochs: chosen.get('rotation-epochs'),
+    sessionSeconds: cliOptions.get('session-hours') * 3_600,
+    routesMax: cliOptions.get('sessions-max'),
+    loopProbeMs: cliOptions.get('loop-probe-seconds') * 1_000,
+    epochMs: cliOptions.get('epoch-seconds') * 1_000,
+    rotationEpochs: cliOptions.get('rotation-epochs'),
     mailboxes: {
       ...defaultSettings.mailboxes,
-      messagesPerName: chosen.get('mailbox-messages'),
-      bytesPerName: chosen.get('mailbox-megabytes') * megabyte,
-      bytesMax: chosen.get('mailboxes-megabytes') * megabyte,
+      messagesPerName: cliOptions.get('mailbox-messages'),
+      bytesPerName: cliOptions.get('mailbox-megabytes') * megabyte,
+      bytesMax: cliOptions.get('mailboxes-megabytes') * megabyte,
     },
-    shelf: { ...defaultSettings.shelf, bytesMax: chosen.get('shelf-megabytes') * megabyte },
+    shelf: { ...defaultSettings.shelf, bytesMax: cliOptions.get('shelf-megabytes') * megabyte },
   }
 }

@@ -3,28 +3,28 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { FormerAddressStatus } from '../addresses/former-status.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { openChain } from '../membership/federation.js'
+import { verifyStoredChain } from '../membership/federation.js'
 import { askOperatorJson, BusyNodeError } from '../operator/client.js'
 import type { Health } from '../status/health.js'
 import type { PeerStatus } from '../status/peer-status.js'
 import type { NodeStatus } from '../status/status.js'
-import { isHeld } from '../store/lock.js'
+import { isLockHeld } from '../store/lock.js'
 import type { Store } from '../store/store.js'
 import { initialisedPaths, withStore } from './node-directory.js'
-import type { Chosen } from './options.js'
-import { tableLines } from './table.js'
+import type { CliOptions } from './options.js'
+import { formatTable } from './table.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
-export async function status(chosen: Chosen, json: boolean, terminal: Terminal): Promise<ExitCode> {
-  const paths = initialisedPaths(chosen)
+export async function status(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+  const paths = initialisedPaths(cliOptions)
   const running = await askOperatorJson(paths.operatorSocket, 'status')
-  const inUse = running === undefined && isHeld(paths.lock)
-  const facts = running
+  const inUse = running === undefined && isLockHeld(paths.lock)
+  const fields = running
     ? { running: true, ...running }
-    : { running: false, ...(inUse && { inUse }), ...withStore(paths, storedFacts) }
-  if (json) terminal.data(JSON.stringify(facts))
-  else show(facts, terminal)
-  if (inUse) terminal.notice(`rookery-node: ${inUseSentence}`)
+    : { running: false, ...(inUse && { inUse }), ...withStore(paths, readStoredStatus) }
+  if (json) terminal.data(JSON.stringify(fields))
+  else printStatus(fields, terminal)
+  if (inUse) terminal.notice(`rookery-node: ${inUseMessage}`)
   return running ? exitCodes.done : exitCodes.notRunning
 }
 
@@ -32,12 +32,12 @@ export async function status(chosen: Chosen, json: boolean, terminal: Terminal):
  * The message for a locked data directory whose operator socket does not answer. Once the socket is up, the node
  * reports its own state.
  */
-const inUseSentence =
+const inUseMessage =
   'Another process uses this data directory and does not answer yet: a node that is just starting or stopping, or ' +
   'an import.'
 
-function storedFacts(store: Store) {
-  const [genesis, ...later] = openChain(store.manifests(), nodeSignatures)
+function readStoredStatus(store: Store) {
+  const [genesis, ...later] = verifyStoredChain(store.manifests(), nodeSignatures)
   const federationId = bytesToHex(genesis.manifest.federationId)
   store.advanceNamesRoot(Number.POSITIVE_INFINITY)
   const namesRoot = bytesToHex(store.namesRoot() ?? new Uint8Array())
@@ -45,14 +45,14 @@ function storedFacts(store: Store) {
 }
 
 /** Prints the status: first the plain fields, then a table of the other nodes, and the warnings last. */
-function show(facts: object, terminal: Terminal): void {
+function printStatus(fields: object, terminal: Terminal): void {
   const {
     peers = [],
     warnings = [],
     formerAddresses = [],
     invitations,
     ...plain
-  } = facts as {
+  } = fields as {
     invitations?: NodeStatus['invitations']
     peers?: readonly PeerStatus[]
     warnings?: readonly string[]
@@ -61,32 +61,32 @@ function show(facts: object, terminal: Terminal): void {
   // An empty prefix matches every slot.
   const differs = 'divergingRange' in plain && plain.divergingRange === ''
   const shown = differs ? { ...plain, divergingRange: 'all' } : plain
-  for (const line of linesOf(shown)) terminal.data(line)
+  for (const line of formatFields(shown)) terminal.data(line)
   for (const { mixnetAddress, mixnet, mixnetReason, servedUntil } of formerAddresses) {
     const why = mixnetReason === undefined ? '' : ` (${mixnetReason})`
     terminal.data(`former address: ${mixnetAddress}, until ${servedUntil}: ${mixnet}${why}`)
   }
   if (invitations !== undefined) {
     const { vouchers, ...counts } = invitations
-    for (const line of linesOf({ invitations: counts })) terminal.data(line)
+    for (const line of formatFields({ invitations: counts })) terminal.data(line)
     for (const { nodeKey, given, usedTwice } of vouchers) {
-      const doubt =
+      const reuseWarning =
         usedTwice === 0 ? '' : `, ${usedTwice} with a number used twice: ask its operator`
-      terminal.data(`  new names by ${nodeKey.slice(0, 8)} in a week: ${given}${doubt}`)
+      terminal.data(`  new names by ${nodeKey.slice(0, 8)} in a week: ${given}${reuseWarning}`)
     }
   }
   if (peers.length > 0) {
     terminal.data('')
-    for (const line of tableLines(peerColumns, peers)) terminal.data(line)
+    for (const line of formatTable(peerColumns, peers)) terminal.data(line)
   }
   for (const warning of warnings) terminal.data(`warning: ${warning}`)
 }
 
-function linesOf(facts: object, indent = ''): string[] {
-  return Object.entries(facts).flatMap(([key, value]) => {
+function formatFields(fields: object, indent = ''): string[] {
+  return Object.entries(fields).flatMap(([key, value]) => {
     if (Array.isArray(value)) return [`${indent}${key}: ${value.join(', ') || 'none'}`]
     return typeof value === 'object' && value !== null
-      ? [`${indent}${key}:`, ...linesOf(value, `${indent}  `)]
+      ? [`${indent}${key}:`, ...formatFields(value, `${indent}  `)]
       : [`${indent}${key}: ${value === null || value === '' ? 'none' : value}`]
   })
 }
@@ -104,26 +104,26 @@ const peerColumns: readonly (readonly [string, (peer: PeerStatus) => string | nu
 ]
 
 /** The timeout for the node's answer. It is shorter than the timeout of a container's health check. */
-const healthPatienceMs = 10_000
+const healthTimeoutMs = 10_000
 
-export async function health(chosen: Chosen, json: boolean, terminal: Terminal): Promise<ExitCode> {
-  const paths = initialisedPaths(chosen)
-  const { healthy, reasons } = await healthNow(paths)
+export async function health(cliOptions: CliOptions, json: boolean, terminal: Terminal): Promise<ExitCode> {
+  const paths = initialisedPaths(cliOptions)
+  const { healthy, reasons } = await queryHealth(paths)
   if (json) terminal.data(JSON.stringify({ healthy, reasons }))
   else terminal.data(healthy ? 'healthy' : `unhealthy: ${reasons.join(' ')}`)
   return healthy ? exitCodes.done : exitCodes.failed
 }
 
-async function healthNow({ operatorSocket, lock }: DataPaths): Promise<Health> {
-  const unwell = (reason: string): Health => ({ healthy: false, reasons: [reason] })
+async function queryHealth({ operatorSocket, lock }: DataPaths): Promise<Health> {
+  const unhealthy = (reason: string): Health => ({ healthy: false, reasons: [reason] })
   try {
-    const answer = await askOperatorJson(operatorSocket, 'health', {}, undefined, healthPatienceMs)
+    const answer = await askOperatorJson(operatorSocket, 'health', {}, undefined, healthTimeoutMs)
     if (answer === undefined)
-      return unwell(isHeld(lock) ? inUseSentence : 'The node is not running.')
+      return unhealthy(isLockHeld(lock) ? inUseMessage : 'The node is not running.')
     const { healthy, reasons } = answer
     return { healthy: healthy === true, reasons: Array.isArray(reasons) ? reasons.map(String) : [] }
   } catch (error) {
-    if (error instanceof BusyNodeError) return unwell(error.message)
+    if (error instanceof BusyNodeError) return unhealthy(error.message)
     throw error
   }
 }

@@ -2,7 +2,7 @@
 
 type Column<Row> = readonly [heading: string, cell: (row: Row) => string | number | null]
 
-export function tableLines<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[] {
+export function formatTable<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[] {
   const cells = [
     columns.map(([heading]) => heading),
     ...rows.map((row) => columns.map(([, cell]) => String(cell(row) ?? '-'))),

@@ -16,7 +16,7 @@ export function reportWrittenFile(
   }: {
     readonly json: boolean
     readonly facts: object
-    readonly sentence: (place: string) => string
+    readonly sentence: (destination: string) => string
   },
 ): void {
   const isPiped = file === '-'

@@ -3,7 +3,7 @@
  * how a federation behaves under load without a mixnet in front. For tests only, with --fault-injection.
  */
 import { createHash, randomBytes } from 'node:crypto'
-import type { Answer, Driver } from '../../cluster/ports.js'
+import type { ClaimOutcome, Driver } from '../../cluster/ports.js'
 import { findWork } from '../../proto/names/proof-of-work.js'
 import {
   type Registration,
@@ -25,9 +25,9 @@ const progressMs = 1_000
 /** The highest proof-of-work difficulty supported. More work per name would use up this node's processor time. */
 const admissionBitsMax = 12
 /** How long to wait for the outstanding claims after the last one was submitted. */
-const patienceMs = 30_000
+const drainTimeoutMs = 30_000
 
-export interface LoadParts {
+export interface LoadDeps {
   readonly driver: Pick<Driver, 'submit'>
   readonly federation: Federation
   readonly clock: () => number
@@ -45,21 +45,21 @@ export interface LoadOptions {
  * Validates the arguments of a load request.
  * @throws OperatorError if they are invalid
  */
-export function loadOptions(given: Readonly<Record<string, unknown>>): LoadOptions {
-  const { rate, seconds, seed } = given
+export function parseLoadOptions(args: Readonly<Record<string, unknown>>): LoadOptions {
+  const { rate, seconds, seed } = args
   return {
-    rate: numberIn(rate, 'rate', rateMax),
-    seconds: numberIn(seconds, 'seconds', secondsMax),
-    seed: seed === undefined ? randomBytes(4).toString('hex') : seedOf(seed),
+    rate: parsePositiveNumber(rate, 'rate', rateMax),
+    seconds: parsePositiveNumber(seconds, 'seconds', secondsMax),
+    seed: seed === undefined ? randomBytes(4).toString('hex') : parseSeed(seed),
   }
 }
 
-function numberIn(value: unknown, what: string, max: number): number {
+function parsePositiveNumber(value: unknown, label: string, max: number): number {
   if (typeof value === 'number' && value > 0 && value <= max) return value
-  throw new OperatorError(`The ${what} must be a number above 0 and at most ${max}.`)
+  throw new OperatorError(`The ${label} must be a number above 0 and at most ${max}.`)
 }
 
-function seedOf(value: unknown): string {
+function parseSeed(value: unknown): string {
   const text = String(value)
   if (/^[a-z0-9]{1,16}$/.test(text)) return text
   throw new OperatorError('The seed must have 1 to 16 characters of a-z and 0-9.')
@@ -85,9 +85,9 @@ export interface LoadCounts {
  * Generates the load. It ends early if the operator disconnects.
  * @yields `{ progress }` every second, and finally the result
  */
-export async function* makeLoad(parts: LoadParts, options: LoadOptions): AsyncGenerator<object> {
+export async function* generateLoad(deps: LoadDeps, options: LoadOptions): AsyncGenerator<object> {
   const { rate, seconds, seed } = options
-  const { admissionBits } = parts.federation.current.policy
+  const { admissionBits } = deps.federation.current.policy
   if (admissionBits > admissionBitsMax) {
     throw new OperatorError(
       `The policy asks for ${admissionBits} bits of work for a name: load is for at most ${admissionBitsMax}.`,
@@ -98,42 +98,42 @@ export async function* makeLoad(parts: LoadParts, options: LoadOptions): AsyncGe
   const owners = Array.from({ length: ownersCount }, (_, i) => ownerOf(`${seed} ${i}`))
   const total = Math.max(1, Math.floor(rate * seconds))
   const startedMs = performance.now()
-  let toldMs = startedMs
+  let reportedAtMs = startedMs
   while (counts.submitted < total) {
     const due = Math.min(total, Math.ceil(((performance.now() - startedMs) * rate) / 1_000))
     // Submit at most 50 ms' worth at once, so that the node can answer other requests in between.
     const upTo = Math.min(due, counts.submitted + Math.ceil(rate / 20) + 1)
     while (counts.submitted < upTo) {
-      submit(parts, nameOf(seed, counts.submitted), owners, counts, latencies)
+      submit(deps, nameOf(seed, counts.submitted), owners, counts, latencies)
     }
     await pause(tickMs)
-    if (performance.now() - toldMs < progressMs) continue
-    toldMs = performance.now()
+    if (performance.now() - reportedAtMs < progressMs) continue
+    reportedAtMs = performance.now()
     yield { progress: { ...counts, seconds: secondsSince(startedMs) } }
   }
   const madeIn = secondsSince(startedMs)
-  const endMs = performance.now() + patienceMs
-  while (unanswered(counts) > 0 && performance.now() < endMs) {
+  const endMs = performance.now() + drainTimeoutMs
+  while (countUnanswered(counts) > 0 && performance.now() < endMs) {
     await pause(tickMs)
-    if (performance.now() - toldMs < progressMs) continue
-    toldMs = performance.now()
+    if (performance.now() - reportedAtMs < progressMs) continue
+    reportedAtMs = performance.now()
     // Keep sending progress. Otherwise the operator's connection would time out exactly when nothing is being decided.
     yield { progress: { ...counts, seconds: madeIn } }
   }
-  counts.unanswered = unanswered(counts)
+  counts.unanswered = countUnanswered(counts)
   const answeredIn = secondsSince(startedMs)
   yield {
     seed,
     rate,
     ...counts,
-    latencyMs: summary(latencies),
+    latencyMs: summariseLatencies(latencies),
     seconds: madeIn,
     certifiedPerSecond: Math.round(counts.certified / answeredIn),
   }
 }
 
 function submit(
-  { driver, federation, clock }: LoadParts,
+  { driver, federation, clock }: LoadDeps,
   name: string,
   owners: readonly Signer[],
   counts: LoadCounts,
@@ -144,7 +144,7 @@ function submit(
   counts.submitted += 1
   const registration = claimOf(name, owner, federation, clock())
   const submittedMs = performance.now()
-  const onAnswer = (answer: Answer) => {
+  const onAnswer = (answer: ClaimOutcome) => {
     latencies.push(performance.now() - submittedMs)
     if (answer.outcome === 'certified' || answer.outcome === 'taken') counts[answer.outcome] += 1
     else counts.refused += 1
@@ -168,10 +168,10 @@ function claimOf(name: string, owner: Signer, federation: Federation, nowMs: num
     issuedAtMs: nowMs,
     nonce: randomBytes(16),
   }
-  return signRegistration(content, owner, workFor(content, current.policy.admissionBits))
+  return signRegistration(content, owner, solveProofOfWork(content, current.policy.admissionBits))
 }
 
-function workFor(content: RegistrationContent, bits: number): number {
+function solveProofOfWork(content: RegistrationContent, bits: number): number {
   const search = findWork(content, bits)
   for (;;) {
     const { done, value } = search.next()
@@ -194,7 +194,7 @@ function ownerOf(label: string): Signer {
   }
 }
 
-function unanswered({ submitted, certified, taken, refused }: LoadCounts): number {
+function countUnanswered({ submitted, certified, taken, refused }: LoadCounts): number {
   return submitted - certified - taken - refused
 }
 
@@ -202,7 +202,7 @@ function secondsSince(startedMs: number): number {
   return Math.round(performance.now() - startedMs) / 1_000
 }
 
-function summary(latencies: readonly number[]): Latency {
+function summariseLatencies(latencies: readonly number[]): Latency {
   const sorted = [...latencies].sort((a, b) => a - b)
   const at = (share: number) => {
     const one = sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0

@@ -1,19 +1,19 @@
 /** Builds the response bodies of the HTTP API from the node's state. */
-import type { Known, NameContest } from '../../cluster/ports.js'
+import type { NameLookupResult, NameContest } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { MixnetAnswer } from '../nym-api/operator-answers.js'
-import { type MeasuredWay, qualityOfNodes } from '../quality/quality-table.js'
+import { type MeasuredPath, qualityOfNodes } from '../quality/quality-table.js'
 import type { Health } from '../status/health.js'
 import type { NodeStatus } from '../status/status.js'
-import { agreement } from '../status/summary.js'
+import { countAgreeingMembers } from '../status/summary.js'
 import type * as schemas from './schemas.js'
-import type { Answer } from './schemas.js'
+import type { ResponseOf } from './schemas.js'
 
 /**
  * The node state that the HTTP API can read. None of it reveals who has sent requests to the node, or what they asked.
  */
-export interface HttpFacts {
+export interface HttpDataSource {
   readonly status: () => NodeStatus
   readonly health: () => Health
   /** Returns the newest manifest. */
@@ -22,20 +22,20 @@ export interface HttpFacts {
   /** Returns the number of packets sent to and received from the mixnet in the last second. */
   readonly packets: () => { readonly sent: number; readonly received: number }
   /** Returns the measured quality of the mixnet paths between members. */
-  readonly ways: () => readonly MeasuredWay[]
-  readonly look: (name: string) => Known
+  readonly ways: () => readonly MeasuredPath[]
+  readonly look: (name: string) => NameLookupResult
   /** Returns the state of the federation's own mixnet, or undefined if this node does not monitor it. */
   readonly ownMixnet: () => MixnetAnswer | undefined
 }
 
 /** A snapshot of the node's state, from which most responses are built. */
-export interface Seen {
+export interface NodeSnapshot {
   readonly status: NodeStatus
   readonly health: Health
   readonly manifest: Manifest
 }
 
-export function statusAnswer({ status, health }: Seen): Answer<typeof schemas.Status> {
+export function statusResponse({ status, health }: NodeSnapshot): ResponseOf<typeof schemas.Status> {
   const { summary, state, version, uptimeSeconds, role, voting } = status
   const { epoch, members, quorum, warnings } = status
   return {
@@ -53,7 +53,7 @@ export function statusAnswer({ status, health }: Seen): Answer<typeof schemas.St
   }
 }
 
-export function mixnetAnswer({ status }: Seen): Answer<typeof schemas.MixnetWay> {
+export function mixnetResponse({ status }: NodeSnapshot): ResponseOf<typeof schemas.MixnetWay> {
   const { gateway, reachableSince, roundTripMs, probesSent, probesLost } = status.reachability
   return {
     state: status.mixnet,
@@ -67,7 +67,7 @@ export function mixnetAnswer({ status }: Seen): Answer<typeof schemas.MixnetWay>
   }
 }
 
-export function presenceAnswer({ status, manifest }: Seen): Answer<typeof schemas.Presence> {
+export function presenceResponse({ status, manifest }: NodeSnapshot): ResponseOf<typeof schemas.Presence> {
   const { nodeKey, role, state, version, epoch, names, mixnetAddress, multiaddrs } = status
   const own = manifest.members.findIndex((member) => bytesToHex(member.nodeKey) === nodeKey)
   const self = {
@@ -90,15 +90,15 @@ export function presenceAnswer({ status, manifest }: Seen): Answer<typeof schema
     isSelf: false,
     heardMsAgo: lagMs,
   }))
-  const place = ({ member }: { readonly member: number | null }) => member ?? Number.MAX_VALUE
-  const nodes = [self, ...others].sort((a, b) => place(a) - place(b))
+  const sortIndex = ({ member }: { readonly member: number | null }) => member ?? Number.MAX_VALUE
+  const nodes = [self, ...others].sort((a, b) => sortIndex(a) - sortIndex(b))
   const { vouchers } = status.invitations ?? {}
   if (vouchers === undefined) return { nodes }
-  const givenBy = (key: string) => vouchers.find((one) => one.nodeKey === key)?.given ?? 0
-  return { nodes: nodes.map((node) => ({ ...node, vouched: givenBy(node.nodeKey) })) }
+  const vouchersGivenBy = (key: string) => vouchers.find((one) => one.nodeKey === key)?.given ?? 0
+  return { nodes: nodes.map((node) => ({ ...node, vouched: vouchersGivenBy(node.nodeKey) })) }
 }
 
-export function keysAnswer({ status, manifest }: Seen): Answer<typeof schemas.Keys> {
+export function keysResponse({ status, manifest }: NodeSnapshot): ResponseOf<typeof schemas.Keys> {
   const { federationId, nodeKey, epoch } = status
   const members = manifest.members.map((member) => ({
     nodeKey: bytesToHex(member.nodeKey),
@@ -107,7 +107,7 @@ export function keysAnswer({ status, manifest }: Seen): Answer<typeof schemas.Ke
   return { federationId, nodeKey, epoch, members }
 }
 
-export function countsAnswer({ status }: Seen): Answer<typeof schemas.Counts> {
+export function countsResponse({ status }: NodeSnapshot): ResponseOf<typeof schemas.Counts> {
   const { names, certificates, undecided, claimsWaiting, sessions, unanswered } = status
   const { requests, answers, refusals, repeats, foreign, dropped } = status.requests
   return {
@@ -126,17 +126,17 @@ export function countsAnswer({ status }: Seen): Answer<typeof schemas.Counts> {
   }
 }
 
-export function syncAnswer({ status }: Seen): Answer<typeof schemas.Sync> {
+export function syncResponse({ status }: NodeSnapshot): ResponseOf<typeof schemas.Sync> {
   const { synced, settled, epochChange, lag, namesRoot = null, peers } = status
-  return { synced, settled, change: epochChange, missing: lag, namesRoot, ...agreement(peers) }
+  return { synced, settled, change: epochChange, missing: lag, namesRoot, ...countAgreeingMembers(peers) }
 }
 
-export function evidenceAnswer({ status }: Seen): Answer<typeof schemas.EvidenceReport> {
+export function evidenceResponse({ status }: NodeSnapshot): ResponseOf<typeof schemas.EvidenceReport> {
   const { exposed, contradicted, evidence } = status
   return { exposed, contradicted, pieces: evidence }
 }
 
-export function mailboxesAnswer({ status }: Seen): Answer<typeof schemas.Mailboxes> {
+export function mailboxesResponse({ status }: NodeSnapshot): ResponseOf<typeof schemas.Mailboxes> {
   const { names, waiting, bytes, keyPackageBytes, percentFull, stored, refused } = status.messages
   const { files, bytes: fileBytes, percentFull: shelfPercentFull } = status.shelf
   return {
@@ -153,7 +153,7 @@ export function mailboxesAnswer({ status }: Seen): Answer<typeof schemas.Mailbox
   }
 }
 
-export function outboxAnswer({ status }: Seen): Answer<typeof schemas.Outbox> {
+export function outboxResponse({ status }: NodeSnapshot): ResponseOf<typeof schemas.Outbox> {
   const { queued, bytes, percentFull, oldestMs, delivered, expired } = status.messages.outbox
   return {
     waiting: queued,
@@ -165,20 +165,20 @@ export function outboxAnswer({ status }: Seen): Answer<typeof schemas.Outbox> {
   }
 }
 
-export function qualityAnswer(ways: readonly MeasuredWay[]): Answer<typeof schemas.Quality> {
+export function qualityResponse(ways: readonly MeasuredPath[]): ResponseOf<typeof schemas.Quality> {
   const percent = (part: number) => Math.round(part * 1_000) / 10
-  const told = <Measured extends Pick<MeasuredWay, 'lost' | 'roundTripMs'>>(one: Measured) => {
-    const { lost, roundTripMs = null, ...who } = one
-    return { ...who, lostPercent: percent(lost), roundTripMs }
+  const formatMeasurement = <Measured extends Pick<MeasuredPath, 'lost' | 'roundTripMs'>>(one: Measured) => {
+    const { lost, roundTripMs = null, ...identity } = one
+    return { ...identity, lostPercent: percent(lost), roundTripMs }
   }
-  return { nodes: qualityOfNodes(ways).map(told), ways: ways.map(told) }
+  return { nodes: qualityOfNodes(ways).map(formatMeasurement), ways: ways.map(formatMeasurement) }
 }
 
 /**
  * Builds the response to a name lookup.
  * @param name The name in normal form.
  */
-export function nameAnswer(name: string, known: Known): Answer<typeof schemas.Name> {
+export function nameResponse(name: string, known: NameLookupResult): ResponseOf<typeof schemas.Name> {
   if (known.kind !== 'certificate') {
     return { name, status: known.kind === 'unsettled' ? 'unknown' : known.kind }
   }

@@ -1,5 +1,5 @@
 /** The configuration of the node's HTTP server: where it listens, and who has access. */
-export interface HttpChoice {
+export interface HttpConfig {
   readonly host: string
   /** The port to listen on, or 0 for any free port. */
   readonly port: number
@@ -8,14 +8,14 @@ export interface HttpChoice {
    * that `tls` accepts.
    */
   readonly token?: string | undefined
-  readonly tls?: TlsChoice | undefined
+  readonly tls?: TlsConfig | undefined
   /** Whether the API also offers name lookups. An observer of the connection then learns who looks up whom. */
   readonly lookups: boolean
   /** The URL of the packet counters of a local mixnet's nodes. */
   readonly countersUrl?: string | undefined
 }
 
-export interface TlsChoice {
+export interface TlsConfig {
   readonly cert: string
   readonly key: string
   /** The certificate authority (PEM) from which every client must have a certificate. */

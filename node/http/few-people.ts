@@ -4,10 +4,10 @@
  * rounded, delayed, and spread evenly over ten minutes.
  */
 import type { NodeStatus } from '../status/status.js'
-import type { HttpFacts } from './answers.js'
+import type { HttpDataSource } from './answers.js'
 
-export const fewDevices = 100
-const whileFewMs = 600_000
+export const exactStatsDevicesMin = 100
+const sampleIntervalMs = 600_000
 
 type Read = (status: NodeStatus) => number
 
@@ -30,7 +30,7 @@ type Counter = keyof typeof counters
 
 const roundTo = (value: number, step: number) => Math.round(value / step) * step
 
-interface Noted {
+interface StatusSample {
   readonly status: NodeStatus
   readonly atMs: number
 }
@@ -39,44 +39,44 @@ interface Noted {
  * Wraps a data source so that it coarsens user activity while fewer than `exactStatsDevicesMin` devices are logged in.
  * @param elapsedMs A monotonic clock.
  */
-export function amongFew(facts: HttpFacts, elapsedMs = () => performance.now()): HttpFacts {
-  let noted: Noted | undefined
+export function withCoarseStats(source: HttpDataSource, elapsedMs = () => performance.now()): HttpDataSource {
+  let latestSample: StatusSample | undefined
   let before: NodeStatus | undefined
   let isFew = true
   const highest = new Map<Counter, number>()
-  let packets = facts.packets()
+  let packets = source.packets()
   let packetsAtMs = elapsedMs()
 
   function status(): NodeStatus {
-    const now = facts.status()
+    const now = source.status()
     const atMs = elapsedMs()
-    if (noted === undefined || atMs - noted.atMs >= whileFewMs) {
-      before = noted?.status ?? now
-      noted = { status: now, atMs }
+    if (latestSample === undefined || atMs - latestSample.atMs >= sampleIntervalMs) {
+      before = latestSample?.status ?? now
+      latestSample = { status: now, atMs }
     }
-    isFew = now.sessions < fewDevices
-    const part = (atMs - noted.atMs) / whileFewMs
-    const [earlier, later] = [before ?? now, noted.status]
-    const grown = (of: Counter): number => {
+    isFew = now.sessions < exactStatsDevicesMin
+    const fraction = (atMs - latestSample.atMs) / sampleIntervalMs
+    const [earlier, later] = [before ?? now, latestSample.status]
+    const counterValue = (of: Counter): number => {
       const [read, step] = counters[of]
       const [from, to] = [roundTo(read(earlier), step), roundTo(read(later), step)]
-      const value = isFew ? Math.round(from + (to - from) * part) : read(now)
+      const value = isFew ? Math.round(from + (to - from) * fraction) : read(now)
       // A counter must never decrease, even when switching between exact and rounded values.
       const most = Math.max(value, highest.get(of) ?? 0)
       highest.set(of, most)
       return most
     }
-    const level = (read: Read, step: number) => (isFew ? roundTo(read(later), step) : read(now))
-    return told(now, isFew ? later : now, grown, level)
+    const gaugeValue = (read: Read, step: number) => (isFew ? roundTo(read(later), step) : read(now))
+    return coarsenStatus(now, isFew ? later : now, counterValue, gaugeValue)
   }
 
   return {
-    ...facts,
+    ...source,
     status,
     packets() {
-      const now = facts.packets()
+      const now = source.packets()
       const atMs = elapsedMs()
-      const weight = Math.min(1, (atMs - packetsAtMs) / whileFewMs)
+      const weight = Math.min(1, (atMs - packetsAtMs) / sampleIntervalMs)
       const mean = (old: number, next: number) => old + (next - old) * weight
       packets = {
         sent: mean(packets.sent, now.sent),
@@ -94,52 +94,52 @@ export function amongFew(facts: HttpFacts, elapsedMs = () => performance.now()):
  * @param sample The status from which the remaining figures about messages and files are taken. It may be older than
  *   `now`.
  */
-function told(
+function coarsenStatus(
   now: NodeStatus,
-  shown: NodeStatus,
-  grown: (of: Counter) => number,
-  level: (read: Read, step: number) => number,
+  sample: NodeStatus,
+  counterValue: (of: Counter) => number,
+  gaugeValue: (read: Read, step: number) => number,
 ): NodeStatus {
-  const { outbox } = shown.messages
+  const { outbox } = sample.messages
   const { oldestMs } = outbox
   return {
     ...now,
-    sessions: level(({ sessions }) => sessions, 10),
-    unanswered: grown('unanswered'),
+    sessions: gaugeValue(({ sessions }) => sessions, 10),
+    unanswered: counterValue('unanswered'),
     requests: {
       ...now.requests,
-      requests: grown('requests'),
-      answers: grown('answers'),
-      refusals: grown('refusals'),
-      repeats: grown('repeats'),
-      foreign: grown('foreign'),
+      requests: counterValue('requests'),
+      answers: counterValue('answers'),
+      refusals: counterValue('refusals'),
+      repeats: counterValue('repeats'),
+      foreign: counterValue('foreign'),
     },
     shelf: {
-      ...shown.shelf,
-      files: level(({ shelf }) => shelf.files, 10),
-      bytes: level(({ shelf }) => shelf.bytes, 10_000_000),
+      ...sample.shelf,
+      files: gaugeValue(({ shelf }) => shelf.files, 10),
+      bytes: gaugeValue(({ shelf }) => shelf.bytes, 10_000_000),
     },
     rings: {
-      addresses: level(({ rings }) => rings.addresses, 10),
-      devices: level(({ rings }) => rings.devices, 10),
-      rung: grown('rung'),
-      failed: grown('notRung'),
+      addresses: gaugeValue(({ rings }) => rings.addresses, 10),
+      devices: gaugeValue(({ rings }) => rings.devices, 10),
+      rung: counterValue('rung'),
+      failed: counterValue('notRung'),
     },
     messages: {
-      ...shown.messages,
-      names: level(({ messages }) => messages.names, 10),
-      waiting: level(({ messages }) => messages.waiting, 10),
-      bytes: level(({ messages }) => messages.bytes, 100_000),
-      keyPackageBytes: level(({ messages }) => messages.keyPackageBytes, 100_000),
-      stored: grown('stored'),
-      refused: grown('refused'),
+      ...sample.messages,
+      names: gaugeValue(({ messages }) => messages.names, 10),
+      waiting: gaugeValue(({ messages }) => messages.waiting, 10),
+      bytes: gaugeValue(({ messages }) => messages.bytes, 100_000),
+      keyPackageBytes: gaugeValue(({ messages }) => messages.keyPackageBytes, 100_000),
+      stored: counterValue('stored'),
+      refused: counterValue('refused'),
       outbox: {
         ...outbox,
-        queued: level(({ messages }) => messages.outbox.queued, 10),
-        bytes: level(({ messages }) => messages.outbox.bytes, 100_000),
-        oldestMs: oldestMs && (shown === now ? oldestMs : roundTo(oldestMs, whileFewMs)),
-        delivered: grown('delivered'),
-        expired: grown('expired'),
+        queued: gaugeValue(({ messages }) => messages.outbox.queued, 10),
+        bytes: gaugeValue(({ messages }) => messages.outbox.bytes, 100_000),
+        oldestMs: oldestMs && (sample === now ? oldestMs : roundTo(oldestMs, sampleIntervalMs)),
+        delivered: counterValue('delivered'),
+        expired: counterValue('expired'),
       },
     },
   }

@@ -2,47 +2,47 @@
  * Samples the figures for the dashboard's plots. It keeps the last hour, and sends a sample every second to live
  * viewers.
  */
-import type { HttpFacts } from './answers.js'
-import type { Answer, Figures, History } from './schemas.js'
+import type { HttpDataSource } from './answers.js'
+import type { ResponseOf, Figures, History } from './schemas.js'
 
-export type FiguresNow = Answer<typeof Figures>
+export type FiguresSample = ResponseOf<typeof Figures>
 
 const everySeconds = 10
-const hour = 3_600
+const historySeconds = 3_600
 
 export interface FiguresRecorder {
-  readonly history: () => Answer<typeof History>
+  readonly history: () => ResponseOf<typeof History>
   /** Calls `watcher` once a second, and returns a function that unsubscribes it. */
-  watch(watcher: (figures: FiguresNow) => void): () => void
+  watch(watcher: (figures: FiguresSample) => void): () => void
   stop(): void
 }
 
-export function recordFigures(facts: HttpFacts, clock: () => number): FiguresRecorder {
+export function recordFigures(source: HttpDataSource, clock: () => number): FiguresRecorder {
   /**
    * Returns the current figures, or undefined if the store has failed. The node already knows of that failure and is
    * stopping.
    */
-  const look = (): FiguresNow | undefined => {
+  const trySample = (): FiguresSample | undefined => {
     try {
-      return figuresNow(facts, clock())
+      return sampleFigures(source, clock())
     } catch {
       return undefined
     }
   }
-  const figures: FiguresNow[] = []
-  const watchers = new Set<(figures: FiguresNow) => void>()
-  const note = () => {
-    const now = look()
+  const figures: FiguresSample[] = []
+  const watchers = new Set<(figures: FiguresSample) => void>()
+  const recordSample = () => {
+    const now = trySample()
     if (now !== undefined) figures.push(now)
-    if (figures.length > hour / everySeconds) figures.shift()
+    if (figures.length > historySeconds / everySeconds) figures.shift()
   }
-  note()
-  const noting = setInterval(note, everySeconds * 1_000)
-  noting.unref()
-  let ticking: NodeJS.Timeout | undefined
+  recordSample()
+  const recordTimer = setInterval(recordSample, everySeconds * 1_000)
+  recordTimer.unref()
+  let liveTimer: NodeJS.Timeout | undefined
 
   function tick(): void {
-    const now = look()
+    const now = trySample()
     if (now !== undefined) for (const watcher of watchers) watcher(now)
   }
 
@@ -50,25 +50,25 @@ export function recordFigures(facts: HttpFacts, clock: () => number): FiguresRec
     history: () => ({ everySeconds, figures }),
     watch(watcher) {
       watchers.add(watcher)
-      ticking ??= setInterval(tick, 1_000).unref()
+      liveTimer ??= setInterval(tick, 1_000).unref()
       return () => {
         watchers.delete(watcher)
         if (watchers.size > 0) return
-        clearInterval(ticking)
-        ticking = undefined
+        clearInterval(liveTimer)
+        liveTimer = undefined
       }
     },
     stop() {
-      clearInterval(noting)
-      clearInterval(ticking)
+      clearInterval(recordTimer)
+      clearInterval(liveTimer)
     },
   }
 }
 
-export function figuresNow(facts: HttpFacts, atMs: number): FiguresNow {
+export function sampleFigures(source: HttpDataSource, atMs: number): FiguresSample {
   const { names, certificates, undecided, sessions, requests, messages, reachability } =
-    facts.status()
-  const { sent, received } = facts.packets()
+    source.status()
+  const { sent, received } = source.packets()
   const { user, system } = process.cpuUsage()
   return {
     atMs,

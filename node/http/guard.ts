@@ -2,20 +2,20 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
 import { isLoopback } from '../../proto/basics/loopback.js'
-import type { HttpChoice } from './choice.js'
+import type { HttpConfig } from './choice.js'
 
-export interface Turned {
+export interface Rejection {
   readonly status: 401 | 403 | 405 | 421
   readonly sentence: string
   readonly headers?: Readonly<Record<string, string>>
 }
 
-export type Guard = (request: {
+export type AccessGuard = (request: {
   readonly method: string
   readonly headers: IncomingHttpHeaders
-}) => Turned | undefined
+}) => Rejection | undefined
 
-export function createGuard({ token, tls }: Pick<HttpChoice, 'token' | 'tls'>): Guard {
+export function createAccessGuard({ token, tls }: Pick<HttpConfig, 'token' | 'tls'>): AccessGuard {
   return ({ method, headers }) => {
     const { host = '', origin, authorization } = headers
     if (method !== 'GET' && method !== 'HEAD') {
@@ -32,10 +32,10 @@ export function createGuard({ token, tls }: Pick<HttpChoice, 'token' | 'tls'>): 
     if (origin !== undefined && hostOf(origin) !== host.toLowerCase()) {
       return { status: 403, sentence: 'Requests from other websites are not allowed.' }
     }
-    if (token === undefined || isSame(tokenIn(authorization), token)) return undefined
-    const ask = { 'www-authenticate': 'Basic realm="Rookery node", charset="UTF-8"' }
+    if (token === undefined || equalInConstantTime(extractToken(authorization), token)) return undefined
+    const challenge = { 'www-authenticate': 'Basic realm="Rookery node", charset="UTF-8"' }
     const sentence = 'Authentication required: send the token as password or bearer token.'
-    return { status: 401, sentence, headers: ask }
+    return { status: 401, sentence, headers: challenge }
   }
 }
 
@@ -47,7 +47,7 @@ function hostOf(origin: string): string | undefined {
  * Extracts the token from an Authorization header. Programs send it as a bearer token, and browsers as the Basic
  * password with any user name.
  */
-function tokenIn(authorization = ''): string {
+function extractToken(authorization = ''): string {
   const [, scheme = '', value = ''] = /^(\w+) +(.+)$/.exec(authorization) ?? []
   if (scheme.toLowerCase() === 'bearer') return value
   if (scheme.toLowerCase() !== 'basic') return ''
@@ -56,7 +56,7 @@ function tokenIn(authorization = ''): string {
 }
 
 /** Compares two strings in constant time, so that timing reveals nothing about either. */
-function isSame(one: string, other: string): boolean {
+function equalInConstantTime(one: string, other: string): boolean {
   const digest = (text: string) => createHash('sha256').update(text).digest()
   return timingSafeEqual(digest(one), digest(other))
 }

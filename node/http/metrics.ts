@@ -2,11 +2,11 @@
  * The Prometheus metrics. No label contains a user name, a sender or a key, except for the keys of federation members.
  */
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client'
-import type { HttpFacts } from './answers.js'
-import { fewDevices } from './few-people.js'
+import type { HttpDataSource } from './answers.js'
+import { exactStatsDevicesMin } from './few-people.js'
 
 /** A metric's value: a single number, or one number per label value. */
-type Measured = number | Readonly<Record<string, number>> | undefined
+type MetricValue = number | Readonly<Record<string, number>> | undefined
 
 interface Metric {
   readonly help: string
@@ -17,11 +17,11 @@ interface Metric {
    * Set if the metric reflects user activity, which is rounded and delayed while few devices are logged in
    * (coarse-stats.ts).
    */
-  readonly isOfPeople?: true
-  readonly measure: (facts: Facts) => Measured
+  readonly isUserActivity?: true
+  readonly measure: (source: MetricInput) => MetricValue
 }
 
-type Facts = ReturnType<HttpFacts['status']> & { readonly healthy: boolean }
+type MetricInput = ReturnType<HttpDataSource['status']> & { readonly healthy: boolean }
 
 /** Returns the first eight digits of a node key, which is how `status` shows it. */
 const shortKey = (nodeKey: string) => nodeKey.slice(0, 8)
@@ -122,14 +122,14 @@ const metrics: Readonly<Record<string, Metric>> = {
   },
   rookery_sessions: {
     help: 'Devices that are logged in',
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ sessions }) => sessions,
   },
   rookery_requests_total: {
     help: 'Requests by result',
     label: 'end',
     isCounter: true,
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ requests: { answers, refusals, repeats }, unanswered }) => ({
       answered: answers,
       refused: refusals,
@@ -145,12 +145,12 @@ const metrics: Readonly<Record<string, Metric>> = {
   },
   rookery_mailbox_messages: {
     help: 'Stored messages for recipients',
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ messages }) => messages.waiting,
   },
   rookery_mailbox_bytes: {
     help: 'Size of the stored messages',
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ messages }) => messages.bytes,
   },
   rookery_mailbox_full_ratio: {
@@ -161,17 +161,17 @@ const metrics: Readonly<Record<string, Metric>> = {
     help: 'Messages for names with this home node',
     label: 'end',
     isCounter: true,
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ messages: { stored, refused } }) => ({ stored, refused }),
   },
   rookery_shelf_files: {
     help: 'Stored files for recipients',
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ shelf }) => shelf.files,
   },
   rookery_shelf_bytes: {
     help: 'Size of the stored files',
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ shelf }) => shelf.bytes,
   },
   rookery_shelf_full_ratio: {
@@ -180,19 +180,19 @@ const metrics: Readonly<Record<string, Metric>> = {
   },
   rookery_push_addresses: {
     help: 'Push addresses that this node notifies',
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ rings }) => rings.addresses,
   },
   rookery_rings_total: {
     help: 'Push notifications by result',
     label: 'end',
     isCounter: true,
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ rings }) => ({ taken: rings.rung, failed: rings.failed }),
   },
   rookery_outbox_messages: {
     help: 'Messages that wait for other nodes',
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ messages }) => messages.outbox.queued,
   },
   rookery_outbox_full_ratio: {
@@ -203,7 +203,7 @@ const metrics: Readonly<Record<string, Metric>> = {
     help: 'Messages to names with other home nodes',
     label: 'end',
     isCounter: true,
-    isOfPeople: true,
+    isUserActivity: true,
     measure: ({ messages: { outbox } }) => ({
       delivered: outbox.delivered,
       expired: outbox.expired,
@@ -216,37 +216,37 @@ export interface Metrics {
   text(): Promise<string>
 }
 
-export function createMetrics(facts: Pick<HttpFacts, 'status' | 'health'>): Metrics {
+export function createMetrics(source: Pick<HttpDataSource, 'status' | 'health'>): Metrics {
   const registry = new Registry()
   collectDefaultMetrics({ register: registry })
-  const updates = Object.entries(metrics).map(([name, metric]) => updateOf(registry, name, metric))
+  const updates = Object.entries(metrics).map(([name, metric]) => registerMetric(registry, name, metric))
   return {
     contentType: registry.contentType,
     async text() {
-      const now = { ...facts.status(), healthy: facts.health().healthy }
+      const now = { ...source.status(), healthy: source.health().healthy }
       for (const update of updates) update(now)
       return registry.metrics()
     },
   }
 }
 
-function updateOf(registry: Registry, name: string, metric: Metric): (now: Facts) => void {
-  const { label, measure, isCounter, isOfPeople } = metric
-  const help = isOfPeople
-    ? `${metric.help}. With fewer than ${fewDevices} devices logged in: in steps, and up to twenty minutes late`
+function registerMetric(registry: Registry, name: string, metric: Metric): (now: MetricInput) => void {
+  const { label, measure, isCounter, isUserActivity } = metric
+  const help = isUserActivity
+    ? `${metric.help}. With fewer than ${exactStatsDevicesMin} devices logged in: in steps, and up to twenty minutes late`
     : metric.help
   const labelNames = label === undefined ? [] : [label]
   const settings = { name, help, labelNames, registers: [registry] }
-  const one = isCounter ? new Counter(settings) : new Gauge(settings)
+  const collector = isCounter ? new Counter(settings) : new Gauge(settings)
   return (now) => {
     // Reset first, so that a member that has left or a value that is unknown is no longer reported.
-    one.reset()
+    collector.reset()
     const measured = measure(now)
-    if (measured === undefined && label === undefined) one.remove()
-    if (typeof measured === 'number') one.inc(measured)
+    if (measured === undefined && label === undefined) collector.remove()
+    if (typeof measured === 'number') collector.inc(measured)
     else if (label !== undefined) {
       for (const [value, amount] of Object.entries(measured ?? {}))
-        one.inc({ [label]: value }, amount)
+        collector.inc({ [label]: value }, amount)
     }
   }
 }

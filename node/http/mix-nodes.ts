@@ -3,13 +3,13 @@
  * other local network has a counters endpoint. The public network does not publish these figures.
  */
 import type { NymNodeLine } from '../nym-api/operator-answers.js'
-import type { HttpFacts } from './answers.js'
-import { remembered } from './remembered.js'
-import type { Answer, MixNodes } from './schemas.js'
+import type { HttpDataSource } from './answers.js'
+import { cachedFor } from './remembered.js'
+import type { ResponseOf, MixNodes } from './schemas.js'
 
 /** How long the counters are cached, so that concurrent viewers cause only one request. */
-const freshMs = 2_000
-const patienceMs = 3_000
+const cacheMs = 2_000
+const fetchTimeoutMs = 3_000
 
 /** The counters of one node, as `GET /counters` returns them. See docs/protocol/nym.md, "Counters". */
 interface Counters {
@@ -21,19 +21,19 @@ interface Counters {
   readonly droppedTotal: number
 }
 
-type MixNodesAnswer = Answer<typeof MixNodes>
+type MixNodesAnswer = ResponseOf<typeof MixNodes>
 
-export function createMixNodes(
-  ownMixnet: HttpFacts['ownMixnet'],
+export function createMixNodesHandler(
+  ownMixnet: HttpDataSource['ownMixnet'],
   countersUrl: string | undefined,
 ): () => Promise<MixNodesAnswer> {
   const counted =
     countersUrl === undefined
       ? async () => ({ nodes: [] })
-      : remembered(freshMs, () => ask(countersUrl))
+      : cachedFor(cacheMs, () => fetchCounters(countersUrl))
   return async () => {
     const own = ownMixnet()
-    return own === undefined ? counted() : { nodes: own.nodes.flatMap(ownNode) }
+    return own === undefined ? counted() : { nodes: own.nodes.flatMap(fromOwnMixnetNode) }
   }
 }
 
@@ -41,7 +41,7 @@ export function createMixNodes(
  * Converts a node of the federation's own mixnet for the API. A node that has never answered has no role yet and is
  * omitted.
  */
-function ownNode(node: NymNodeLine): MixNodesAnswer['nodes'] {
+function fromOwnMixnetNode(node: NymNodeLine): MixNodesAnswer['nodes'] {
   const { identity, role, layer, performance } = node
   if (role === null) return []
   const answersPercent = performance === null ? null : Math.round(performance * 100)
@@ -50,17 +50,17 @@ function ownNode(node: NymNodeLine): MixNodesAnswer['nodes'] {
   return [{ key: identity, role, layer, answersPercent, ...packets }]
 }
 
-async function ask(url: string): Promise<MixNodesAnswer> {
+async function fetchCounters(url: string): Promise<MixNodesAnswer> {
   try {
-    const response = await fetch(url, { signal: AbortSignal.timeout(patienceMs) })
+    const response = await fetch(url, { signal: AbortSignal.timeout(fetchTimeoutMs) })
     const { nodes } = (await response.json()) as { readonly nodes: readonly Counters[] }
-    return { nodes: nodes.map(countedNode) }
+    return { nodes: nodes.map(fromCounters) }
   } catch {
     return { nodes: [] }
   }
 }
 
-function countedNode(node: Counters): MixNodesAnswer['nodes'][number] {
+function fromCounters(node: Counters): MixNodesAnswer['nodes'][number] {
   const { identity, role, layer = null, receivedLastSecond, sentLastSecond, droppedTotal } = node
   return {
     key: identity,

@@ -1,17 +1,17 @@
 /** Connects a running node to its HTTP server, if the operator has enabled one. */
 import { mixnetAnswer } from '../nym-api/operator-answers.js'
-import type { NodeParts, PartsOptions } from '../parts.js'
-import { type NodeStatus, nodeHealth, type StatusParts } from '../status/status.js'
-import type { HttpFacts } from './answers.js'
-import type { HttpChoice } from './choice.js'
+import type { NodeDeps, ServiceOptions } from '../parts.js'
+import { type NodeStatus, checkNodeHealth, type StatusDeps } from '../status/status.js'
+import type { HttpDataSource } from './answers.js'
+import type { HttpConfig } from './choice.js'
 import type { HttpServer } from './server.js'
 
-interface HttpOptions extends Pick<PartsOptions, 'loggers' | 'clock'> {
-  readonly http?: HttpChoice | undefined
+interface HttpOptions extends Pick<ServiceOptions, 'loggers' | 'clock'> {
+  readonly http?: HttpConfig | undefined
 }
 
-interface LookedAt {
-  readonly looked: StatusParts
+interface StatusSources {
+  readonly looked: StatusDeps
   readonly status: () => NodeStatus
 }
 
@@ -21,15 +21,15 @@ interface LookedAt {
  */
 export async function openHttp(
   { http: choice, loggers, clock }: HttpOptions,
-  { driver, federation, wayBack, quality, ownMixnet }: NodeParts,
-  { looked, status }: LookedAt,
+  { driver, federation, wayBack, quality, ownMixnet }: NodeDeps,
+  { looked, status }: StatusSources,
 ): Promise<HttpServer | undefined> {
   if (choice === undefined) return undefined
   // Import the server lazily, because most nodes need none of its dependencies.
   const { serveHttp } = await import('./server.js')
-  const facts: HttpFacts = {
+  const facts: HttpDataSource = {
     status,
-    health: () => nodeHealth(looked),
+    health: () => checkNodeHealth(looked),
     manifest: () => federation.current,
     contests: (countMax) => driver.contests(countMax),
     packets: () => wayBack.packets(clock()),

@@ -1,4 +1,4 @@
-import { portFault, type ServedPlace } from '../../client/platform/files/ports.js'
+import { describePortError, type ListenAddress } from '../../client/platform/files/ports.js'
 
 /** A server cannot listen on its configured port. */
 export class HttpPortError extends Error {
@@ -9,12 +9,12 @@ export class HttpPortError extends Error {
  * Turns a failure to listen into an error for the operator.
  * @param option The command-line option that sets the address.
  */
-export function portError(cause: unknown, option: string, place: ServedPlace): HttpPortError {
+export function toHttpPortError(cause: unknown, option: string, address: ListenAddress): HttpPortError {
   const { code = '', message } = cause as { code?: string; message: string }
-  const sentence = portFault(code, place)
-  const told =
-    sentence === undefined
+  const explanation = describePortError(code, address)
+  const text =
+    explanation === undefined
       ? `${option}: ${message}`
-      : `${sentence} Choose another one with ${option}.`
-  return new HttpPortError(told, { cause })
+      : `${explanation} Choose another one with ${option}.`
+  return new HttpPortError(text, { cause })
 }

@@ -1,31 +1,31 @@
 /** The routes of the HTTP API. */
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import type { Static, TSchema } from 'typebox'
-import { typedName } from '../../proto/names/names.js'
+import { parseTypedName } from '../../proto/names/names.js'
 import * as answers from './answers.js'
-import type { HttpChoice } from './choice.js'
+import type { HttpConfig } from './choice.js'
 import type { FiguresRecorder } from './figures.js'
 import { createMetrics } from './metrics.js'
-import { createMixNodes } from './mix-nodes.js'
-import { remembered } from './remembered.js'
-import type { Answer, Named } from './schemas.js'
+import { createMixNodesHandler } from './mix-nodes.js'
+import { cachedFor } from './remembered.js'
+import type { ResponseOf, NamedSchema } from './schemas.js'
 import * as schemas from './schemas.js'
 
-export interface RoutesParts {
-  readonly facts: answers.HttpFacts
+export interface RoutesDeps {
+  readonly facts: answers.HttpDataSource
   readonly figures: FiguresRecorder
-  readonly choice: Pick<HttpChoice, 'lookups' | 'countersUrl'>
+  readonly choice: Pick<HttpConfig, 'lookups' | 'countersUrl'>
 }
 
 /** How long the node's status is cached, so that many viewers cause no more work than one. */
-const freshMs = 1_000
+const cacheMs = 1_000
 /** The send buffer limit of a live websocket. A viewer that reads too slowly misses samples. */
 const bufferedBytesMax = 65_536
 const watchersMax = 64
 const contestsMax = 50
 
-export function addRoutes(app: FastifyInstance, { facts, figures, choice }: RoutesParts): void {
-  const look = remembered(freshMs, () => {
+export function addRoutes(app: FastifyInstance, { facts, figures, choice }: RoutesDeps): void {
+  const cachedSnapshot = cachedFor(cacheMs, () => {
     return { status: facts.status(), health: facts.health(), manifest: facts.manifest() }
   })
 
@@ -33,16 +33,16 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
    * Adds a GET route with its response schema.
    * @param answer Returns the body. It receives the reply so that it can set the status code.
    */
-  function get<Schema extends TSchema & Named>(
+  function get<Schema extends TSchema & NamedSchema>(
     path: string,
     schema: Schema,
-    answer: (reply: FastifyReply) => Answer<Schema> | Promise<Answer<Schema>>,
+    answer: (reply: FastifyReply) => ResponseOf<Schema> | Promise<ResponseOf<Schema>>,
     codes: readonly number[] = [200],
   ): void {
     const { $id, description } = schema
     const response = Object.fromEntries(codes.map((code) => [code, reference(schema)]))
-    const told = { summary: description, operationId: $id, response: { ...response, ...refused } }
-    app.get(path, { schema: told }, async (_, reply) => answer(reply))
+    const routeSchema = { summary: description, operationId: $id, response: { ...response, ...errorResponses } }
+    app.get(path, { schema: routeSchema }, async (_, reply) => answer(reply))
   }
 
   get(
@@ -59,27 +59,27 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
     '/ready',
     schemas.Readiness,
     (reply) => {
-      const { state } = look().status
+      const { state } = cachedSnapshot().status
       reply.code(state === 'serving' ? 200 : 503)
       return { ready: state === 'serving', state }
     },
     [200, 503],
   )
-  get('/api/status', schemas.Status, () => answers.statusAnswer(look()))
-  get('/api/mixnet', schemas.MixnetWay, () => answers.mixnetAnswer(look()))
-  get('/api/presence', schemas.Presence, () => answers.presenceAnswer(look()))
-  get('/api/keys', schemas.Keys, () => answers.keysAnswer(look()))
-  get('/api/counts', schemas.Counts, () => answers.countsAnswer(look()))
-  get('/api/sync', schemas.Sync, () => answers.syncAnswer(look()))
-  get('/api/evidence', schemas.EvidenceReport, () => answers.evidenceAnswer(look()))
-  get('/api/mailboxes', schemas.Mailboxes, () => answers.mailboxesAnswer(look()))
-  get('/api/outbox', schemas.Outbox, () => answers.outboxAnswer(look()))
-  get('/api/quality', schemas.Quality, () => answers.qualityAnswer(facts.ways()))
-  get('/api/mix-nodes', schemas.MixNodes, createMixNodes(facts.ownMixnet, choice.countersUrl))
+  get('/api/status', schemas.Status, () => answers.statusResponse(cachedSnapshot()))
+  get('/api/mixnet', schemas.MixnetWay, () => answers.mixnetResponse(cachedSnapshot()))
+  get('/api/presence', schemas.Presence, () => answers.presenceResponse(cachedSnapshot()))
+  get('/api/keys', schemas.Keys, () => answers.keysResponse(cachedSnapshot()))
+  get('/api/counts', schemas.Counts, () => answers.countsResponse(cachedSnapshot()))
+  get('/api/sync', schemas.Sync, () => answers.syncResponse(cachedSnapshot()))
+  get('/api/evidence', schemas.EvidenceReport, () => answers.evidenceResponse(cachedSnapshot()))
+  get('/api/mailboxes', schemas.Mailboxes, () => answers.mailboxesResponse(cachedSnapshot()))
+  get('/api/outbox', schemas.Outbox, () => answers.outboxResponse(cachedSnapshot()))
+  get('/api/quality', schemas.Quality, () => answers.qualityResponse(facts.ways()))
+  get('/api/mix-nodes', schemas.MixNodes, createMixNodesHandler(facts.ownMixnet, choice.countersUrl))
   get('/api/contests', schemas.Contests, () => ({ contests: facts.contests(contestsMax) }))
   get('/api/history', schemas.History, figures.history)
   addMetrics(app, facts)
-  addLive(app, figures)
+  addLiveFigures(app, figures)
   if (choice.lookups) addLookup(app, facts)
   const schema = { hide: true }
   app.get('/api/openapi.json', { schema }, async () => app.swagger())
@@ -87,29 +87,29 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
   app.get('/api', { schema }, (_, reply) => reply.redirect('/api/'))
 }
 
-const reference = ({ $id }: Named) => ({ $ref: `${$id}#` })
-const refused = { '4xx': reference(schemas.Refusal) }
+const reference = ({ $id }: NamedSchema) => ({ $ref: `${$id}#` })
+const errorResponses = { '4xx': reference(schemas.Refusal) }
 
-function addLookup(app: FastifyInstance, facts: answers.HttpFacts): void {
+function addLookup(app: FastifyInstance, facts: answers.HttpDataSource): void {
   const { $id, description } = schemas.Name
-  const response = { 200: reference(schemas.Name), ...refused }
-  const schema = { summary: description, operationId: $id, params: schemas.NameAsked, response }
-  app.get<{ Params: Static<typeof schemas.NameAsked> }>(
+  const response = { 200: reference(schemas.Name), ...errorResponses }
+  const schema = { summary: description, operationId: $id, params: schemas.NameParams, response }
+  app.get<{ Params: Static<typeof schemas.NameParams> }>(
     '/api/names/:name',
     // Ignore the schema's validation error, because parsing the name below gives a better message.
     { schema, attachValidation: true },
     async (request) => {
-      const name = typedName(request.params.name)
-      return answers.nameAnswer(name, facts.look(name))
+      const name = parseTypedName(request.params.name)
+      return answers.nameResponse(name, facts.look(name))
     },
   )
 }
 
-function addMetrics(app: FastifyInstance, facts: answers.HttpFacts): void {
+function addMetrics(app: FastifyInstance, facts: answers.HttpDataSource): void {
   const metrics = createMetrics(facts)
   const response = {
     200: { description: 'Metrics', content: { 'text/plain': { schema: { type: 'string' } } } },
-    ...refused,
+    ...errorResponses,
   }
   const schema = { summary: 'Metrics for Prometheus', operationId: 'Metrics', response }
   app.get('/metrics', { schema }, async (_, reply) => {
@@ -118,7 +118,7 @@ function addMetrics(app: FastifyInstance, facts: answers.HttpFacts): void {
   })
 }
 
-function addLive(app: FastifyInstance, figures: FiguresRecorder): void {
+function addLiveFigures(app: FastifyInstance, figures: FiguresRecorder): void {
   let watchers = 0
   app.get('/api/live', { websocket: true, schema: { hide: true } }, (socket) => {
     if (watchers === watchersMax) {
@@ -126,12 +126,12 @@ function addLive(app: FastifyInstance, figures: FiguresRecorder): void {
       return
     }
     watchers += 1
-    const leave = figures.watch((now) => {
+    const unsubscribe = figures.watch((now) => {
       if (socket.bufferedAmount < bufferedBytesMax) socket.send(JSON.stringify(now))
     })
     socket.once('close', () => {
       watchers -= 1
-      leave()
+      unsubscribe()
     })
   })
 }

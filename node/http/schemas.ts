@@ -8,27 +8,27 @@ import { nameLengthLimit } from '../../proto/limits.js'
 const text = (description: string) => Type.String({ description })
 const count = (description: string) => Type.Integer({ minimum: 0, description })
 const percent = (description: string) => Type.Number({ minimum: 0, description })
-const truth = (description: string) => Type.Boolean({ description })
+const bool = (description: string) => Type.Boolean({ description })
 const orNull = <Schema extends TSchema>(schema: Schema) => Type.Union([schema, Type.Null()])
 const key = (description: string) =>
   Type.String({ pattern: '^[0-9a-f]{64}$', description: `${description}: 32 bytes as hex digits` })
 const time = (description: string) => Type.String({ format: 'date-time', description })
 
 /** The id and description of a schema in the OpenAPI document. */
-export interface Named {
+export interface NamedSchema {
   readonly $id: string
   readonly description: string
 }
 
-const shared: (TSchema & Named)[] = []
+const shared: (TSchema & NamedSchema)[] = []
 /** All named schemas, which the server registers so that routes can refer to them. */
-export const sharedSchemas: readonly (TSchema & Named)[] = shared
+export const sharedSchemas: readonly (TSchema & NamedSchema)[] = shared
 
 function named<Properties extends TProperties>(
   $id: string,
   description: string,
   properties: Properties,
-): TObject<Properties> & Named {
+): TObject<Properties> & NamedSchema {
   const names = { $id, description }
   const schema = Object.assign(Type.Object(properties, { additionalProperties: false }), names)
   shared.push(schema)
@@ -38,12 +38,12 @@ function named<Properties extends TProperties>(
 export const Refusal = named('Refusal', 'An error', { error: text('What went wrong') })
 
 export const Health = named('Health', 'Whether the node is healthy', {
-  healthy: truth('Whether it runs normally and can be reached by clients and other members'),
+  healthy: bool('Whether it runs normally and can be reached by clients and other members'),
   reasons: Type.Array(Type.String(), { description: 'Problems, if there are any' }),
 })
 
 export const Readiness = named('Readiness', 'Whether the node is ready', {
-  ready: truth('Whether it has all names and answers clients'),
+  ready: bool('Whether it has all names and answers clients'),
   state: text('One of starting, synchronising, serving, stopping'),
 })
 
@@ -51,12 +51,12 @@ const state = Type.Enum(['starting', 'synchronising', 'serving', 'stopping'])
 
 export const Status = named('Status', 'Status of the node', {
   summary: text('The status in one sentence'),
-  healthy: truth('As in /health'),
+  healthy: bool('As in /health'),
   state,
   version: text('Version of the program'),
   uptimeSeconds: count('Seconds since the start'),
   role: Type.Enum(['alone', 'member', 'mirror']),
-  voting: truth('Whether it can vote now'),
+  voting: bool('Whether it can vote now'),
   epoch: count('Number of the current manifest, which lists the members'),
   members: count('Number of members'),
   quorum: count('Number of members needed for a decision'),
@@ -76,15 +76,15 @@ export const MixnetWay = named('MixnetWay', 'Connection to the mixnet', {
 
 const PresentNode = Type.Object({
   nodeKey: key('Key of the node'),
-  isSelf: truth('Whether it is this node'),
+  isSelf: bool('Whether it is this node'),
   member: orNull(count('Index in the manifest; null if it is not a member')),
   role: orNull(Type.Enum(['member', 'mirror'])),
   state: orNull(state),
   version: orNull(text('Version of its program')),
   epoch: orNull(count('Its current epoch')),
   names: orNull(count('Number of names that it has')),
-  connected: truth('Whether this node is connected to it'),
-  agrees: orNull(truth('Whether it has the same names; null if not compared yet')),
+  connected: bool('Whether this node is connected to it'),
+  agrees: orNull(bool('Whether it has the same names; null if not compared yet')),
   heardMsAgo: orNull(count('Milliseconds since its last message')),
   mixnetAddress: orNull(text('Address for clients')),
   multiaddrs: Type.Array(Type.String(), { description: 'Addresses for other nodes' }),
@@ -125,8 +125,8 @@ export const Counts = named('Counts', 'Counts of names and requests', {
 })
 
 export const Sync = named('Sync', 'Whether the node is in sync with the others', {
-  synced: truth('Whether a quorum, including this node, has the same names'),
-  settled: truth('Whether the change to this epoch is finished'),
+  synced: bool('Whether a quorum, including this node, has the same names'),
+  settled: bool('Whether the change to this epoch is finished'),
   change: Type.Optional(text('Progress of the change')),
   missing: count('Missing names'),
   namesRoot: orNull(key('Hash of all names; nodes with the same names have the same hash')),
@@ -245,7 +245,7 @@ export const Name = named('Name', 'A name and its owner', {
   issuedAt: Type.Optional(time('When the owner signed it')),
 })
 
-export const NameAsked = Type.Object({
+export const NameParams = Type.Object({
   name: Type.String({
     pattern: '^[A-Za-z0-9]+([-._][A-Za-z0-9]+)*$',
     maxLength: nameLengthLimit,
@@ -254,13 +254,13 @@ export const NameAsked = Type.Object({
 })
 
 /** The deeply read-only type of a response with this schema. */
-export type Answer<Schema extends TSchema> = Constant<Static<Schema>>
+export type ResponseOf<Schema extends TSchema> = DeepReadonly<Static<Schema>>
 
-type Constant<Value> = Value extends readonly (infer Item)[]
-  ? readonly Constant<Item>[]
+type DeepReadonly<Value> = Value extends readonly (infer Item)[]
+  ? readonly DeepReadonly<Item>[]
   : Value extends object
-    ? { readonly [Key in keyof Value]: Constant<Value[Key]> | OrNothing<Value, Key> }
+    ? { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> | UndefinedIfOptional<Value, Key> }
     : Value
 
 /** Allows an optional field to be present with the value `undefined`. */
-type OrNothing<Value, Key extends keyof Value> = object extends Pick<Value, Key> ? undefined : never
+type UndefinedIfOptional<Value, Key extends keyof Value> = object extends Pick<Value, Key> ? undefined : never

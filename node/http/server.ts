@@ -8,16 +8,16 @@ import files from '@fastify/static'
 import swagger from '@fastify/swagger'
 import websocket from '@fastify/websocket'
 import fastify, { type FastifyInstance } from 'fastify'
-import { urlOf } from '../../client/platform/files/ports.js'
+import { localServerUrl } from '../../client/platform/files/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Logger } from '../loggers.js'
 import { programVersion } from '../version.js'
-import type { HttpFacts } from './answers.js'
-import type { HttpChoice } from './choice.js'
-import { amongFew } from './few-people.js'
+import type { HttpDataSource } from './answers.js'
+import type { HttpConfig } from './choice.js'
+import { withCoarseStats } from './few-people.js'
 import { recordFigures } from './figures.js'
-import { createGuard } from './guard.js'
-import { portError } from './port-error.js'
+import { createAccessGuard } from './guard.js'
+import { toHttpPortError } from './port-error.js'
 import { addRoutes } from './routes.js'
 import { sharedSchemas } from './schemas.js'
 
@@ -27,14 +27,14 @@ export interface HttpServer {
   close(): Promise<void>
 }
 
-export interface HttpServerParts {
-  readonly choice: HttpChoice
-  readonly facts: HttpFacts
+export interface HttpServerDeps {
+  readonly choice: HttpConfig
+  readonly facts: HttpDataSource
   readonly clock: () => number
   readonly log: Logger
 }
 
-const headers = {
+const securityHeaders = {
   'content-security-policy':
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; " +
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
@@ -49,9 +49,9 @@ const headers = {
  * Starts the HTTP server.
  * @throws HttpPortError
  */
-export async function serveHttp(parts: HttpServerParts): Promise<HttpServer> {
-  const { choice, clock, log } = parts
-  const facts = amongFew(parts.facts)
+export async function serveHttp(deps: HttpServerDeps): Promise<HttpServer> {
+  const { choice, clock, log } = deps
+  const facts = withCoarseStats(deps.facts)
   const { host, port, tls } = choice
   const app = fastify({
     // Requests are not logged: who asks for what is private.
@@ -64,9 +64,9 @@ export async function serveHttp(parts: HttpServerParts): Promise<HttpServer> {
   }) as FastifyInstance
   // Register this plugin first, so that it also closes websocket connections that the access guard rejects.
   await app.register(websocket, { options: { maxPayload: 1_024 } })
-  turnAway(app, choice)
-  answerFaults(app, log)
-  await app.register(swagger, description)
+  addAccessGuard(app, choice)
+  addErrorHandlers(app, log)
+  await app.register(swagger, swaggerOptions)
   for (const schema of sharedSchemas) app.addSchema(schema)
   await app.register(files, {
     root: fileURLToPath(new URL('site/', import.meta.url)),
@@ -78,10 +78,10 @@ export async function serveHttp(parts: HttpServerParts): Promise<HttpServer> {
     await app.listen({ host, port })
   } catch (cause) {
     figures.stop()
-    throw portError(cause, '--http', choice)
+    throw toHttpPortError(cause, '--http', choice)
   }
-  const { port: found } = app.server.address() as AddressInfo
-  const url = urlOf({ host, port: found }, tls ? 'https' : 'http')
+  const { port: boundPort } = app.server.address() as AddressInfo
+  const url = localServerUrl({ host, port: boundPort }, tls ? 'https' : 'http')
   log.info({ url }, 'the dashboard')
   return {
     url,
@@ -95,7 +95,7 @@ export async function serveHttp(parts: HttpServerParts): Promise<HttpServer> {
   }
 }
 
-const description = {
+const swaggerOptions = {
   openapi: {
     openapi: '3.1.0',
     info: {
@@ -114,26 +114,26 @@ const description = {
   },
 }
 
-function httpsOf({ cert, key, clientCa }: NonNullable<HttpChoice['tls']>) {
+function httpsOf({ cert, key, clientCa }: NonNullable<HttpConfig['tls']>) {
   const clients = { ca: clientCa, requestCert: true, rejectUnauthorized: true }
   return { cert, key, ...(clientCa !== undefined && clients) }
 }
 
-function turnAway(app: FastifyInstance, choice: HttpChoice): void {
-  const guard = createGuard(choice)
+function addAccessGuard(app: FastifyInstance, choice: HttpConfig): void {
+  const guard = createAccessGuard(choice)
   app.addHook('onRequest', async (request, reply) => {
-    reply.headers(headers)
-    const turned = guard(request)
-    if (turned === undefined) return
-    const { status, sentence } = turned
+    reply.headers(securityHeaders)
+    const rejection = guard(request)
+    if (rejection === undefined) return
+    const { status, sentence } = rejection
     return reply
       .code(status)
-      .headers(turned.headers ?? {})
+      .headers(rejection.headers ?? {})
       .send({ error: sentence })
   })
 }
 
-function answerFaults(app: FastifyInstance, log: Logger): void {
+function addErrorHandlers(app: FastifyInstance, log: Logger): void {
   app.setNotFoundHandler((_, reply) => {
     reply.code(404).send({ error: 'Not found. See /api/ for all paths.' })
   })

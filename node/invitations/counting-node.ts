@@ -19,7 +19,7 @@ export interface CountingContext {
  * since the month began.
  * @throws RefusedError `not-invited`
  */
-export function expectCountingNode(
+export function assertIsCountingNode(
   { names, members, nodeKey }: CountingContext,
   name: string,
   nowMs: number,

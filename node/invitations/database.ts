@@ -1,5 +1,5 @@
 /** The database of the invitations that are valid at this member. It is separate from those of names and messages. */
-import { type LateSchema, openLateDatabase } from '../store/late-tables.js'
+import { type LazyDatabaseSchema, openLazyDatabase } from '../store/late-tables.js'
 
 /** The SQLite application id, "Rinv". It keeps the node's other databases from being mistaken for this one. */
 const applicationId = 0x52696e76
@@ -47,14 +47,14 @@ const migrations: readonly string[] = [
    ) STRICT, WITHOUT ROWID;`,
 ]
 
-export const invitationSchema: LateSchema = { what: 'Invitations', applicationId, migrations }
+export const invitationSchema: LazyDatabaseSchema = { what: 'Invitations', applicationId, migrations }
 
 /**
  * Sets the first day whose voucher numbers may be used. After a restore it is unknown whether the member has used
  * numbers since the backup, and which, so it continues with those of a day that has not begun.
  */
-export function beginAnewOn(path: string, day: number): void {
-  const database = openLateDatabase(path, invitationSchema)
+export function setFirstVoucherDay(path: string, day: number): void {
+  const database = openLazyDatabase(path, invitationSchema)
   try {
     database.prepare(`INSERT OR REPLACE INTO settings VALUES ('first_day', ?)`).run(day)
   } finally {

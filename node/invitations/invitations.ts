@@ -9,24 +9,24 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { dayOf } from '../../proto/basics/days.js'
 import type { RefusedError } from '../../proto/errors.js'
 import { formatInvitationCode, invitationHash } from '../../proto/invites/invitation-code.js'
-import { invitationSecretBytes, invitationsOfMonthMax } from '../../proto/limits.js'
+import { invitationSecretBytes, invitationsPerMonthMax } from '../../proto/limits.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { describeReason, type Reason } from '../../proto/reasons.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { monthOf } from '../limits/months.js'
-import { LateTables } from '../store/late-tables.js'
+import { LazyDatabase } from '../store/late-tables.js'
 import { invitationSchema } from './database.js'
 import { VoucherNumbers } from './voucher-numbers.js'
 
 /** The maximum number of registrations that one code can be tried with in turn, as when others get a name first. */
-const registrationsOfCodeMax = 8
+const registrationsPerCodeMax = 8
 /** The maximum number of codes that the operator can create in one request. */
-export const codesAtOnceMax = 1_000
+export const codesPerRequestMax = 1_000
 const hourMs = 3_600_000
 
-export interface InvitationsParts {
+export interface InvitationsDeps {
   /** The path of the database, which is created with the first code. */
   readonly path: string
   readonly federationId: Uint8Array
@@ -64,34 +64,34 @@ interface CodeRow {
   readonly last_at_ms: number | null
 }
 
-export interface ShownCode {
+export interface PresentedCode {
   readonly code: Uint8Array
   readonly registrationId: Uint8Array
   readonly replaced?: Registration | undefined
 }
 
 export class Invitations {
-  readonly #parts: InvitationsParts
-  readonly #tables: LateTables
+  readonly #deps: InvitationsDeps
+  readonly #tables: LazyDatabase
   readonly #numbers: VoucherNumbers
   /** The ids of registrations that this member has vouched for and whose outcome is not yet known. */
-  readonly #awaited = new Set<string>()
+  readonly #pendingRegistrations = new Set<string>()
   /**
    * The pending registrations from before this start. They may have been certified without this class being notified.
    */
-  readonly #unsure = new Set<string>()
+  readonly #pendingBeforeStart = new Set<string>()
 
-  constructor(parts: InvitationsParts) {
-    this.#parts = parts
-    this.#tables = new LateTables(parts.path, invitationSchema)
-    this.#numbers = new VoucherNumbers({ ...parts, tables: this.#tables })
-    if (!this.#tables.areThere) return
+  constructor(deps: InvitationsDeps) {
+    this.#deps = deps
+    this.#tables = new LazyDatabase(deps.path, invitationSchema)
+    this.#numbers = new VoucherNumbers({ ...deps, tables: this.#tables })
+    if (!this.#tables.exists) return
     const rows = this.#tables.all<{ id: Uint8Array }>(
       `SELECT last_registration AS id FROM codes WHERE state = 'open' AND last_registration IS NOT NULL`,
     )
     for (const { id } of rows) {
-      this.#awaited.add(bytesToHex(id))
-      this.#unsure.add(bytesToHex(id))
+      this.#pendingRegistrations.add(bytesToHex(id))
+      this.#pendingBeforeStart.add(bytesToHex(id))
     }
   }
 
@@ -105,7 +105,7 @@ export class Invitations {
     )
     const add = (secret: Uint8Array) => this.#add(invitationHash(secret), { isOfMembers: false })
     this.#tables.together(() => secrets.forEach(add))
-    return secrets.map((secret) => formatInvitationCode(secret, this.#parts.nodeKey.publicKey))
+    return secrets.map((secret) => formatInvitationCode(secret, this.#deps.nodeKey.publicKey))
   }
 
   #add(hash: Uint8Array, { isOfMembers }: { readonly isOfMembers: boolean }): void {
@@ -132,20 +132,20 @@ export class Invitations {
       (hash) =>
         this.#tables.count('SELECT count(*) AS count FROM codes WHERE hash = ?', hash) === 0,
     )
-    const left = this.#tables.count(
+    const createdThisMonth = this.#tables.count(
       'SELECT sum(codes) AS count FROM inviters WHERE name = ? AND month = ?',
       name,
       month,
     )
-    const room = isStopped > 0 ? 0 : invitationsOfMonthMax - left
-    if (fresh.length > room) {
+    const remaining = isStopped > 0 ? 0 : invitationsPerMonthMax - createdThisMonth
+    if (fresh.length > remaining) {
       const reason: Reason =
-        room === 0
+        remaining === 0
           ? { code: 'invitations-used-up' }
-          : { code: 'invitations-limited', count: String(room) }
+          : { code: 'invitations-limited', count: String(remaining) }
       throw notInvited(describeReason(reason))
     }
-    if (fresh.length === 0) return room
+    if (fresh.length === 0) return remaining
     this.#tables.together(() => {
       for (const hash of fresh) this.#add(hash, { isOfMembers: true })
       this.#tables.run('DELETE FROM inviters WHERE month < ?', month)
@@ -159,7 +159,7 @@ export class Invitations {
     })
     // Empty the write-ahead log, which would show an attacker with the disk which codes arrived with which name.
     this.#tables.emptyLog()
-    return room - fresh.length
+    return remaining - fresh.length
   }
 
   /** Cancels these codes, and returns how many of them were still open. */
@@ -192,7 +192,7 @@ export class Invitations {
    * registration gets the same voucher.
    * @throws RefusedError `not-invited`, `busy`
    */
-  vouch({ code, registrationId, replaced }: ShownCode, nowMs: number): Voucher {
+  vouch({ code, registrationId, replaced }: PresentedCode, nowMs: number): Voucher {
     const hash = invitationHash(code)
     const row = this.#row(hash)
     if (row === undefined) {
@@ -202,9 +202,9 @@ export class Invitations {
     const last = row.last_registration
     const isSame = last !== null && equalBytes(last, registrationId)
     if (row.state === 'open' && last !== null && !isSame)
-      this.#expectOver(row, last, replaced, nowMs)
-    if (row.state === 'used' && !isSame) throw used()
-    if (!isSame && row.registrations >= registrationsOfCodeMax) {
+      this.#assertPreviousAttemptEnded(row, last, replaced, nowMs)
+    if (row.state === 'used' && !isSame) throw alreadyUsedError()
+    if (!isSame && row.registrations >= registrationsPerCodeMax) {
       throw notInvited(describeReason({ code: 'invitation-tried-too-often' }))
     }
     return this.#numbers.vouchFor(
@@ -218,7 +218,7 @@ export class Invitations {
           nowMs,
           hash,
         )
-        this.#awaited.add(bytesToHex(registrationId))
+        this.#pendingRegistrations.add(bytesToHex(registrationId))
       },
     )
   }
@@ -232,7 +232,7 @@ export class Invitations {
   }
 
   #row(hash: Uint8Array): CodeRow | undefined {
-    if (!this.#tables.areThere) return undefined
+    if (!this.#tables.exists) return undefined
     return this.#tables.all<CodeRow>('SELECT * FROM codes WHERE hash = ?', hash)[0]
   }
 
@@ -241,17 +241,17 @@ export class Invitations {
    * at a time.
    * @throws RefusedError `not-invited`
    */
-  #expectOver(
+  #assertPreviousAttemptEnded(
     { hash, last_at_ms: atMs }: CodeRow,
     last: Uint8Array,
     replaced: Registration | undefined,
     nowMs: number,
   ): void {
-    const { names, issuedAtAgeMs, oldestEpoch } = this.#parts
+    const { names, issuedAtAgeMs, oldestEpoch } = this.#deps
     // Search the store only once per registration, because the holder of a code can repeat the request at will.
-    if (this.#unsure.delete(bytesToHex(last)) && names.hasCertified(last)) {
+    if (this.#pendingBeforeStart.delete(bytesToHex(last)) && names.hasCertified(last)) {
       this.#tables.run(`UPDATE codes SET state = 'used' WHERE hash = ?`, hash)
-      throw used()
+      throw alreadyUsedError()
     }
     // The previous registration is too old to be submitted. Or the clock was ahead at the time, so that its age is
     // unknown.
@@ -266,7 +266,7 @@ export class Invitations {
 
   /** Marks a code as used when the registration that it was redeemed for is certified. */
   onCertified({ registration }: Certificate): void {
-    if (this.#awaited.size === 0 || !this.#awaited.delete(bytesToHex(registration.id))) return
+    if (this.#pendingRegistrations.size === 0 || !this.#pendingRegistrations.delete(bytesToHex(registration.id))) return
     this.#tables.run(`UPDATE codes SET state = 'used' WHERE last_registration = ?`, registration.id)
   }
 
@@ -274,7 +274,7 @@ export class Invitations {
 
   counts(nowMs: number): InvitationCounts {
     const none = { open: 0, openOfMembers: 0, used: 0, vouchedToday: 0, stopped: [] }
-    if (!this.#tables.areThere) return none
+    if (!this.#tables.exists) return none
     const inState = (state: string, ofMembers: number) =>
       this.#tables.count(
         'SELECT count(*) AS count FROM codes WHERE state = ? AND of_members = ?',
@@ -299,6 +299,6 @@ export class Invitations {
   }
 }
 
-function used(): RefusedError {
+function alreadyUsedError(): RefusedError {
   return notInvited(describeReason({ code: 'invitation-used' }))
 }

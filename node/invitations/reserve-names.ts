@@ -4,13 +4,13 @@
  */
 import { hkdfSync } from 'node:crypto'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
-import type { Answer, Driver } from '../../cluster/ports.js'
-import { expectValid } from '../../cluster/rules/validity.js'
+import type { ClaimOutcome, Driver } from '../../cluster/ports.js'
+import { expectValidRegistration } from '../../cluster/rules/validity.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { nonceBytes } from '../../proto/limits.js'
 import type { Certificate } from '../../proto/names/certificate.js'
-import { nameFault } from '../../proto/names/names.js'
+import { describeNameFault } from '../../proto/names/names.js'
 import {
   type Registration,
   type RegistrationContent,
@@ -20,12 +20,12 @@ import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-sign
 import { verified } from '../../proto/signatures/signatures.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import type { Federation } from '../membership/federation.js'
-import { createWork } from '../nymchat/work.js'
+import { createProofOfWorkSolver } from '../nymchat/work.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { Invitations } from './invitations.js'
 import { isByInvitation } from './operator-answers.js'
 
-export interface ReservingParts {
+export interface ReservingDeps {
   readonly federation: Federation
   readonly driver: Pick<Driver, 'submit'>
   readonly names: { newest(name: string): { readonly certificate: Certificate } | undefined }
@@ -46,14 +46,14 @@ export interface ReservedName {
 
 /** Reserves the names one at a time. Yields progress as each is decided, and finally all results. */
 export async function* reserveNames(
-  parts: ReservingParts,
+  deps: ReservingDeps,
   names: readonly string[],
 ): AsyncGenerator<object> {
   const reserved: ReservedName[] = []
-  const work = createWork()
+  const work = createProofOfWorkSolver()
   try {
     for (const name of names) {
-      reserved.push(await reserve(parts, name.toLowerCase(), work))
+      reserved.push(await reserve(deps, name.toLowerCase(), work))
       yield { progress: { name, outcome: reserved.at(-1)?.outcome } }
     }
   } finally {
@@ -63,27 +63,27 @@ export async function* reserveNames(
 }
 
 async function reserve(
-  parts: ReservingParts,
+  deps: ReservingDeps,
   name: string,
-  work: ReturnType<typeof createWork>,
+  work: ReturnType<typeof createProofOfWorkSolver>,
 ): Promise<ReservedName> {
-  const { federation, names } = parts
-  const key = keyFor(parts, name)
+  const { federation, names } = deps
+  const key = deriveOwnerKey(deps, name)
   const { publicKey } = p256Signer(key)
   const privateKey = bytesToHex(key)
-  const fault = nameFault(name, federation.current.policy.names)
+  const fault = describeNameFault(name, federation.current.policy.names)
   if (fault !== undefined) return { name, outcome: 'refused', reason: fault }
-  const heldBy = ({ action, ownerKey }: Registration): ReservedName => {
+  const outcomeOf = ({ action, ownerKey }: Registration): ReservedName => {
     const isOurs = action !== 'retire' && equalBytes(ownerKey, publicKey)
     return isOurs ? { name, outcome: 'reserved', privateKey } : { name, outcome: 'taken' }
   }
   const newest = names.newest(name)?.certificate.registration
-  if (newest !== undefined) return heldBy(newest)
+  if (newest !== undefined) return outcomeOf(newest)
   try {
-    const answer = await register(parts, name, key, work)
+    const answer = await register(deps, name, key, work)
     // The certified claim may be this node's own, from an earlier command that was interrupted while it was being
     // decided.
-    if ('certificate' in answer) return heldBy(answer.certificate.registration)
+    if ('certificate' in answer) return outcomeOf(answer.certificate.registration)
     if (answer.outcome === 'refused') throw answer.refusal
     throw new OperatorError('The node has failed. See its log.')
   } catch (error) {
@@ -93,11 +93,11 @@ async function reserve(
 }
 
 async function register(
-  { federation, driver, invitations, clock }: ReservingParts,
+  { federation, driver, invitations, clock }: ReservingDeps,
   name: string,
   privateKey: Uint8Array,
-  work: ReturnType<typeof createWork>,
-): Promise<Answer> {
+  work: ReturnType<typeof createProofOfWorkSolver>,
+): Promise<ClaimOutcome> {
   const owner = p256Signer(privateKey)
   const manifest = federation.current
   const content: RegistrationContent = {
@@ -118,7 +118,7 @@ async function register(
   const bits = manifest.policy.admissionBits
   const counter = await work.find(content, bits, 'operator' as SenderTag)
   const registration = signRegistration(content, owner, counter)
-  expectValid(registration, manifest, undefined, nodeSignatures)
+  expectValidRegistration(registration, manifest, undefined, nodeSignatures)
   const voucher = isByInvitation(federation)
     ? invitations.vouchForOperator(registration.id, clock())
     : undefined
@@ -126,7 +126,7 @@ async function register(
   return new Promise((resolve) => driver.submit(claim, resolve, voucher))
 }
 
-function keyFor({ federation, nodeSeed }: ReservingParts, name: string): Uint8Array {
+function deriveOwnerKey({ federation, nodeSeed }: ReservingDeps, name: string): Uint8Array {
   const info = Buffer.from(`rookery reserved name\n${name}`)
   return p256PrivateKey(new Uint8Array(hkdfSync('sha256', nodeSeed, federation.id, info, 48)))
 }

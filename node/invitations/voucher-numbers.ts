@@ -4,41 +4,41 @@
  */
 import { dayMs, dayOf } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
-import { vouchersOfDayMax } from '../../proto/limits.js'
+import { vouchersPerDayMax } from '../../proto/limits.js'
 import { signVoucher, type Voucher } from '../../proto/members/voucher.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { LateTables } from '../store/late-tables.js'
+import type { LazyDatabase } from '../store/late-tables.js'
 
 /**
  * The maximum number of new names per day that users can invite, so that an owner of many names cannot flood the
  * federation with more.
  */
-const friendsOfDayMax = 20
+const userInviteesPerDayMax = 20
 /**
  * The age in days after which a voucher is replaced by a new one. Members accept a voucher for a week, and a node
  * accepts it from its owner for a day less.
  */
-const goodDays = 5
+const voucherReuseDays = 5
 /** The number of past days whose voucher numbers are kept. Only days with newcomers count. */
 const keptDays = 30
 
-export interface VoucherNumbersParts {
-  readonly tables: LateTables
+export interface VoucherNumbersDeps {
+  readonly tables: LazyDatabase
   readonly federationId: Uint8Array
   readonly nodeKey: Signer
 }
 
-interface Asked {
+interface VoucherRequest {
   readonly nowMs: number
   /** Whether a user, rather than the operator, has invited the newcomer. */
   readonly isOfMembers: boolean
 }
 
 export class VoucherNumbers {
-  readonly #parts: VoucherNumbersParts
+  readonly #deps: VoucherNumbersDeps
 
-  constructor(parts: VoucherNumbersParts) {
-    this.#parts = parts
+  constructor(deps: VoucherNumbersDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -46,24 +46,24 @@ export class VoucherNumbers {
    * @param alsoWrite Runs in the same transaction that records the number.
    * @throws RefusedError `busy` if the day's numbers are used up
    */
-  vouchFor(registrationId: Uint8Array, asked: Asked, note: () => void): Voucher {
-    const { tables, federationId, nodeKey } = this.#parts
+  vouchFor(registrationId: Uint8Array, request: VoucherRequest, alsoWrite: () => void): Voucher {
+    const { tables, federationId, nodeKey } = this.#deps
     const number = tables.together(() => {
-      const next = this.#numberFor(registrationId, asked)
-      if (next !== undefined) note()
+      const next = this.#numberFor(registrationId, request)
+      if (next !== undefined) alsoWrite()
       return next
     })
     if (number === undefined) {
-      const sentence = 'This node has reached its limit of new names for today. Try again tomorrow.'
-      const leftMs = (dayOf(asked.nowMs) + 1) * dayMs - asked.nowMs
-      throw new RefusedError('busy', sentence, leftMs)
+      const message = 'This node has reached its limit of new names for today. Try again tomorrow.'
+      const leftMs = (dayOf(request.nowMs) + 1) * dayMs - request.nowMs
+      throw new RefusedError('busy', message, leftMs)
     }
     const content = { federationId, nodeKey: nodeKey.publicKey, registrationId, ...number }
     return signVoucher(content, nodeKey)
   }
 
-  #numberFor(registrationId: Uint8Array, { nowMs, isOfMembers }: Asked) {
-    const { tables } = this.#parts
+  #numberFor(registrationId: Uint8Array, { nowMs, isOfMembers }: VoucherRequest) {
+    const { tables } = this.#deps
     const today = dayOf(nowMs)
     // Use the first day after a restore only if it is tomorrow. A later day comes from a wrong clock, and members would
     // reject its vouchers.
@@ -81,7 +81,7 @@ export class VoucherNumbers {
       `UPDATE numbers SET registration = randomblob(32)
        WHERE registration = ? AND (day < ? OR day > ?)`,
       registrationId,
-      day - goodDays,
+      day - voucherReuseDays,
       day + 1,
     )
     const [known] = tables.all<{ day: number; number: number }>(
@@ -94,7 +94,7 @@ export class VoucherNumbers {
       'SELECT count(*) AS count FROM numbers WHERE day = ? AND of_members = 1',
       day,
     )
-    if (last >= vouchersOfDayMax || (isOfMembers && friends >= friendsOfDayMax)) return undefined
+    if (last >= vouchersPerDayMax || (isOfMembers && friends >= userInviteesPerDayMax)) return undefined
     const number = last + 1
     const of = isOfMembers ? 1 : 0
     tables.run('INSERT INTO numbers VALUES (?, ?, ?, ?)', day, number, registrationId, of)
@@ -106,6 +106,6 @@ export class VoucherNumbers {
    * backup.
    */
   get #firstDay(): number {
-    return this.#parts.tables.count(`SELECT value AS count FROM settings WHERE key = 'first_day'`)
+    return this.#deps.tables.count(`SELECT value AS count FROM settings WHERE key = 'first_day'`)
   }
 }

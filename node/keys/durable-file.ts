@@ -34,12 +34,12 @@ export function writeDurably(
   }
   closeSync(file)
   if (replace) renameSync(temporary, path)
-  else placeNew(temporary, path)
+  else moveWithoutReplacing(temporary, path)
   syncDirectory(dirname(path))
 }
 
 /** Moves a file to a path that must not exist yet. A hard link fails if it does, whereas a rename would replace it. */
-function placeNew(temporary: string, path: string): void {
+function moveWithoutReplacing(temporary: string, path: string): void {
   try {
     linkSync(temporary, path)
   } finally {

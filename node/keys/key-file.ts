@@ -13,7 +13,7 @@ import { nodeEd25519Signer, nodeP256Signer } from './signatures.js'
 /** The purpose of a key. It is recorded in the file, and a file of the wrong kind is refused. */
 export type KeyKind = 'node key' | 'voting key' | 'nymchat key' | 'push key'
 
-interface KeyForm {
+interface KeyAlgorithm {
   /**
    * Creates the signer for a seed of 32 secret bytes.
    * @throws RangeError if the seed is not a valid key
@@ -22,13 +22,13 @@ interface KeyForm {
   readonly publicKeyBytes: number
 }
 
-const ed25519Form: KeyForm = { signer: nodeEd25519Signer, publicKeyBytes: nodeKeyBytes }
-const p256Form: KeyForm = { signer: nodeP256Signer, publicKeyBytes: ownerKeyBytes }
-const forms: Readonly<Record<KeyKind, KeyForm>> = {
-  'node key': ed25519Form,
-  'voting key': ed25519Form,
-  'nymchat key': p256Form,
-  'push key': p256Form,
+const ed25519Algorithm: KeyAlgorithm = { signer: nodeEd25519Signer, publicKeyBytes: nodeKeyBytes }
+const p256Algorithm: KeyAlgorithm = { signer: nodeP256Signer, publicKeyBytes: ownerKeyBytes }
+const algorithms: Readonly<Record<KeyKind, KeyAlgorithm>> = {
+  'node key': ed25519Algorithm,
+  'voting key': ed25519Algorithm,
+  'nymchat key': p256Algorithm,
+  'push key': p256Algorithm,
 }
 
 /** A key file is missing, damaged or of the wrong kind, or its passphrase is missing or wrong. */
@@ -63,7 +63,7 @@ interface KeyFile {
  * @throws File system errors, such as `EEXIST` if the file already exists
  */
 export function createKeyFile(path: string, kind: KeyKind, passphrase?: Uint8Array): Signer {
-  const { seed, signer } = drawKey(kind)
+  const { seed, signer } = generateKey(kind)
   const publicKey = bytesToHex(signer.publicKey)
   const secret =
     passphrase === undefined
@@ -75,11 +75,11 @@ export function createKeyFile(path: string, kind: KeyKind, passphrase?: Uint8Arr
   return signer
 }
 
-function drawKey(kind: KeyKind): { readonly seed: Buffer; readonly signer: Signer } {
+function generateKey(kind: KeyKind): { readonly seed: Buffer; readonly signer: Signer } {
   for (;;) {
     const seed = randomBytes(32)
     try {
-      return { seed, signer: forms[kind].signer(seed) }
+      return { seed, signer: algorithms[kind].signer(seed) }
     } catch (error) {
       // About one in 2^32 random seeds is not a valid P-256 key. Try another one.
       if (!(error instanceof RangeError)) throw error
@@ -120,7 +120,7 @@ export function openKeyFileWithSeed(
 
 function signerOf(path: string, kind: KeyKind, seed: Uint8Array): Signer {
   try {
-    return forms[kind].signer(seed)
+    return algorithms[kind].signer(seed)
   } catch (cause) {
     throw new KeyFileError(`${path} is damaged: its seed is not a valid key.`, { cause })
   }
@@ -130,9 +130,9 @@ function signerOf(path: string, kind: KeyKind, seed: Uint8Array): Signer {
  * Returns the public key that a key file states, without decrypting the file or checking its seed.
  * @throws KeyFileError
  */
-export function publicKeyOf(path: string, kind: KeyKind): Uint8Array {
+export function readPublicKey(path: string, kind: KeyKind): Uint8Array {
   const publicKey = Buffer.from(readKeyFile(path, kind).publicKey, 'hex')
-  const { publicKeyBytes } = forms[kind]
+  const { publicKeyBytes } = algorithms[kind]
   if (publicKey.length === publicKeyBytes) return new Uint8Array(publicKey)
   throw new KeyFileError(`${path} is damaged: its public key is not ${publicKeyBytes} bytes.`)
 }
@@ -141,7 +141,7 @@ export function publicKeyOf(path: string, kind: KeyKind): Uint8Array {
  * Whether the key file is stored without a passphrase.
  * @throws KeyFileError
  */
-export function isPlain(path: string, kind: KeyKind): boolean {
+export function isKeyFileUnencrypted(path: string, kind: KeyKind): boolean {
   return readKeyFile(path, kind).encrypted === undefined
 }
 

@@ -3,10 +3,10 @@
  * in the node's presence, and finally listed in the next manifest. See docs/protocol/epochs.md, "The next epoch".
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { type ManifestChain, newestOf } from '../../proto/members/manifest.js'
+import { type ManifestChain, newestManifestOf } from '../../proto/members/manifest.js'
 import type { VotingKeyFiles } from './voting-keys.js'
 
-export interface NextVotingKeyParts {
+export interface NextVotingKeyDeps {
   readonly keys: VotingKeyFiles
   /** This node's public key, 32 bytes. */
   readonly nodeKey: Uint8Array
@@ -28,8 +28,8 @@ export interface NextVotingKey {
   enter(chain: ManifestChain): void
 }
 
-export function createNextVotingKey(parts: NextVotingKeyParts): NextVotingKey {
-  const { keys, nodeKey, isMirror } = parts
+export function createNextVotingKey(deps: NextVotingKeyDeps): NextVotingKey {
+  const { keys, nodeKey, isMirror } = deps
   let next: { readonly epoch: number; readonly publicKey: Uint8Array } | undefined
 
   /**
@@ -60,7 +60,7 @@ export function createNextVotingKey(parts: NextVotingKeyParts): NextVotingKey {
   return {
     publicKeyFor: (epoch) => (next?.epoch === epoch ? next.publicKey : undefined),
     enter(chain) {
-      const { members } = newestOf(chain).manifest
+      const { members } = newestManifestOf(chain).manifest
       const isListed = members.some((one) => equalBytes(one.nodeKey, nodeKey))
       const epoch = chain.length
       next = isMirror && !isListed ? undefined : { epoch, publicKey: freshKey(epoch, chain) }

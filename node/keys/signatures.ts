@@ -30,8 +30,8 @@ const importedKeysMax = 1_024
 
 export const nodeSignatures: Signatures = { verifyEd25519, verifyP256 }
 
-const ed25519Keys = keyCache(importEd25519)
-const p256Keys = keyCache(importP256)
+const ed25519Keys = createKeyCache(importEd25519)
+const p256Keys = createKeyCache(importP256)
 
 function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
   if (publicKey.length !== nodeKeyBytes || signature.length !== signatureBytes) return false
@@ -54,7 +54,7 @@ const dsaEncoding = 'ieee-p1363'
  * @param point 0x04, x, y: 65 bytes.
  * @returns The key in SEC1 compressed form, or undefined if the point is not on the curve.
  */
-export function takeP256Point(point: Uint8Array): Uint8Array | undefined {
+export function cacheP256Point(point: Uint8Array): Uint8Array | undefined {
   if (point.length !== pointBytes || point[0] !== 4) return undefined
   const key = importPoint(bufferOf(point))
   if (key === undefined) return undefined
@@ -70,11 +70,11 @@ export function takeP256Point(point: Uint8Array): Uint8Array | undefined {
  * `verifyP256`.
  * @param publicKeys The keys in SEC1 compressed form.
  */
-export async function takeP256Keys(publicKeys: readonly Uint8Array[]): Promise<void> {
-  await Promise.all(publicKeys.map(takeP256Key))
+export async function preloadP256Keys(publicKeys: readonly Uint8Array[]): Promise<void> {
+  await Promise.all(publicKeys.map(preloadP256Key))
 }
 
-async function takeP256Key(publicKey: Uint8Array): Promise<void> {
+async function preloadP256Key(publicKey: Uint8Array): Promise<void> {
   if (!isCompressed(publicKey) || p256Keys.has(publicKey)) return
   try {
     const key = await webcrypto.subtle.importKey('raw', publicKey, ecdsa, true, ['verify'])
@@ -99,7 +99,7 @@ interface KeyCache {
 }
 
 /** Wraps a key import in a bounded cache. Invalid keys are not cached. */
-function keyCache(importKey: ImportKey): KeyCache {
+function createKeyCache(importKey: ImportKey): KeyCache {
   const imported = new RecentEntries<string, KeyObject>(importedKeysMax)
   const has = (publicKey: Uint8Array) => imported.get(byteKey(publicKey)) !== undefined
   const keep = (publicKey: Uint8Array, key: KeyObject) => imported.set(byteKey(publicKey), key)

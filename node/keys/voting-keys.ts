@@ -13,7 +13,7 @@ import type { VotingKeys } from '../../cluster/ports.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { DataPaths } from './data-directory.js'
 import { syncDirectory } from './durable-file.js'
-import { createKeyFile, openKeyFile, publicKeyOf } from './key-file.js'
+import { createKeyFile, openKeyFile, readPublicKey } from './key-file.js'
 
 export interface VotingKeyFiles extends VotingKeys {
   /**
@@ -31,7 +31,7 @@ export interface VotingKeyFiles extends VotingKeys {
  * Gives access to the voting keys of a data directory. Files are opened on first use, because with a passphrase each
  * costs a scrypt run. `signer` throws KeyFileError if a file cannot be opened.
  */
-export function votingKeyFiles(paths: DataPaths, passphrase?: Uint8Array): VotingKeyFiles {
+export function openVotingKeyFiles(paths: DataPaths, passphrase?: Uint8Array): VotingKeyFiles {
   const opened = new Map<number, Signer>()
   return {
     signer(epoch) {
@@ -50,7 +50,7 @@ export function votingKeyFiles(paths: DataPaths, passphrase?: Uint8Array): Votin
     },
     publicKey(epoch) {
       const path = paths.votingKey(epoch)
-      return existsSync(path) ? publicKeyOf(path, 'voting key') : undefined
+      return existsSync(path) ? readPublicKey(path, 'voting key') : undefined
     },
     erase(epoch) {
       opened.delete(epoch)

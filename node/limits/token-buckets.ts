@@ -21,7 +21,7 @@ export interface TokenBucket {
   /** Takes tokens even if there are not enough. Later calls wait until the debt is refilled. */
   charge(nowMs: number, tokens: number): void
   /** Puts back one token that was taken for work that did not happen. */
-  giveBack(): void
+  refund(): void
 }
 
 export function createTokenBucket(rate: Rate): TokenBucket {
@@ -36,7 +36,7 @@ export function createTokenBucket(rate: Rate): TokenBucket {
       refill(bucket, rate, nowMs)
       bucket.tokens -= tokens
     },
-    giveBack() {
+    refund() {
       if (bucket !== undefined) bucket.tokens = Math.min(rate.burst, bucket.tokens + 1)
     },
   }
@@ -79,7 +79,7 @@ export function createKeyedTokenBuckets<Key>(rate: Rate, keysMax: number): Keyed
   let old = new Map<Key, Bucket>()
   let youngSinceMs: number | undefined
 
-  function turn(nowMs: number): void {
+  function rotateGenerations(nowMs: number): void {
     youngSinceMs ??= nowMs
     const passedMs = nowMs - youngSinceMs
     if (passedMs >= 0 && passedMs < generationMs && young.size < generationMax) return
@@ -89,7 +89,7 @@ export function createKeyedTokenBuckets<Key>(rate: Rate, keysMax: number): Keyed
   }
 
   function bucketOf(key: Key, nowMs: number): Bucket {
-    turn(nowMs)
+    rotateGenerations(nowMs)
     let bucket = young.get(key)
     if (bucket === undefined) {
       bucket = old.get(key) ?? { tokens: rate.burst, atMs: nowMs }

@@ -8,17 +8,17 @@
  */
 import type Database from 'better-sqlite3'
 import type { MailboxDatabase } from './database.js'
-import { monthMs, type OrderKeys, openWinner, sealWinner, type Winner } from './message-traces.js'
-import { NameShares } from './name-shares.js'
+import { monthMs, type CommitSlotKeys, openWinningCommit, sealWinningCommit, type WinningCommit } from './message-traces.js'
+import { UsageByOwner } from './name-shares.js'
 import type { MailboxSettings } from './settings.js'
-import { rowBytes } from './totals.js'
+import { messageOverheadBytes } from './totals.js'
 
 /** The fraction of the node's quota that kept commits may use. Waiting messages have priority, and may use it too. */
-const roomShare = 1 / 4
+const quotaFraction = 1 / 4
 /** The most commits that one call of `evictToFit` deletes, because deleting overwrites each of them on disk. */
-const letGoMax = 64
+const evictionsMax = 64
 
-export interface CommitPlacesParts {
+export interface CommitSlotsParts {
   readonly database: Pick<MailboxDatabase, 'sql' | 'countWrittenOver'>
   readonly limits: Pick<
     MailboxSettings,
@@ -28,25 +28,25 @@ export interface CommitPlacesParts {
   readonly bytesTaken: () => number
 }
 
-interface KeptRow {
+interface KeptCommitRow {
   readonly number: number
   readonly owner: number
   readonly bytes: number
 }
 
-export class CommitPlaces {
-  readonly #parts: CommitPlacesParts
+export class CommitSlots {
+  readonly #deps: CommitSlotsParts
   readonly #statements: ReturnType<typeof prepare>
   /** The number and size of the kept commits, in total and by owner. */
-  readonly #kept: NameShares
+  readonly #commitUsage: UsageByOwner
   /** The number of slots that each owner has taken since the node started. */
-  readonly #taken = new Map<number, number>()
+  readonly #slotsTakenByOwner = new Map<number, number>()
   #count: number
 
-  constructor(parts: CommitPlacesParts) {
-    this.#parts = parts
-    this.#statements = prepare(parts.database.sql)
-    this.#kept = new NameShares(this.#statements.kept.get())
+  constructor(deps: CommitSlotsParts) {
+    this.#deps = deps
+    this.#statements = prepare(deps.database.sql)
+    this.#commitUsage = new UsageByOwner(this.#statements.kept.get())
     this.#count = this.#statements.count.get() ?? 0
   }
 
@@ -57,47 +57,47 @@ export class CommitPlaces {
 
   /** The total size of the kept commits. */
   get bytes(): number {
-    return this.#kept.all.bytes
+    return this.#commitUsage.all.bytes
   }
 
   /** Returns the commit that won a slot, `taken` if that commit is no longer kept, or undefined if the slot is free. */
-  winner({ key, secret }: OrderKeys): Winner | 'taken' | undefined {
+  winner({ key, secret }: CommitSlotKeys): WinningCommit | 'taken' | undefined {
     if (this.#statements.isTaken.get(key) === undefined) return undefined
     const sealed = this.#statements.sealedAt.get(key)
-    return sealed === undefined ? 'taken' : openWinner(secret, sealed)
+    return sealed === undefined ? 'taken' : openWinningCommit(secret, sealed)
   }
 
   /**
    * Marks a slot as taken, and keeps its winning commit in encrypted form.
    * @param untilMs The time at which the winning message would have expired from its mailbox.
    */
-  take(owner: number, { key, secret }: OrderKeys, winner: Winner, untilMs: number): void {
+  take(owner: number, { key, secret }: CommitSlotKeys, winner: WinningCommit, untilMs: number): void {
     const { insert, insertCommit } = this.#statements
-    const { placesPerName, placesMax, placesKnownMs } = this.#parts.limits
-    const taken = (this.#taken.get(owner) ?? 0) + 1
-    this.#taken.set(owner, taken)
+    const { placesPerName, placesMax, placesKnownMs } = this.#deps.limits
+    const taken = (this.#slotsTakenByOwner.get(owner) ?? 0) + 1
+    this.#slotsTakenByOwner.set(owner, taken)
     // A name that exceeds its quota of slots loses the extra ones first, so that it cannot push out those of other
     // names.
     const knownMs = taken > placesPerName ? 0 : placesKnownMs
     this.#count += insert.run(key, Math.ceil((untilMs + knownMs) / monthMs)).changes
-    const sealed = sealWinner(secret, winner)
-    const bytes = sealed.length + rowBytes
+    const sealed = sealWinningCommit(secret, winner)
+    const bytes = sealed.length + messageOverheadBytes
     insertCommit.run(key, owner, bytes, sealed)
-    this.#parts.database.countWrittenOver(sealed.length)
-    this.#kept.add(owner, { count: 1, bytes })
-    this.#boundOwner(owner)
-    this.makeRoom()
+    this.#deps.database.countWrittenOver(sealed.length)
+    this.#commitUsage.add(owner, { count: 1, bytes })
+    this.#enforceOwnerQuota(owner)
+    this.evictToFit()
     if (this.#count > placesMax) this.#forget(1, Number.MAX_SAFE_INTEGER)
   }
 
   /**
    * Evicts the oldest commits until the rest leave enough space for messages and key packages. Their slots stay taken.
    */
-  makeRoom(): void {
-    const { limits, bytesTaken } = this.#parts
-    const room = Math.min(limits.bytesMax * roomShare, limits.bytesMax - bytesTaken())
-    for (let i = 0; i < letGoMax && this.bytes > room; i++) {
-      this.#letGo(this.#statements.oldest.get())
+  evictToFit(): void {
+    const { limits, bytesTaken } = this.#deps
+    const availableBytes = Math.min(limits.bytesMax * quotaFraction, limits.bytesMax - bytesTaken())
+    for (let i = 0; i < evictionsMax && this.bytes > availableBytes; i++) {
+      this.#evictCommit(this.#statements.oldest.get())
     }
   }
 
@@ -106,27 +106,27 @@ export class CommitPlaces {
     return this.#forget(rowsMax, Math.floor(nowMs / monthMs))
   }
 
-  #boundOwner(owner: number): void {
-    const { commitBytesPerName } = this.#parts.limits
-    while (this.#kept.of(owner).bytes > commitBytesPerName) {
-      this.#letGo(this.#statements.oldestOfOwner.get(owner))
+  #enforceOwnerQuota(owner: number): void {
+    const { commitBytesPerName } = this.#deps.limits
+    while (this.#commitUsage.of(owner).bytes > commitBytesPerName) {
+      this.#evictCommit(this.#statements.oldestOfOwner.get(owner))
     }
   }
 
   #forget(rowsMax: number, month: number): number {
     const keys = this.#statements.due.all(month, rowsMax)
     for (const key of keys) {
-      this.#letGo(this.#statements.keptAt.get(key))
+      this.#evictCommit(this.#statements.keptAt.get(key))
       this.#count -= this.#statements.remove.run(key).changes
     }
     return keys.length
   }
 
-  #letGo(row: KeptRow | undefined): void {
+  #evictCommit(row: KeptCommitRow | undefined): void {
     if (row === undefined) return
     this.#statements.removeCommit.run(row.number)
-    this.#parts.database.countWrittenOver(row.bytes)
-    this.#kept.add(row.owner, { count: -1, bytes: -row.bytes })
+    this.#deps.database.countWrittenOver(row.bytes)
+    this.#commitUsage.add(row.owner, { count: -1, bytes: -row.bytes })
   }
 }
 
@@ -154,9 +154,9 @@ function prepare(sql: Database.Database) {
       'INSERT INTO kept_commits (order_key, owner, bytes, sealed) VALUES (?, ?, ?, ?)',
     ),
     removeCommit: sql.prepare<[number]>('DELETE FROM kept_commits WHERE number = ?'),
-    keptAt: sql.prepare<[Uint8Array], KeptRow>(`${kept} WHERE order_key = ?`),
-    oldest: sql.prepare<[], KeptRow>(`${kept} ORDER BY number LIMIT 1`),
-    oldestOfOwner: sql.prepare<[number], KeptRow>(
+    keptAt: sql.prepare<[Uint8Array], KeptCommitRow>(`${kept} WHERE order_key = ?`),
+    oldest: sql.prepare<[], KeptCommitRow>(`${kept} ORDER BY number LIMIT 1`),
+    oldestOfOwner: sql.prepare<[number], KeptCommitRow>(
       `${kept} WHERE owner = ? ORDER BY number LIMIT 1`,
     ),
   }

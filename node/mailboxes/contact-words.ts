@@ -6,20 +6,20 @@
 import type Database from 'better-sqlite3'
 import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
 import {
-  type ContactWord,
+  type ContactToken,
   contactMessageId,
-  newestWords,
+  selectValidTokens,
 } from '../../proto/requests/contact-words.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 
-interface WordsRow {
+interface TokensRow {
   readonly number: number
   readonly word: Uint8Array
   readonly numberBefore: number | null
   readonly wordBefore: Uint8Array | null
 }
 
-export class ContactWords {
+export class ContactTokenStore {
   readonly #statements: ReturnType<typeof prepare>
 
   constructor(sql: Database.Database) {
@@ -27,23 +27,23 @@ export class ContactWords {
   }
 
   /** Returns a name's valid tokens, newest first. Without any, the node cannot tell contacts from strangers. */
-  of(name: string): readonly ContactWord[] {
+  of(name: string): readonly ContactToken[] {
     const row = this.#statements.find.get(name)
     if (row === undefined) return []
     const { number, word, numberBefore, wordBefore } = row
-    const present = { number, word: plainBytes(word) }
-    if (numberBefore === null || wordBefore === null) return [present]
-    return [present, { number: numberBefore, word: plainBytes(wordBefore) }]
+    const current = { number, word: plainBytes(word) }
+    if (numberBefore === null || wordBefore === null) return [current]
+    return [current, { number: numberBefore, word: plainBytes(wordBefore) }]
   }
 
   /** Merges the tokens that a device uploads with the stored ones, and returns those that are valid afterwards. */
-  leave(name: string, device: Uint8Array, given: readonly ContactWord[]): readonly ContactWord[] {
-    const words = newestWords([...this.of(name), ...given])
-    const [present, before] = words
-    if (present === undefined || given.length === 0) return words
-    const { number, word } = present
+  leave(name: string, device: Uint8Array, uploaded: readonly ContactToken[]): readonly ContactToken[] {
+    const words = selectValidTokens([...this.of(name), ...uploaded])
+    const [current, previous] = words
+    if (current === undefined || uploaded.length === 0) return words
+    const { number, word } = current
     this.#statements.put.run(
-      ...[name, device, number, word, before?.number ?? null, before?.word ?? null],
+      ...[name, device, number, word, previous?.number ?? null, previous?.word ?? null],
     )
     return words
   }
@@ -51,9 +51,9 @@ export class ContactWords {
   /** Returns whether the recipient has contact tokens and the message id matches none of them. */
   isByStranger({ recipient, messageId, receiptHash }: RelayedMessage): boolean {
     const words = this.of(recipient)
-    const fits = ({ word }: ContactWord) =>
+    const matches = ({ word }: ContactToken) =>
       equalBytes(contactMessageId(word, recipient, receiptHash), messageId)
-    return words.length > 0 && !words.some(fits)
+    return words.length > 0 && !words.some(matches)
   }
 
   /** Returns the device that last uploaded the name's tokens, as a list of at most one. */
@@ -65,7 +65,7 @@ export class ContactWords {
    * Assigns a name's tokens to another of its devices. Tokens are kept only while the name lists a device that this
    * node knew alongside the uploader. Otherwise the name may have a new owner.
    */
-  passOn(name: string, device: Uint8Array): void {
+  reassign(name: string, device: Uint8Array): void {
     this.#statements.setDevice.run(device, name)
   }
 
@@ -76,7 +76,7 @@ export class ContactWords {
 
 function prepare(sql: Database.Database) {
   return {
-    find: sql.prepare<[string], WordsRow>(
+    find: sql.prepare<[string], TokensRow>(
       `SELECT number, word, number_before AS numberBefore, word_before AS wordBefore
        FROM contact_words WHERE name = ?`,
     ),

@@ -8,7 +8,7 @@ import type Database from 'better-sqlite3'
 import { PageScrubber } from '../../client/platform/sqlite/page-scrubber.js'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { RefusedError } from '../../proto/errors.js'
-import { faulting, StoreFault } from '../store/fault.js'
+import { withStoreFault, StoreFault } from '../store/fault.js'
 import { WriteAheadLog } from '../store/write-ahead-log.js'
 import { migrateMailboxes } from './migrations.js'
 
@@ -21,8 +21,8 @@ const batchMax = 512
 const batchRowsMax = 1_024
 const batchBytesMax = 2 * 2 ** 20
 /** Limits of the write queue. While it is this full, new work is refused where possible. */
-const waitingMax = 8_192
-const waitingBytesMax = 32 * 2 ** 20
+const queuedWritesMax = 8_192
+const queuedBytesMax = 32 * 2 ** 20
 /** The number of free pages kept for future writes, and the number of pages returned to the file system in one step. */
 const sparePages = 64
 const vacuumedPages = 128
@@ -34,14 +34,14 @@ const checkpointPages = 1_000
  */
 const busyTidiesMax = 10
 
-interface Waiting {
+interface QueuedWrite {
   readonly work: () => unknown
   readonly bytes: number
   readonly resolve: (result: never) => void
   readonly reject: (error: unknown) => void
 }
 
-type Outcome = { readonly result: unknown } | { readonly refused: RefusedError }
+type WriteOutcome = { readonly result: unknown } | { readonly refused: RefusedError }
 
 /**
  * Opens the database of messages, and migrates it if necessary.
@@ -50,10 +50,10 @@ type Outcome = { readonly result: unknown } | { readonly refused: RefusedError }
  */
 export function openMailboxDatabase(
   path: string,
-  onTakeover: (messages: number) => void = () => {},
+  onMigrate: (messages: number) => void = () => {},
 ): MailboxDatabase {
-  return faulting('The mailboxes cannot be opened', () =>
-    openDatabase(path, (sql) => migrateMailboxes(sql, onTakeover)),
+  return withStoreFault('The mailboxes cannot be opened', () =>
+    openDatabase(path, (sql) => migrateMailboxes(sql, onMigrate)),
   )
 }
 
@@ -70,13 +70,13 @@ export class MailboxDatabase {
   readonly #log: WriteAheadLog
   readonly #scrubber: PageScrubber
   readonly #changes: Database.Statement<[], number>
-  readonly #runSome: (waiting: readonly Waiting[]) => Outcome[]
-  #waiting: Waiting[] = []
-  #waitingBytes = 0
+  readonly #runTransaction: (waiting: readonly QueuedWrite[]) => WriteOutcome[]
+  #queued: QueuedWrite[] = []
+  #queuedBytes = 0
   #bytesOfBatch = 0
   #isScheduled = false
   /** Whether the write-ahead log may be non-empty. */
-  #isLogged = true
+  #logMayHaveData = true
   /** The number of calls of `tidy` that found queued writes since it last tried to empty the log. */
   #busyTidies = 0
   readonly #onIdle: (() => void)[] = []
@@ -86,20 +86,20 @@ export class MailboxDatabase {
     this.#log = new WriteAheadLog(sql)
     this.#scrubber = new PageScrubber(sql)
     this.#changes = sql.prepare<[], number>('SELECT total_changes()').pluck()
-    this.#runSome = sql.transaction((waiting) => this.#runBatch(waiting))
+    this.#runTransaction = sql.transaction((waiting) => this.#runBatch(waiting))
   }
 
   /** Whether any writes are queued. */
   get isBusy(): boolean {
-    return this.#waiting.length > 0
+    return this.#queued.length > 0
   }
 
   /**
    * Checks that the write queue can accept more work.
    * @throws RefusedError `busy` if the queue is full
    */
-  expectRoom(): void {
-    if (this.#waiting.length < waitingMax && this.#waitingBytes < waitingBytesMax) return
+  assertQueueHasSpace(): void {
+    if (this.#queued.length < queuedWritesMax && this.#queuedBytes < queuedBytesMax) return
     throw new RefusedError(
       'busy',
       'This node cannot store messages fast enough. Try again in a moment.',
@@ -120,8 +120,8 @@ export class MailboxDatabase {
         reject(new StoreFault('The mailboxes are closed.'))
         return
       }
-      this.#waiting.push({ work, bytes, resolve, reject })
-      this.#waitingBytes += bytes
+      this.#queued.push({ work, bytes, resolve, reject })
+      this.#queuedBytes += bytes
       this.#schedule()
     })
   }
@@ -145,16 +145,16 @@ export class MailboxDatabase {
    * @returns Whether there is more to do.
    */
   tidy(): boolean {
-    if (!this.sql.open || !(this.#isLogged || this.#scrubber.hasWork)) return false
+    if (!this.sql.open || !(this.#logMayHaveData || this.#scrubber.hasWork)) return false
     if (this.isBusy && ++this.#busyTidies < busyTidiesMax) return false
-    return faulting('The mailboxes cannot be tidied', () => {
+    return withStoreFault('The mailboxes cannot be tidied', () => {
       const free = Number(this.sql.pragma('freelist_count', { simple: true }))
       if (free > sparePages && !this.isBusy) {
         this.sql.pragma(`incremental_vacuum(${Math.min(vacuumedPages, free - sparePages)})`)
         return true
       }
       this.#busyTidies = 0
-      this.#isLogged = !(this.#log.empty() && this.#log.whileEmpty(() => this.#scrubber.step()))
+      this.#logMayHaveData = !(this.#log.empty() && this.#log.whileEmpty(() => this.#scrubber.step()))
       return false
     })
   }
@@ -175,15 +175,15 @@ export class MailboxDatabase {
 
   #flush(): void {
     this.#isScheduled = false
-    this.#isLogged = true
-    const all = this.#waiting
+    this.#logMayHaveData = true
+    const all = this.#queued
     try {
-      const outcomes = faulting('Messages cannot be stored', () => this.#runSome(all))
-      this.#log.relieve()
-      this.#waiting = all.slice(outcomes.length)
+      const outcomes = withStoreFault('Messages cannot be stored', () => this.#runTransaction(all))
+      this.#log.offloadIfLarge()
+      this.#queued = all.slice(outcomes.length)
       for (const [i, outcome] of outcomes.entries()) {
-        const { bytes, resolve, reject } = all[i] as Waiting
-        this.#waitingBytes -= bytes
+        const { bytes, resolve, reject } = all[i] as QueuedWrite
+        this.#queuedBytes -= bytes
         if ('refused' in outcome) reject(outcome.refused)
         else resolve(outcome.result as never)
       }
@@ -191,18 +191,18 @@ export class MailboxDatabase {
       this.#rejectAll(fault)
     }
     if (this.isBusy) this.#schedule()
-    else for (const tell of this.#onIdle.splice(0)) tell()
+    else for (const notify of this.#onIdle.splice(0)) notify()
   }
 
   /** Runs as many queued writes as fit into one transaction, and at least one. */
-  #runBatch(waiting: readonly Waiting[]): Outcome[] {
+  #runBatch(waiting: readonly QueuedWrite[]): WriteOutcome[] {
     const rowsBefore = this.#changes.get() ?? 0
-    const outcomes: Outcome[] = []
+    const outcomes: WriteOutcome[] = []
     this.#bytesOfBatch = 0
     for (const { work, bytes } of waiting) {
       this.#bytesOfBatch += bytes
       if (outcomes.length > 0 && this.#bytesOfBatch > batchBytesMax) break
-      outcomes.push(outcomeOf(work))
+      outcomes.push(runWrite(work))
       const isFull =
         outcomes.length === batchMax ||
         this.#bytesOfBatch >= batchBytesMax ||
@@ -213,15 +213,15 @@ export class MailboxDatabase {
   }
 
   #rejectAll(fault: unknown): void {
-    const left = this.#waiting
-    this.#waiting = []
-    this.#waitingBytes = 0
+    const left = this.#queued
+    this.#queued = []
+    this.#queuedBytes = 0
     for (const { reject } of left) reject(fault)
   }
 }
 
 /** Runs one write and catches its refusal. Any other error fails the whole transaction. */
-function outcomeOf(work: () => unknown): Outcome {
+function runWrite(work: () => unknown): WriteOutcome {
   try {
     return { result: work() }
   } catch (error) {

@@ -5,12 +5,12 @@
  * the disk (message-traces.ts). Methods that write must run inside a transaction.
  */
 import type Database from 'better-sqlite3'
-import type { CommitPlaces } from './commit-places.js'
+import type { CommitSlots } from './commit-places.js'
 import type { MailboxDatabase } from './database.js'
-import { messageKey, toWholeHours } from './message-traces.js'
-import { NameShares, Owners } from './name-shares.js'
+import { messageKey, roundUpToHour } from './message-traces.js'
+import { UsageByOwner, OwnerPseudonyms } from './name-shares.js'
 import type { MailboxSettings } from './settings.js'
-import { noTotals, type Totals, totalsOfOne, withoutOne } from './totals.js'
+import { noTotals, type Totals, totalsOfMessage, subtractTotals } from './totals.js'
 
 /** A message that at least one device still waits for, without its envelope. */
 export interface MessageRow {
@@ -50,27 +50,27 @@ interface FinishedRow {
 
 type Limits = Pick<MailboxSettings, 'atRestPerName' | 'atRestMax' | 'finishedKnownMs'>
 
-export interface FinishedMessagesParts {
+export interface FinishedMessagesDeps {
   readonly database: Pick<MailboxDatabase, 'sql' | 'countWrittenOver'>
   readonly totals: Totals
-  readonly places: Pick<CommitPlaces, 'take'>
+  readonly places: Pick<CommitSlots, 'take'>
   readonly limits: Limits
 }
 
 export class FinishedMessages {
-  readonly #parts: FinishedMessagesParts
+  readonly #deps: FinishedMessagesDeps
   readonly #statements: ReturnType<typeof prepare>
-  readonly #shares: NameShares
-  readonly #owners = new Owners()
+  readonly #usage: UsageByOwner
+  readonly #owners = new OwnerPseudonyms()
 
-  constructor(parts: FinishedMessagesParts) {
-    this.#parts = parts
-    this.#statements = prepare(parts.database.sql)
-    this.#shares = new NameShares({ count: this.#statements.count.get() ?? 0, bytes: 0 })
+  constructor(deps: FinishedMessagesDeps) {
+    this.#deps = deps
+    this.#statements = prepare(deps.database.sql)
+    this.#usage = new UsageByOwner({ count: this.#statements.count.get() ?? 0, bytes: 0 })
   }
 
   get messages(): number {
-    return this.#shares.all.count
+    return this.#usage.all.count
   }
 
   find(recipient: string, messageId: Uint8Array): FinishedMessage | undefined {
@@ -96,21 +96,21 @@ export class FinishedMessages {
   /**
    * Removes a message from every queue although some devices still wait for it. Another device has already fetched it.
    */
-  giveUp(row: MessageRow): void {
-    this.#leaveQueues(row.message)
+  evict(row: MessageRow): void {
+    this.#removeFromQueues(row.message)
     this.#finish(row, 'fetched')
   }
 
   /** Removes a message whose retention has ended from every queue, and leaves a trace. */
   expire(row: MessageRow): void {
-    this.#leaveQueues(row.message)
+    this.#removeFromQueues(row.message)
     this.#finish(row, 'expired')
   }
 
   /** Removes a message that is forwarded to another node. It leaves no trace here, because its delivery is not over. */
   handOn(row: MessageRow): void {
-    this.#leaveQueues(row.message)
-    this.#keepPlace(row, this.#owners.of(row.recipient))
+    this.#removeFromQueues(row.message)
+    this.#keepCommitSlot(row, this.#owners.of(row.recipient))
     this.#remove(row)
   }
 
@@ -127,54 +127,54 @@ export class FinishedMessages {
    */
   #finish(row: MessageRow, state: FinishedState): void {
     const { recipient, messageId, receiptHash, expiresAtMs } = row
-    const { limits } = this.#parts
+    const { limits } = this.#deps
     const owner = this.#owners.of(recipient)
-    this.#keepPlace(row, owner)
+    this.#keepCommitSlot(row, owner)
     this.#statements.insert.run({
       key: messageKey(recipient, messageId),
       receiptHash,
       owner,
-      untilMs: toWholeHours(expiresAtMs),
-      forgetAtMs: toWholeHours(expiresAtMs + limits.finishedKnownMs),
+      untilMs: roundUpToHour(expiresAtMs),
+      forgetAtMs: roundUpToHour(expiresAtMs + limits.finishedKnownMs),
       state: row.state === 'fetched' ? 'fetched' : state,
     })
     this.#remove(row)
-    this.#shares.add(owner, { count: 1, bytes: 0 })
-    this.#bound(owner)
+    this.#usage.add(owner, { count: 1, bytes: 0 })
+    this.#enforceLimits(owner)
   }
 
   #remove({ message, recipient, bytes, byStranger }: MessageRow): void {
-    const { database, totals } = this.#parts
+    const { database, totals } = this.#deps
     this.#statements.deleteEnvelope.run(message)
     this.#statements.removeMessage.run(message)
     database.countWrittenOver(bytes)
-    totals.add(recipient, withoutOne(noTotals, totalsOfOne(bytes, byStranger === 1)))
+    totals.add(recipient, subtractTotals(noTotals, totalsOfMessage(bytes, byStranger === 1)))
   }
 
   /** Moves a commit that won a slot into the store of commit slots, so that the slot stays taken. */
-  #keepPlace(row: MessageRow, owner: number): void {
+  #keepCommitSlot(row: MessageRow, owner: number): void {
     const { message, messageId, orderKey: key, orderSecret: secret, expiresAtMs } = row
     if (key === null || secret === null) return
     const envelope = this.#statements.envelopeOf.get(message)
     if (envelope === undefined) return
-    this.#parts.places.take(owner, { key, secret }, { messageId, envelope }, expiresAtMs)
+    this.#deps.places.take(owner, { key, secret }, { messageId, envelope }, expiresAtMs)
   }
 
   /** Deletes the owner's oldest trace, and the one that is due first overall, if the respective limit is exceeded. */
-  #bound(owner: number): void {
+  #enforceLimits(owner: number): void {
     const { oldestOfOwner, due } = this.#statements
-    const { atRestPerName, atRestMax } = this.#parts.limits
-    if (this.#shares.of(owner).count > atRestPerName) this.#forget(oldestOfOwner.get(owner))
+    const { atRestPerName, atRestMax } = this.#deps.limits
+    if (this.#usage.of(owner).count > atRestPerName) this.#forget(oldestOfOwner.get(owner))
     if (this.messages > atRestMax) this.#forget(due.get(Number.MAX_SAFE_INTEGER, 1))
   }
 
   #forget(row: FinishedRow | undefined): void {
     if (row === undefined) return
     this.#statements.remove.run(row.number)
-    this.#shares.add(row.owner, { count: -1, bytes: 0 })
+    this.#usage.add(row.owner, { count: -1, bytes: 0 })
   }
 
-  #leaveQueues(message: number): void {
+  #removeFromQueues(message: number): void {
     const { queuesOf, lessInQueue, removeWaiting } = this.#statements
     for (const { queue } of queuesOf.all(message)) lessInQueue.run(queue)
     removeWaiting.run(message)

@@ -1,18 +1,18 @@
 /** This node's role as a home node: decides which messages it stores, whether they come from clients or other nodes. */
 
-import type { Known } from '../../cluster/ports.js'
+import type { NameLookupResult } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { loginKeys, type Registration } from '../../proto/names/registration.js'
 import { describeReason } from '../../proto/reasons.js'
-import type { ContactWord, ContactWordsAnswer } from '../../proto/requests/contact-words.js'
+import type { ContactToken, ContactTokensAnswer } from '../../proto/requests/contact-words.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import { refusalOf } from '../../proto/requests/responses.js'
 import type { Federation } from '../membership/federation.js'
 import type { ArrivalHints } from '../messages/arrival-hints.js'
-import { countedBytes } from '../messages/envelope-size.js'
-import { expectRate, type MessageRates } from '../messages/message-rates.js'
+import { countedEnvelopeBytes } from '../messages/envelope-size.js'
+import { enforceRateLimit, type MessageRates } from '../messages/message-rates.js'
 import type { Mailboxes } from './mailboxes.js'
 import type { SteadyClock } from './steady-clock.js'
 import type { Arrival } from './store-message.js'
@@ -20,11 +20,11 @@ import type { Arrival } from './store-message.js'
 /** The retry delay given with `not-ready`. An epoch change or the decision on a name takes a few seconds. */
 const undecidedRetryMs = 2_000
 /** The maximum number of names that are marked as flooded at the same time. */
-const floodedMax = 10_000
+const floodedNamesMax = 10_000
 
-export interface HomeNodeParts {
+export interface HomeNodeDeps {
   readonly federation: Federation
-  readonly look: (name: string) => Known
+  readonly look: (name: string) => NameLookupResult
   readonly mailboxes: Pick<
     Mailboxes,
     'store' | 'placed' | 'isByStranger' | 'isFullOfContacts' | 'leaveWords' | 'wordsOf'
@@ -69,22 +69,22 @@ export interface HomeNode {
   leaveWords(
     name: string,
     device: Uint8Array,
-    given: readonly ContactWord[],
-  ): Promise<Omit<ContactWordsAnswer, 'kind'>>
+    uploaded: readonly ContactToken[],
+  ): Promise<Omit<ContactTokensAnswer, 'kind'>>
   /** Returns the valid contact tokens of a name, latest first. */
-  wordsOf(name: string): readonly ContactWord[]
+  wordsOf(name: string): readonly ContactToken[]
   /**
    * Records that holders of the name's contact token have used up a quota. Its devices learn that when they next ask
    * for their tokens.
    */
   markFlooded(name: string): void
   /** Stores a message that another node has relayed. A refusal is returned in the outcome, not thrown. */
-  takeRelayed(message: RelayedMessage): Promise<RelayOutcome>
+  handleRelayed(message: RelayedMessage): Promise<RelayOutcome>
   readonly counts: { readonly stored: number; readonly refused: number }
 }
 
-export function createHomeNode(parts: HomeNodeParts): HomeNode {
-  const { federation, look, mailboxes, rates, arrivals, clock, onStored, onFault } = parts
+export function createHomeNode(deps: HomeNodeDeps): HomeNode {
+  const { federation, look, mailboxes, rates, arrivals, clock, onStored, onFault } = deps
   const counts = { stored: 0, refused: 0 }
   /**
    * Names that were flooded by senders with a valid contact token. The value is 0 until a device asks, and then the
@@ -92,21 +92,21 @@ export function createHomeNode(parts: HomeNodeParts): HomeNode {
    */
   const flooded = new Map<string, number>()
 
-  function noteFlood(name: string, { code }: RefusedError): void {
+  function recordIfFlood(name: string, { code }: RefusedError): void {
     const isFlood =
       code === 'rate-limited' || (code === 'mailbox-full' && mailboxes.isFullOfContacts(name))
     if (isFlood) markFlooded(name)
   }
 
   function markFlooded(name: string): void {
-    if (!flooded.has(name) && flooded.size < floodedMax) flooded.set(name, 0)
+    if (!flooded.has(name) && flooded.size < floodedNamesMax) flooded.set(name, 0)
   }
 
   function isHomeOf({ homeNodes }: Registration): boolean {
     return homeNodes.some((one) => equalBytes(one, federation.nodeKey.publicKey))
   }
 
-  async function keep(
+  async function storeMessage(
     registration: Registration,
     message: RelayedMessage,
     nowMs: number,
@@ -115,28 +115,28 @@ export function createHomeNode(parts: HomeNodeParts): HomeNode {
     const { name } = registration
     const isByStranger = mailboxes.isByStranger(message)
     try {
-      const sentence = 'Too many messages for this name. Try again later.'
-      if (isByStranger) expectRate(rates.ofStrangers, name, nowMs, sentence)
-      expectRate(rates.ofRecipient, name, nowMs, sentence)
-      const { outcome, arrivals: places } = await mailboxes.store(message, {
+      const reason = 'Too many messages for this name. Try again later.'
+      if (isByStranger) enforceRateLimit(rates.ofStrangers, name, nowMs, reason)
+      enforceRateLimit(rates.ofRecipient, name, nowMs, reason)
+      const { outcome, arrivals: queued } = await mailboxes.store(message, {
         devices: loginKeys(registration),
-        bytes: countedBytes(message.envelope),
+        bytes: countedEnvelopeBytes(message.envelope),
         order,
         isByStranger,
         nowMs,
         leadMs: clock.lead().highestMs,
         retentionMs: federation.current.policy.retentionMs,
       })
-      if (places.length > 0) {
+      if (queued.length > 0) {
         counts.stored += 1
-        arrivals.hint(message, places)
-        onStored(name, places)
+        arrivals.hint(message, queued)
+        onStored(name, queued)
       }
       return outcome
     } catch (error) {
       if (error instanceof RefusedError) {
         counts.refused += 1
-        if (!isByStranger) noteFlood(name, error)
+        if (!isByStranger) recordIfFlood(name, error)
       }
       throw error
     }
@@ -146,24 +146,24 @@ export function createHomeNode(parts: HomeNodeParts): HomeNode {
     counts,
     registration: (name) => registrationOf(name, look(name)),
     isHomeOf,
-    keep,
+    keep: storeMessage,
     placed: (message, order) => mailboxes.placed(message, order),
     wordsOf: (name) => mailboxes.wordsOf(name),
     markFlooded,
-    async leaveWords(name, device, given) {
-      const words = await mailboxes.leaveWords(name, device, given)
+    async leaveWords(name, device, uploaded) {
+      const words = await mailboxes.leaveWords(name, device, uploaded)
       const number = words[0]?.number ?? 0
       const floodedNumber = flooded.get(name)
       if (floodedNumber === 0) flooded.set(name, number)
       else if (floodedNumber !== undefined && floodedNumber < number) flooded.delete(name)
       return { words, isFlooded: number > 0 && flooded.has(name) }
     },
-    async takeRelayed(message) {
+    async handleRelayed(message) {
       const { recipient, messageId } = message
       try {
         const registration = registrationOf(recipient, look(recipient))
-        if (!isHomeOf(registration)) throw notHome('This node is not a home node of this name.')
-        await keep(registration, message, clock.now())
+        if (!isHomeOf(registration)) throw notHomeError('This node is not a home node of this name.')
+        await storeMessage(registration, message, clock.now())
         return { recipient, messageId }
       } catch (error) {
         if (error instanceof RefusedError)
@@ -179,7 +179,7 @@ export function createHomeNode(parts: HomeNodeParts): HomeNode {
  * Returns the registration of a name in use. While this node may not know the name yet, it refuses with `not-ready`, so
  * that the sender tries again.
  */
-function registrationOf(name: string, known: Known): Registration {
+function registrationOf(name: string, known: NameLookupResult): Registration {
   switch (known.kind) {
     case 'certificate': {
       const { registration } = known.certificate
@@ -203,6 +203,6 @@ function registrationOf(name: string, known: Known): Registration {
   }
 }
 
-export function notHome(sentence: string): RefusedError {
-  return new RefusedError('not-home', sentence)
+export function notHomeError(reason: string): RefusedError {
+  return new RefusedError('not-home', reason)
 }

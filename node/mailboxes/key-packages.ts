@@ -7,7 +7,7 @@ import type Database from 'better-sqlite3'
 import { bytesToHex, equalBytes, plainBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { DeviceKeyPackage, PublishKeyPackagesBody } from '../../proto/requests/messages.js'
-import { randomFirstPlace, toBegunDay, toWholeDays } from './message-traces.js'
+import { randomFirstPosition, roundDownToDay, roundUpToDay } from './message-traces.js'
 
 export type PublishedPackages = Omit<PublishKeyPackagesBody, 'kind'>
 
@@ -21,7 +21,7 @@ const lastResortPosition = 0
 export interface KeyPackageLimits {
   readonly keyPackagesPerDevice: number
   /** Returns whether the node's quota has space for this many more bytes. */
-  readonly roomFor: (bytes: number) => boolean
+  readonly hasSpaceFor: (bytes: number) => boolean
 }
 
 /** The key packages of all devices. Methods that write must run inside a transaction. */
@@ -47,20 +47,20 @@ export class KeyPackages {
    * @throws RefusedError `mailbox-full`
    */
   publish(name: string, device: Uint8Array, body: PublishedPackages, nowMs: number): number {
-    this.#expectRoom(body)
+    this.#assertSpace(body)
     const { ofDevice, available } = this.#statements
     const before = ofDevice.all(name, device)
-    const once = before.filter(({ position }) => position !== lastResortPosition)
+    const oneTime = before.filter(({ position }) => position !== lastResortPosition)
     if (body.lastResort !== undefined) {
       this.#remove(name, device, lastResortPosition)
       this.#add(name, device, { position: lastResortPosition, package: body.lastResort }, null)
     }
-    const known = new Set(body.replace ? [] : once.map((row) => bytesToHex(row.package)))
-    const positions = body.replace ? [] : once.map(({ position }) => position)
-    if (body.replace) for (const { position } of once) this.#remove(name, device, position)
+    const known = new Set(body.replace ? [] : oneTime.map((row) => bytesToHex(row.package)))
+    const positions = body.replace ? [] : oneTime.map(({ position }) => position)
+    if (body.replace) for (const { position } of oneTime) this.#remove(name, device, position)
     // The first position is random, so that positions do not reveal how many packages were handed out.
-    let position = once.at(-1)?.position ?? randomFirstPlace()
-    const expiresAtMs = endOfPackages(nowMs, body.lifetimeSeconds)
+    let position = oneTime.at(-1)?.position ?? randomFirstPosition()
+    const expiresAtMs = packageExpiryMs(nowMs, body.lifetimeSeconds)
     for (const one of body.packages) {
       if (known.has(bytesToHex(one))) continue
       known.add(bytesToHex(one))
@@ -68,8 +68,8 @@ export class KeyPackages {
       positions.push(position)
       this.#add(name, device, { position, package: one }, expiresAtMs)
     }
-    const beyond = Math.max(0, positions.length - this.#limits.keyPackagesPerDevice)
-    for (const old of positions.slice(0, beyond)) this.#remove(name, device, old)
+    const excess = Math.max(0, positions.length - this.#limits.keyPackagesPerDevice)
+    for (const old of positions.slice(0, excess)) this.#remove(name, device, old)
     return available.get(name, device, nowMs)?.count ?? 0
   }
 
@@ -81,11 +81,11 @@ export class KeyPackages {
     name: string,
     devices: readonly Uint8Array[],
     nowMs: number,
-    isScarce: boolean,
+    isLastResortOnly: boolean,
   ): readonly DeviceKeyPackage[] {
     const { oldest, at } = this.#statements
     return devices.flatMap((device): DeviceKeyPackage[] => {
-      const row = isScarce ? undefined : oldest.get(name, device, nowMs)
+      const row = isLastResortOnly ? undefined : oldest.get(name, device, nowMs)
       if (row !== undefined) {
         this.#remove(name, device, row.position)
         return [{ device, package: plainBytes(row.package), isLastResort: false }]
@@ -111,9 +111,9 @@ export class KeyPackages {
     return rows.length
   }
 
-  #expectRoom({ packages, lastResort }: PublishedPackages): void {
+  #assertSpace({ packages, lastResort }: PublishedPackages): void {
     const more = packages.reduce((all, one) => all + one.length, lastResort?.length ?? 0)
-    if (this.#limits.roomFor(more)) return
+    if (this.#limits.hasSpaceFor(more)) return
     throw new RefusedError('mailbox-full', 'This node has no space for more key packages.', 60_000)
   }
 
@@ -132,12 +132,12 @@ export class KeyPackages {
  * device was online. It is rounded down, so no package is handed out after its lifetime, unless that is shorter than a
  * day. No client publishes such packages.
  */
-function endOfPackages(nowMs: number, lifetimeSeconds: number): number {
-  return Math.max(toBegunDay(nowMs + lifetimeSeconds * 1_000), toWholeDays(nowMs + 1))
+function packageExpiryMs(nowMs: number, lifetimeSeconds: number): number {
+  return Math.max(roundDownToDay(nowMs + lifetimeSeconds * 1_000), roundUpToDay(nowMs + 1))
 }
 
 /** Returns whether `devices` contains `device`. */
-export function lists(devices: readonly Uint8Array[], device: Uint8Array): boolean {
+export function includesDevice(devices: readonly Uint8Array[], device: Uint8Array): boolean {
   return devices.some((one) => equalBytes(one, device))
 }
 

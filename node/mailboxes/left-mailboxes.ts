@@ -8,9 +8,9 @@ import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 
 /** The most messages forwarded in one transaction. Each may have an envelope of 64 KiB, which is written twice. */
-const handedOnMax = 16
+const forwardBatchMax = 16
 
-export interface LeavingMessage {
+export interface MessageToForward {
   readonly message: Omit<RelayedMessage, 'sentAtMs'>
   readonly expiresAtMs: number
   /** `fetched` if one device already has the message while others still wait for it. */
@@ -23,16 +23,16 @@ export interface LeavingMessage {
  * - `full`: the relay has no space. The message stays, and so do those behind it.
  * - `refused`: the message can never be forwarded, because another message has its id.
  */
-export type TakeLeaving = (leaving: LeavingMessage) => 'taken' | 'full' | 'refused'
+export type OfferToRelay = (leaving: MessageToForward) => 'taken' | 'full' | 'refused'
 
 /**
  * The result of one step: the mailbox is empty (`all`), more may be left (`some`), or the relay has no space (`full`).
  */
-export type HandedOn = 'all' | 'some' | 'full'
+export type ForwardProgress = 'all' | 'some' | 'full'
 
 type Finished = Pick<FinishedMessages, 'handOn' | 'expire'>
 
-export class LeftMailboxes {
+export class MovedMailboxes {
   readonly #statements: ReturnType<typeof prepare>
   readonly #finished: Finished
 
@@ -42,19 +42,19 @@ export class LeftMailboxes {
   }
 
   /** Forwards a batch of the messages that wait for a name's devices, oldest first. Must run inside a transaction. */
-  handOn(name: string, take: TakeLeaving): HandedOn {
+  handOn(name: string, offer: OfferToRelay): ForwardProgress {
     const queue = this.#statements.longestQueue.get(name)
     if (queue === undefined) return 'all'
-    const rows = this.#statements.first.all(queue, handedOnMax)
+    const rows = this.#statements.first.all(queue, forwardBatchMax)
     // A damaged queue may count more messages than it has. Retrying would never change that, so treat it as empty.
     if (rows.length === 0) return 'all'
     for (const row of rows) {
       const { recipient, expiresAtMs, state } = row
       const [messageId, receiptHash] = [plainBytes(row.messageId), plainBytes(row.receiptHash)]
       const message = { recipient, messageId, receiptHash, envelope: plainBytes(row.envelope) }
-      const taken = take({ message, expiresAtMs, state })
-      if (taken === 'full') return taken
-      if (taken === 'taken') this.#finished.handOn(row)
+      const result = offer({ message, expiresAtMs, state })
+      if (result === 'full') return result
+      if (result === 'taken') this.#finished.handOn(row)
       else this.#finished.expire(row)
     }
     return 'some'

@@ -2,7 +2,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type Database from 'better-sqlite3'
 import { RefusedError } from '../../proto/errors.js'
-import type { ContactWord } from '../../proto/requests/contact-words.js'
+import type { ContactToken } from '../../proto/requests/contact-words.js'
 import type {
   CommitOrder,
   DeliveryState,
@@ -10,21 +10,21 @@ import type {
   SendOutcome,
 } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
-import { faulting } from '../store/fault.js'
-import { CommitPlaces } from './commit-places.js'
-import { ContactWords } from './contact-words.js'
+import { withStoreFault } from '../store/fault.js'
+import { CommitSlots } from './commit-places.js'
+import { ContactTokenStore } from './contact-words.js'
 import type { MailboxDatabase } from './database.js'
 import { FinishedMessages } from './finished-messages.js'
-import { KeyPackages, lists, type PublishedPackages } from './key-packages.js'
-import { type HandedOn, LeftMailboxes, type TakeLeaving } from './left-mailboxes.js'
-import { type Fetched, Queues } from './queues.js'
+import { KeyPackages, includesDevice, type PublishedPackages } from './key-packages.js'
+import { type ForwardProgress, MovedMailboxes, type OfferToRelay } from './left-mailboxes.js'
+import { type FetchResult, DeviceQueues } from './queues.js'
 import type { MailboxSettings } from './settings.js'
-import { MessageStorage, type Stored, type StoreOptions } from './store-message.js'
+import { MessageStorage, type StoreResult, type StoreOptions } from './store-message.js'
 import { createSweeper, type Sweeper } from './sweeper.js'
 import { openTotals, type Totals } from './totals.js'
 
 /** The most messages acknowledged in one queued write. Each may have an envelope of 64 KiB, which is overwritten. */
-const acknowledgedAtOnceMax = 16
+const acknowledgeBatchMax = 16
 
 export interface MailboxCounts {
   /** The number of names that have messages waiting. */
@@ -39,7 +39,7 @@ export interface MailboxCounts {
   readonly percentFull: number
 }
 
-export interface MailboxesParts {
+export interface MailboxesDeps {
   readonly database: MailboxDatabase
   readonly settings: MailboxSettings
   /**
@@ -60,39 +60,39 @@ interface StateRow {
 export class Mailboxes {
   readonly #database: MailboxDatabase
   readonly #settings: MailboxSettings
-  readonly #devicesOf: MailboxesParts['devicesOf']
+  readonly #devicesOf: MailboxesDeps['devicesOf']
   readonly #totals: Totals
-  readonly #places: CommitPlaces
+  readonly #commitSlots: CommitSlots
   readonly #finished: FinishedMessages
-  readonly #queues: Queues
+  readonly #queues: DeviceQueues
   readonly #packages: KeyPackages
-  readonly #words: ContactWords
+  readonly #contactTokens: ContactTokenStore
   readonly #storage: MessageStorage
-  readonly #left: LeftMailboxes
+  readonly #moved: MovedMailboxes
   readonly #sweeper: Sweeper
   readonly #state: Database.Statement<[string, Uint8Array], StateRow>
 
-  constructor({ database, settings, devicesOf }: MailboxesParts) {
+  constructor({ database, settings, devicesOf }: MailboxesDeps) {
     const { sql } = database
     const { keyPackagesPerDevice, bytesMax } = settings
     const totals = openTotals(sql)
     const bytesTaken = () => this.#bytesTaken
-    const places = new CommitPlaces({ database, bytesTaken, limits: settings })
+    const places = new CommitSlots({ database, bytesTaken, limits: settings })
     const finished = new FinishedMessages({ database, totals, places, limits: settings })
-    const queues = new Queues(sql, finished)
+    const queues = new DeviceQueues(sql, finished)
     const roomFor = (bytes: number) => bytesTaken() + bytes <= bytesMax
-    const packages = new KeyPackages(sql, { keyPackagesPerDevice, roomFor })
+    const packages = new KeyPackages(sql, { keyPackagesPerDevice, hasSpaceFor: roomFor })
     this.#database = database
     this.#settings = settings
     this.#devicesOf = devicesOf
     this.#totals = totals
-    this.#places = places
+    this.#commitSlots = places
     this.#finished = finished
     this.#queues = queues
     this.#packages = packages
-    this.#words = new ContactWords(sql)
+    this.#contactTokens = new ContactTokenStore(sql)
     this.#storage = new MessageStorage({ sql, totals, finished, places, settings, bytesTaken })
-    this.#left = new LeftMailboxes(sql, finished)
+    this.#moved = new MovedMailboxes(sql, finished)
     this.#sweeper = createSweeper({
       database,
       finished,
@@ -100,7 +100,7 @@ export class Mailboxes {
       queues,
       packages,
       devicesOf,
-      dropOthers: (name, devices) => this.#dropOthers(name, devices),
+      dropUnlistedDevices: (name, devices) => this.#dropUnlistedDevices(name, devices),
     })
     this.#state = sql.prepare(
       `SELECT receipt_hash AS receiptHash, state FROM messages
@@ -112,14 +112,14 @@ export class Mailboxes {
    * Puts a message into the queue of each device. A repeated message is stored only once.
    * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`, `busy`. Nothing has changed in that case.
    */
-  async store(message: RelayedMessage, options: StoreOptions): Promise<Stored> {
-    const outcome = reading(() => this.#storage.earlier(message, options.order))
+  async store(message: RelayedMessage, options: StoreOptions): Promise<StoreResult> {
+    const outcome = readOrFault(() => this.#storage.earlier(message, options.order))
     if (outcome !== undefined) return { outcome, arrivals: [] }
-    this.#database.expectRoom()
+    this.#database.assertQueueHasSpace()
     const { length } = message.envelope
     return this.#database.write(() => {
       const stored = this.#storage.store(message, options)
-      this.#places.makeRoom()
+      this.#commitSlots.evictToFit()
       return stored
     }, length)
   }
@@ -131,7 +131,7 @@ export class Mailboxes {
    * @throws RefusedError `malformed`, `superseded`
    */
   placed(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined {
-    return reading(() => this.#storage.placed(message, order))
+    return readOrFault(() => this.#storage.placed(message, order))
   }
 
   /**
@@ -139,8 +139,8 @@ export class Mailboxes {
    * `bytesMax`, except that the first message is always returned.
    * @param leadMs How far calendar time is ahead of the steady time in which messages are stored (steady-clock.ts).
    */
-  fetch(name: string, device: Uint8Array, after: number, bytesMax: number, leadMs = 0): Fetched {
-    return reading(() => this.#queues.fetch(name, device, after, bytesMax, leadMs))
+  fetch(name: string, device: Uint8Array, after: number, bytesMax: number, leadMs = 0): FetchResult {
+    return readOrFault(() => this.#queues.fetch(name, device, after, bytesMax, leadMs))
   }
 
   /**
@@ -153,11 +153,11 @@ export class Mailboxes {
     device: Uint8Array,
     messageIds: readonly Uint8Array[],
   ): Promise<number> {
-    this.#database.expectRoom()
+    this.#database.assertQueueHasSpace()
     let left = Promise.resolve(0)
     // The batches are written in order, so all are durable once the last one is.
-    for (let from = 0; from === 0 || from < messageIds.length; from += acknowledgedAtOnceMax) {
-      const part = messageIds.slice(from, from + acknowledgedAtOnceMax)
+    for (let from = 0; from === 0 || from < messageIds.length; from += acknowledgeBatchMax) {
+      const part = messageIds.slice(from, from + acknowledgeBatchMax)
       const written = this.#database.write(() => this.#queues.acknowledge(name, device, part))
       left = Promise.all([left, written]).then(([, waiting]) => waiting)
     }
@@ -166,18 +166,18 @@ export class Mailboxes {
 
   /** Returns whether a message matches none of its recipient's contact tokens. False if the recipient has none here. */
   isByStranger(message: RelayedMessage): boolean {
-    return reading(() => this.#words.isByStranger(message))
+    return readOrFault(() => this.#contactTokens.isByStranger(message))
   }
 
   /** Returns the valid contact tokens of a name, latest first. */
-  wordsOf(name: string): readonly ContactWord[] {
-    return reading(() => this.#words.of(name))
+  wordsOf(name: string): readonly ContactToken[] {
+    return readOrFault(() => this.#contactTokens.of(name))
   }
 
   /** Returns whether messages from contacts fill the part of a name's mailbox that strangers cannot use. */
   isFullOfContacts(name: string): boolean {
     const { messagesPerName, bytesPerName, strangersPart } = this.#settings
-    const all = reading(() => this.#totals.of(name))
+    const all = readOrFault(() => this.#totals.of(name))
     const messages = all.messages - all.strangerMessages
     const bytes = all.bytes - all.strangerBytes
     const part = 1 - strangersPart
@@ -192,25 +192,25 @@ export class Mailboxes {
   async leaveWords(
     name: string,
     device: Uint8Array,
-    given: readonly ContactWord[],
-  ): Promise<readonly ContactWord[]> {
-    this.#database.expectRoom()
-    return this.#database.write(() => this.#words.leave(name, device, given))
+    uploaded: readonly ContactToken[],
+  ): Promise<readonly ContactToken[]> {
+    this.#database.assertQueueHasSpace()
+    return this.#database.write(() => this.#contactTokens.leave(name, device, uploaded))
   }
 
   waiting(name: string, device: Uint8Array): number {
-    return reading(() => this.#queues.waiting(name, device))
+    return readOrFault(() => this.#queues.waiting(name, device))
   }
 
   /** Records that a device is active. This writes at most once a day for each device. */
   async see(name: string, device: Uint8Array, nowMs: number): Promise<void> {
-    if (!reading(() => this.#queues.isUnseen(name, device, nowMs))) return
+    if (!readOrFault(() => this.#queues.needsActivityUpdate(name, device, nowMs))) return
     await this.#database.write(() => this.#queues.see(name, device, nowMs))
   }
 
   /** Returns the delivery state of a message. A wrong receipt key gives `unknown`, just as an unknown message does. */
   stateOf(recipient: string, messageId: Uint8Array, receiptKey: Uint8Array): DeliveryState {
-    const row = reading(
+    const row = readOrFault(
       () => this.#state.get(recipient, messageId) ?? this.#finished.find(recipient, messageId),
     )
     if (row === undefined) return 'unknown'
@@ -222,30 +222,30 @@ export class Mailboxes {
    * Handles a newly certified registration that lists `devices`. If data is stored for any other device, drops the data
    * of all devices that the name's newest registration does not list.
    */
-  async keepOnly(name: string, devices: readonly Uint8Array[]): Promise<void> {
+  async retainDevices(name: string, devices: readonly Uint8Array[]): Promise<void> {
     // Fast path: almost every certificate is for a name that has nothing stored here, or keeps all its devices.
-    if (!this.#database.isBusy && !reading(() => this.#hasOthers(name, devices))) return
+    if (!this.#database.isBusy && !readOrFault(() => this.#hasUnlistedDevices(name, devices))) return
     await this.#database.write(() => {
-      if (!this.#hasOthers(name, devices)) return
+      if (!this.#hasUnlistedDevices(name, devices)) return
       // A node that is catching up gets a name's registrations in any order, so prefer the newest known one.
-      this.#dropOthers(name, this.#devicesOf(name) ?? devices)
+      this.#dropUnlistedDevices(name, this.#devicesOf(name) ?? devices)
     })
   }
 
   /** Returns up to `namesMax` names that have messages waiting, in sorted order, starting behind `after`. */
   namesAfter(after: string, namesMax: number): readonly string[] {
-    return reading(() => this.#totals.namesAfter(after, namesMax))
+    return readOrFault(() => this.#totals.namesAfter(after, namesMax))
   }
 
   hasMessages(name: string): boolean {
-    return reading(() => this.#totals.of(name).messages > 0)
+    return readOrFault(() => this.#totals.of(name).messages > 0)
   }
 
   /**
    * Offers a batch of a name's waiting messages to the relay, for its new home nodes. Must run inside a transaction.
    */
-  handOn(name: string, take: TakeLeaving): HandedOn {
-    return this.#left.handOn(name, take)
+  handOn(name: string, take: OfferToRelay): ForwardProgress {
+    return this.#moved.handOn(name, take)
   }
 
   /**
@@ -259,10 +259,10 @@ export class Mailboxes {
     packages: PublishedPackages,
     nowMs: number,
   ): Promise<number> {
-    this.#database.expectRoom()
+    this.#database.assertQueueHasSpace()
     return this.#database.write(() => {
       const available = this.#packages.publish(name, device, packages, nowMs)
-      this.#places.makeRoom()
+      this.#commitSlots.evictToFit()
       return available
     })
   }
@@ -275,10 +275,10 @@ export class Mailboxes {
     name: string,
     devices: readonly Uint8Array[],
     nowMs: number,
-    isScarce: boolean,
+    isLastResortOnly: boolean,
   ): Promise<readonly DeviceKeyPackage[]> {
-    this.#database.expectRoom()
-    return this.#database.write(() => this.#packages.take(name, devices, nowMs, isScarce))
+    this.#database.assertQueueHasSpace()
+    return this.#database.write(() => this.#packages.take(name, devices, nowMs, isLastResortOnly))
   }
 
   /**
@@ -309,22 +309,22 @@ export class Mailboxes {
     return this.#totals.bytesTaken + this.#packages.bytes
   }
 
-  #dropOthers(name: string, devices: readonly Uint8Array[]): void {
-    if (this.#words.devicesOf(name).some((one) => !lists(devices, one))) {
+  #dropUnlistedDevices(name: string, devices: readonly Uint8Array[]): void {
+    if (this.#contactTokens.devicesOf(name).some((one) => !includesDevice(devices, one))) {
       const known = [...this.#packages.devicesOf(name), ...this.#queues.devicesOf(name)]
-      const heir = known.find((one) => lists(devices, one))
-      if (heir === undefined) this.#words.drop(name)
-      else this.#words.passOn(name, heir)
+      const successor = known.find((one) => includesDevice(devices, one))
+      if (successor === undefined) this.#contactTokens.drop(name)
+      else this.#contactTokens.reassign(name, successor)
     }
     for (const kept of [this.#queues, this.#packages]) {
-      for (const one of kept.devicesOf(name)) if (!lists(devices, one)) kept.drop(name, one)
+      for (const one of kept.devicesOf(name)) if (!includesDevice(devices, one)) kept.drop(name, one)
     }
   }
 
-  #hasOthers(name: string, devices: readonly Uint8Array[]): boolean {
+  #hasUnlistedDevices(name: string, devices: readonly Uint8Array[]): boolean {
     const queued = [...this.#queues.devicesOf(name), ...this.#packages.devicesOf(name)]
-    const kept = [...queued, ...this.#words.devicesOf(name)]
-    return kept.some((one) => !lists(devices, one))
+    const kept = [...queued, ...this.#contactTokens.devicesOf(name)]
+    return kept.some((one) => !includesDevice(devices, one))
   }
 }
 
@@ -332,17 +332,17 @@ export class Mailboxes {
  * Opens the mailboxes in a database.
  * @throws StoreFault
  */
-export function openMailboxes(parts: MailboxesParts): Mailboxes {
-  return faulting('The mailboxes cannot be read', () => new Mailboxes(parts))
+export function openMailboxes(deps: MailboxesDeps): Mailboxes {
+  return withStoreFault('The mailboxes cannot be read', () => new Mailboxes(deps))
 }
 
 /** Runs a read and turns its errors into StoreFaults. Refusals pass through unchanged. */
-function reading<Result>(read: () => Result): Result {
+function readOrFault<Result>(read: () => Result): Result {
   try {
     return read()
   } catch (error) {
     if (error instanceof RefusedError) throw error
-    return faulting('The mailboxes cannot be read', () => {
+    return withStoreFault('The mailboxes cannot be read', () => {
       throw error
     })
   }

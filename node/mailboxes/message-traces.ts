@@ -28,30 +28,30 @@ export function messageKey(recipient: string, messageId: Uint8Array): Uint8Array
 }
 
 /** The values derived from a commit slot: the key under which it is stored, and a secret. */
-export interface OrderKeys {
+export interface CommitSlotKeys {
   readonly key: Uint8Array
   /** The key that encrypts the slot's winning commit. */
   readonly secret: Uint8Array
 }
 
-export function orderKeysOf(recipient: string, { group, epoch }: CommitOrder): OrderKeys {
+export function commitSlotKeysOf(recipient: string, { group, epoch }: CommitOrder): CommitSlotKeys {
   const hash = sha256OfParts(orderLabel, group, uint64Bytes(epoch), asciiBytes(recipient))
   return { key: hash.slice(0, keyBytes), secret: hash.slice(keyBytes) }
 }
 
-export interface Winner {
+export interface WinningCommit {
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
 }
 
-export function sealWinner(secret: Uint8Array, { messageId, envelope }: Winner): Uint8Array {
+export function sealWinningCommit(secret: Uint8Array, { messageId, envelope }: WinningCommit): Uint8Array {
   const nonce = randomBytes(nonceBytes)
   const cipher = createCipheriv(cipherName, secret, nonce)
   const parts = [nonce, cipher.update(messageId), cipher.update(envelope), cipher.final()]
   return Buffer.concat([...parts, cipher.getAuthTag()])
 }
 
-export function openWinner(secret: Uint8Array, sealed: Uint8Array): Winner {
+export function openWinningCommit(secret: Uint8Array, sealed: Uint8Array): WinningCommit {
   const options = { authTagLength: tagBytes }
   const decipher = createDecipheriv(cipherName, secret, sealed.subarray(0, nonceBytes), options)
   decipher.setAuthTag(sealed.subarray(-tagBytes))
@@ -64,29 +64,29 @@ export function openWinner(secret: Uint8Array, sealed: Uint8Array): Winner {
 }
 
 /** Rounds a time up to a whole hour, so that nothing is forgotten too early. */
-export function toWholeHours(ms: number): number {
+export function roundUpToHour(ms: number): number {
   return Math.ceil(ms / hourMs) * hourMs
 }
 
 /** Rounds a time up to a whole day, so that nothing is forgotten too early. */
-export function toWholeDays(ms: number): number {
+export function roundUpToDay(ms: number): number {
   return Math.ceil(ms / dayMs) * dayMs
 }
 
 /** Rounds a time down to the start of its day, so that nothing lasts too long. */
-export function toBegunDay(ms: number): number {
+export function roundDownToDay(ms: number): number {
   return Math.floor(ms / dayMs) * dayMs
 }
 
 /** The upper bound of a first position. It keeps positions far below `Number.MAX_SAFE_INTEGER`. */
-const firstPlaceMax = 2 ** 47
+const firstPositionMax = 2 ** 47
 
 /**
  * Returns a random first position for a new sequence, so that its last position reveals neither when the sequence began
  * nor how many entries it has had.
  */
-export function randomFirstPlace(): number {
-  return randomInt(1, firstPlaceMax)
+export function randomFirstPosition(): number {
+  return randomInt(1, firstPositionMax)
 }
 
 /**
@@ -96,6 +96,6 @@ export function randomFirstPlace(): number {
 const shiftMin = 2 ** 42
 
 /** Returns a random offset by which a migration shifts the positions that an older version stored. */
-export function randomShift(): number {
-  return randomInt(shiftMin, firstPlaceMax)
+export function randomPositionShift(): number {
+  return randomInt(shiftMin, firstPositionMax)
 }

@@ -4,12 +4,12 @@ import { hasTable, migrate } from '../store/migrations.js'
 import {
   messageKey,
   monthMs,
-  orderKeysOf,
-  randomShift,
-  sealWinner,
-  toBegunDay,
-  toWholeDays,
-  toWholeHours,
+  commitSlotKeysOf,
+  randomPositionShift,
+  sealWinningCommit,
+  roundDownToDay,
+  roundUpToDay,
+  roundUpToHour,
 } from './message-traces.js'
 import { defaultMailboxSettings } from './settings.js'
 
@@ -218,7 +218,7 @@ const migrations: readonly string[] = [
 function randomShifts(): (of: number | string) => number {
   const shifts = new Map<number | string, number>()
   return (of) => {
-    const shift = shifts.get(of) ?? randomShift()
+    const shift = shifts.get(of) ?? randomPositionShift()
     shifts.set(of, shift)
     return shift
   }
@@ -231,21 +231,21 @@ function randomShifts(): (of: number | string) => number {
  */
 export function migrateMailboxes(
   database: Database.Database,
-  onTakeover: (messages: number) => void,
+  onMigrate: (messages: number) => void,
 ): void {
   const functions: Readonly<Record<string, (...values: never[]) => unknown>> = {
     message_key: (recipient: string, messageId: Uint8Array) =>
       Buffer.from(messageKey(recipient, messageId)),
     order_key: (recipient: string, group: Uint8Array | null, epoch: number) =>
-      group && Buffer.from(orderKeysOf(recipient, { group, epoch }).key),
+      group && Buffer.from(commitSlotKeysOf(recipient, { group, epoch }).key),
     order_secret: (recipient: string, group: Uint8Array, epoch: number) =>
-      Buffer.from(orderKeysOf(recipient, { group, epoch }).secret),
+      Buffer.from(commitSlotKeysOf(recipient, { group, epoch }).secret),
     sealed_winner: (secret: Uint8Array, messageId: Uint8Array, envelope: Uint8Array) =>
-      sealWinner(secret, { messageId, envelope }),
-    whole_hours: toWholeHours,
+      sealWinningCommit(secret, { messageId, envelope }),
+    whole_hours: roundUpToHour,
     shift_of: randomShifts(),
-    whole_days: toWholeDays,
-    begun_day: toBegunDay,
+    whole_days: roundUpToDay,
+    begun_day: roundDownToDay,
     month_to_forget: (untilMs: number) =>
       Math.ceil((untilMs + defaultMailboxSettings.placesKnownMs) / monthMs),
   }
@@ -255,6 +255,6 @@ export function migrateMailboxes(
     const counts = tables.map((table) =>
       Number(database.prepare(`SELECT count(*) FROM ${table}`).pluck().get()),
     )
-    onTakeover(counts.reduce((sum, count) => sum + count, 0))
+    onMigrate(counts.reduce((sum, count) => sum + count, 0))
   })
 }

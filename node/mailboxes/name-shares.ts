@@ -6,15 +6,15 @@ import { randomBytes } from 'node:crypto'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { sha256OfParts } from '../../proto/signatures/sha256.js'
 
-export interface Share {
+export interface Usage {
   readonly count: number
   readonly bytes: number
 }
 
-const nothing: Share = { count: 0, bytes: 0 }
+const noUsage: Usage = { count: 0, bytes: 0 }
 
 /** Maps names to pseudonymous owner numbers with a random secret, so the mapping lasts only while this process runs. */
-export class Owners {
+export class OwnerPseudonyms {
   readonly #secret = randomBytes(16)
 
   of(name: string): number {
@@ -23,33 +23,33 @@ export class Owners {
   }
 }
 
-export class NameShares {
-  #all: Share
-  readonly #ofOwner = new Map<number, Share>()
+export class UsageByOwner {
+  #all: Usage
+  readonly #ofOwner = new Map<number, Usage>()
 
-  constructor(all: Share = nothing) {
+  constructor(all: Usage = noUsage) {
     this.#all = all
   }
 
-  get all(): Share {
+  get all(): Usage {
     return this.#all
   }
 
-  of(owner: number): Share {
-    return this.#ofOwner.get(owner) ?? nothing
+  of(owner: number): Usage {
+    return this.#ofOwner.get(owner) ?? noUsage
   }
 
-  add(owner: number, change: Share): void {
+  add(owner: number, change: Usage): void {
     this.#all = sum(this.#all, change)
     const before = this.#ofOwner.get(owner)
     // The removed row was stored before the node started, so it counts against no owner.
     if (before === undefined && change.count <= 0) return
-    const share = sum(before ?? nothing, change)
-    if (share.count === 0) this.#ofOwner.delete(owner)
-    else this.#ofOwner.set(owner, share)
+    const usage = sum(before ?? noUsage, change)
+    if (usage.count === 0) this.#ofOwner.delete(owner)
+    else this.#ofOwner.set(owner, usage)
   }
 }
 
-function sum(one: Share, other: Share): Share {
+function sum(one: Usage, other: Usage): Usage {
   return { count: one.count + other.count, bytes: one.bytes + other.bytes }
 }

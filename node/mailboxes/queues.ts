@@ -3,9 +3,9 @@ import type Database from 'better-sqlite3'
 import { plainBytes } from '../../proto/basics/bytes.js'
 import type { WaitingMessage } from '../../proto/requests/messages.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
-import { toWholeDays } from './message-traces.js'
+import { roundUpToDay } from './message-traces.js'
 
-export interface Fetched {
+export interface FetchResult {
   readonly messages: readonly WaitingMessage[]
   /** The number of messages in the queue, including the returned ones. */
   readonly waiting: number
@@ -38,7 +38,7 @@ export const fetchStatement = `SELECT place, message_id AS messageId, stored_at_
   WHERE queue = ? AND place > ? ORDER BY place LIMIT ${fetchedMax + 1}`
 
 /** The queues of all devices. Methods that write must run inside a transaction. */
-export class Queues {
+export class DeviceQueues {
   readonly #statements: ReturnType<typeof prepare>
   readonly #finished: FinishedMessages
 
@@ -61,16 +61,16 @@ export class Queues {
     after: number,
     bytesMax: number,
     leadMs: number,
-  ): Fetched {
+  ): FetchResult {
     const found = this.#statements.queue.get(name, device)
     if (found === undefined) return { messages: [], waiting: 0, more: false }
-    const most = Math.min(bytesMax, fetchedBytesMax)
+    const bytesLimit = Math.min(bytesMax, fetchedBytesMax)
     const messages: WaitingMessage[] = []
     let bytes = 0
     let more = false
     for (const row of this.#statements.fetch.iterate(found.queue, after)) {
       bytes += row.envelope.length
-      more = messages.length === fetchedMax || (messages.length > 0 && bytes > most)
+      more = messages.length === fetchedMax || (messages.length > 0 && bytes > bytesLimit)
       if (more) break
       const { place } = row
       // Downtime only ever increases the lead. If the lead was larger when the message was stored, the clock was wrong
@@ -87,26 +87,26 @@ export class Queues {
     const { queue, message, leave, less } = this.#statements
     const found = queue.get(name, device)
     if (found === undefined) return 0
-    let left = 0
+    let removed = 0
     for (const messageId of messageIds) {
       const row = message.get(name, messageId)
       if (row === undefined || leave.run(row.message, found.queue).changes === 0) continue
-      left += 1
+      removed += 1
       this.#finished.release(row, 'fetched')
     }
-    if (left > 0) less.run(left, found.queue)
-    return found.waiting - left
+    if (removed > 0) less.run(removed, found.queue)
+    return found.waiting - removed
   }
 
   /** Returns whether the device has a queue and has not been marked as active yet today. */
-  isUnseen(name: string, device: Uint8Array, nowMs: number): boolean {
+  needsActivityUpdate(name: string, device: Uint8Array, nowMs: number): boolean {
     const found = this.#statements.queue.get(name, device)
     return found !== undefined && nowMs > found.seenAtMs
   }
 
   /** Records that a device is active, to the day. */
   see(name: string, device: Uint8Array, nowMs: number): void {
-    this.#statements.setSeen.run(toWholeDays(nowMs), name, device)
+    this.#statements.setSeen.run(roundUpToDay(nowMs), name, device)
   }
 
   /** Returns the devices of a name that have a queue. */
@@ -127,14 +127,14 @@ export class Queues {
   empty(rowsMax: number): number {
     const { dropped, inDropped, leave, removeQueue } = this.#statements
     let count = 0
-    for (let one = dropped.get(); one !== undefined && count < rowsMax; one = dropped.get()) {
-      const held = inDropped.all(one.queue, rowsMax - count)
-      for (const row of held) {
-        leave.run(row.message, one.queue)
+    for (let droppedQueue = dropped.get(); droppedQueue !== undefined && count < rowsMax; droppedQueue = dropped.get()) {
+      const rows = inDropped.all(droppedQueue.queue, rowsMax - count)
+      for (const row of rows) {
+        leave.run(row.message, droppedQueue.queue)
         this.#finished.release(row, 'expired')
       }
-      count += Math.max(1, held.length)
-      if (held.length === 0) removeQueue.run(one.queue)
+      count += Math.max(1, rows.length)
+      if (rows.length === 0) removeQueue.run(droppedQueue.queue)
     }
     return count
   }

@@ -9,7 +9,7 @@
  */
 const smallShare = 1 / 4_096
 
-export interface Sharing {
+export interface QuotaRequest {
   /** The whole quota, and how much of it is in use. */
   readonly max: number
   readonly taken: number
@@ -21,6 +21,6 @@ export interface Sharing {
   readonly part?: number
 }
 
-export function leavesRoom({ max, taken, own, more, part = 1 }: Sharing): boolean {
+export function isWithinFairShare({ max, taken, own, more, part = 1 }: QuotaRequest): boolean {
   return taken + more <= (max * 3) / 4 || own + more <= max * smallShare * part
 }

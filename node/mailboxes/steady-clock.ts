@@ -5,23 +5,23 @@
  * is off or the machine sleeps for more than a day, because no client could fetch anything then. It may therefore fall
  * behind calendar time, which is what clients and other nodes are given. The difference is called the lead.
  */
-import { faulting } from '../store/fault.js'
+import { withStoreFault } from '../store/fault.js'
 import type { MailboxDatabase } from './database.js'
 
 /**
  * The system clock is distrusted if it differs from the counted time by more than this. So a message can lose at most
  * one day of its two weeks.
  */
-export const toleratedMs = 86_400_000
+export const clockToleranceMs = 86_400_000
 /** How long a clock must stay ahead before it is trusted. This gives the operator a weekend to correct it. */
-export const aheadBelievedMs = 3 * 86_400_000
+export const trustAheadAfterMs = 3 * 86_400_000
 /**
  * How long a clock must stay behind before it is trusted. This is short, because others eventually refuse times that
  * lie in their future.
  */
-export const behindBelievedMs = 3_600_000
+export const trustBehindAfterMs = 3_600_000
 /** The interval at which the current time is saved to the database. */
-const markedMs = 3_600_000
+const saveIntervalMs = 3_600_000
 
 export interface ClockDoubt {
   /** How far the system clock is ahead of the counted time. Negative if it is behind. */
@@ -55,15 +55,15 @@ export interface SteadyClock {
   /** Returns why the system clock is distrusted, or undefined while it is trusted. */
   doubt(): ClockDoubt | undefined
   /** Trusts the system clock at once. Call this when other nodes confirm that it is right. */
-  believe(): void
+  trustSystemClock(): void
   /**
    * Saves the current time for the next start, at most once an hour.
    * @throws StoreFault
    */
-  keepMark(): Promise<void>
+  saveIfDue(): Promise<void>
 }
 
-export interface SteadyClockParts {
+export interface SteadyClockDeps {
   readonly database: Pick<MailboxDatabase, 'sql' | 'write'>
   /** Returns the system clock's time, in milliseconds since 1970. */
   readonly wallMs: () => number
@@ -71,7 +71,7 @@ export interface SteadyClockParts {
   readonly elapsedMs: () => number
 }
 
-interface Mark {
+interface SavedClock {
   /** The steady time at which this state was saved. */
   readonly atMs: number
   /** How far calendar time was ahead of `atMs`. */
@@ -81,7 +81,7 @@ interface Mark {
   readonly doubtedMs: number
 }
 
-interface Seen {
+interface ClockReading {
   readonly wall: number
   readonly date: number
   readonly doubt?: ClockDoubt
@@ -91,49 +91,49 @@ interface Seen {
  * Creates the clock, and resumes from the state that was last saved.
  * @throws StoreFault
  */
-export function openSteadyClock({ database, wallMs, elapsedMs }: SteadyClockParts): SteadyClock {
+export function openSteadyClock({ database, wallMs, elapsedMs }: SteadyClockDeps): SteadyClock {
   const { sql } = database
-  const setMark = sql.prepare<number[]>(
+  const save = sql.prepare<number[]>(
     `INSERT OR REPLACE INTO clock_mark (one, at_ms, lead_ms, highest_lead_ms, doubted_ms)
      VALUES (1, ?, ?, ?, ?)`,
   )
-  const mark = faulting('The mailboxes cannot be read', () =>
+  const saved = withStoreFault('The mailboxes cannot be read', () =>
     sql
-      .prepare<[], Mark>(
+      .prepare<[], SavedClock>(
         `SELECT at_ms AS atMs, lead_ms AS leadMs, highest_lead_ms AS highestMs, doubted_ms AS doubtedMs
          FROM clock_mark`,
       )
       .get(),
   )
   /** How far calendar time is ahead of steady time. */
-  let leadMs = mark?.leadMs ?? 0
-  let highestMs = mark?.highestMs ?? 0
+  let leadMs = saved?.leadMs ?? 0
+  let highestMs = saved?.highestMs ?? 0
   /** The last trusted calendar time, from which the time is counted on with the monotonic clock. */
-  let base = { dateMs: mark ? mark.atMs + leadMs : wallMs(), elapsedMs: elapsedMs() }
+  let base = { dateMs: saved ? saved.atMs + leadMs : wallMs(), elapsedMs: elapsedMs() }
   /** The monotonic time since which the system clock is distrusted. A distrust saved before a restart continues. */
-  let doubtedFromMs = mark === undefined ? undefined : base.elapsedMs - mark.doubtedMs
-  let markedAtMs: number | undefined
+  let doubtedFromMs = saved === undefined ? undefined : base.elapsedMs - saved.doubtedMs
+  let savedAtMs: number | undefined
 
   const countedMs = () => Math.floor(base.dateMs + elapsedMs() - base.elapsedMs)
 
-  function look(): Seen {
+  function readClock(): ClockReading {
     const wall = wallMs()
     const counted = countedMs()
     const aheadMs = wall - counted
-    if (Math.abs(aheadMs) <= toleratedMs) {
+    if (Math.abs(aheadMs) <= clockToleranceMs) {
       doubtedFromMs = undefined
       return { wall, date: wall }
     }
     doubtedFromMs ??= elapsedMs()
-    const patienceMs = aheadMs > 0 ? aheadBelievedMs : behindBelievedMs
-    const believedInMs = patienceMs - (elapsedMs() - doubtedFromMs)
+    const trustAfterMs = aheadMs > 0 ? trustAheadAfterMs : trustBehindAfterMs
+    const believedInMs = trustAfterMs - (elapsedMs() - doubtedFromMs)
     if (believedInMs > 0) return { wall, date: counted, doubt: { aheadMs, believedInMs } }
-    believe()
+    trustSystemClock()
     return { wall, date: wall }
   }
 
   /** Moves calendar time to the system clock's time, and adjusts the lead so that steady time does not jump. */
-  function believe(): void {
+  function trustSystemClock(): void {
     const wall = wallMs()
     leadMs += wall - countedMs()
     highestMs = Math.max(highestMs, leadMs)
@@ -142,29 +142,29 @@ export function openSteadyClock({ database, wallMs, elapsedMs }: SteadyClockPart
   }
 
   return {
-    now: () => look().date - leadMs,
-    date: () => look().date,
+    now: () => readClock().date - leadMs,
+    date: () => readClock().date,
     lead() {
-      const { wall, date } = look()
+      const { wall, date } = readClock()
       const nowMs = date - leadMs
       const atMostMs = Math.max(wall, date) - nowMs
       return { byClockMs: wall - nowMs, atMostMs, highestMs: Math.max(atMostMs, highestMs) }
     },
-    doubt: () => look().doubt,
-    believe() {
-      if (look().doubt !== undefined) believe()
+    doubt: () => readClock().doubt,
+    trustSystemClock() {
+      if (readClock().doubt !== undefined) trustSystemClock()
     },
-    async keepMark() {
+    async saveIfDue() {
       const atElapsedMs = elapsedMs()
-      if (markedAtMs !== undefined && atElapsedMs - markedAtMs < markedMs) return
-      markedAtMs = atElapsedMs
-      const { date } = look()
+      if (savedAtMs !== undefined && atElapsedMs - savedAtMs < saveIntervalMs) return
+      savedAtMs = atElapsedMs
+      const { date } = readClock()
       // Count on from here, as after a restart. Otherwise the small hourly drift of the clock would add up to a
       // distrust.
       base = { dateMs: date, elapsedMs: atElapsedMs }
       const doubtedMs = doubtedFromMs === undefined ? 0 : atElapsedMs - doubtedFromMs
       const values = [date - leadMs, leadMs, highestMs, doubtedMs].map(Math.floor)
-      await database.write(() => setMark.run(...values))
+      await database.write(() => save.run(...values))
     },
   }
 }

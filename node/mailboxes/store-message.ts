@@ -4,12 +4,12 @@ import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
-import type { CommitPlaces } from './commit-places.js'
+import type { CommitSlots } from './commit-places.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
-import { type OrderKeys, orderKeysOf, randomFirstPlace, toWholeDays } from './message-traces.js'
+import { type CommitSlotKeys, commitSlotKeysOf, randomFirstPosition, roundUpToDay } from './message-traces.js'
 import type { MailboxSettings } from './settings.js'
-import { leavesRoom } from './shared-room.js'
-import { type MailboxTotals, rowBytes, type Totals, totalsOfOne, withoutOne } from './totals.js'
+import { isWithinFairShare } from './shared-room.js'
+import { type MailboxTotals, messageOverheadBytes, type Totals, totalsOfMessage, subtractTotals } from './totals.js'
 
 export interface StoreOptions {
   /** The login keys of the recipient's newest registration. Each of these devices gets the message. */
@@ -34,7 +34,7 @@ export interface Arrival {
   readonly waiting: number
 }
 
-export interface Stored {
+export interface StoreResult {
   readonly outcome: SendOutcome
   /** One entry for each device. Empty if nothing new was stored, as for a repeat. */
   readonly arrivals: readonly Arrival[]
@@ -43,7 +43,7 @@ export interface Stored {
 /** The retry delay given with `mailbox-full`. Space is freed only when a device fetches or the operator acts. */
 const fullRetryMs = 60_000
 /** The number of messages per queue that are considered for eviction each time space is needed. */
-const givenUpMax = 64
+const evictionCandidatesMax = 64
 
 interface EarlierRow {
   readonly receiptHash: Uint8Array
@@ -55,11 +55,11 @@ interface WinnerRow {
   readonly envelope: Uint8Array
 }
 
-export interface StorageParts {
+export interface StorageDeps {
   readonly sql: Database.Database
   readonly totals: Totals
   readonly finished: FinishedMessages
-  readonly places: Pick<CommitPlaces, 'winner'>
+  readonly places: Pick<CommitSlots, 'winner'>
   readonly settings: MailboxSettings
   /** Returns the bytes of the node's quota that messages and key packages use. */
   readonly bytesTaken: () => number
@@ -67,12 +67,12 @@ export interface StorageParts {
 
 /** Stores messages. Each device of a name has a queue, and a message is added to all of them or to none. */
 export class MessageStorage {
-  readonly #parts: StorageParts
+  readonly #deps: StorageDeps
   readonly #statements: ReturnType<typeof prepare>
 
-  constructor(parts: StorageParts) {
-    this.#parts = parts
-    this.#statements = prepare(parts.sql)
+  constructor(deps: StorageDeps) {
+    this.#deps = deps
+    this.#statements = prepare(deps.sql)
   }
 
   /**
@@ -85,15 +85,15 @@ export class MessageStorage {
     { recipient, messageId, receiptHash }: RelayedMessage,
     order: CommitOrder | undefined,
   ): SendOutcome | undefined {
-    const { finished } = this.#parts
+    const { finished } = this.#deps
     const waiting = this.#statements.byId.get(recipient, messageId)
-    const over = waiting ? undefined : finished.find(recipient, messageId)
-    const row = waiting ?? over
+    const trace = waiting ? undefined : finished.find(recipient, messageId)
+    const row = waiting ?? trace
     if (row === undefined) return undefined
     if (!equalBytes(plainBytes(row.receiptHash), receiptHash)) {
       throw new RefusedError('malformed', 'There is already another message with this id.')
     }
-    if (over?.state === 'expired' && order === undefined) return undefined
+    if (trace?.state === 'expired' && order === undefined) return undefined
     return { outcome: 'stored', untilMs: row.untilMs }
   }
 
@@ -102,29 +102,29 @@ export class MessageStorage {
    * @throws RefusedError `malformed`, `superseded`
    */
   placed(message: RelayedMessage, order: CommitOrder): SendOutcome | undefined {
-    return this.earlier(message, order) ?? this.#winner(orderKeysOf(message.recipient, order))
+    return this.earlier(message, order) ?? this.#findConflict(commitSlotKeysOf(message.recipient, order))
   }
 
   /**
    * Stores a message, unless it is a repeat or its commit slot is taken. Must run inside a transaction.
    * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`. Nothing has changed in that case.
    */
-  store(message: RelayedMessage, options: StoreOptions): Stored {
+  store(message: RelayedMessage, options: StoreOptions): StoreResult {
     const { recipient, envelope, sentAtMs } = message
     const { order, nowMs, retentionMs } = options
-    const keys = order && orderKeysOf(recipient, order)
-    const known = this.earlier(message, order) ?? (keys && this.#winner(keys))
+    const keys = order && commitSlotKeysOf(recipient, order)
+    const known = this.earlier(message, order) ?? (keys && this.#findConflict(keys))
     if (known !== undefined) return { outcome: known, arrivals: [] }
     // A relaying node's clock may be ahead. That must not extend the retention of the message.
     const untilMs = Math.min(sentAtMs, nowMs) + retentionMs
     if (untilMs <= nowMs) throw new RefusedError('stale', 'The message expired before it arrived.')
     const { bytes = envelope.length, isByStranger = false } = options
-    this.#expectRoomOfNode(bytes)
-    this.#makeRoom(recipient, totalsOfOne(bytes, isByStranger), nowMs)
-    this.#parts.finished.forget(recipient, message.messageId)
+    this.#assertNodeHasSpace(bytes)
+    this.#evictIfFull(recipient, totalsOfMessage(bytes, isByStranger), nowMs)
+    this.#deps.finished.forget(recipient, message.messageId)
     return {
       outcome: { outcome: 'stored', untilMs },
-      arrivals: this.#put(message, options, untilMs, keys),
+      arrivals: this.#enqueue(message, options, untilMs, keys),
     }
   }
 
@@ -132,12 +132,12 @@ export class MessageStorage {
    * Returns a `conflict` with the commit that won a slot, or undefined if the slot is free.
    * @throws RefusedError `superseded` if the winning commit is no longer kept
    */
-  #winner(keys: OrderKeys): SendOutcome | undefined {
-    const row = this.#statements.inOrder.get(keys.key) ?? this.#parts.places.winner(keys)
+  #findConflict(keys: CommitSlotKeys): SendOutcome | undefined {
+    const row = this.#statements.inOrder.get(keys.key) ?? this.#deps.places.winner(keys)
     if (row === undefined) return undefined
     if (row === 'taken') {
-      const sentence = 'Another change of this group came first, and is no longer available.'
-      throw new RefusedError('superseded', sentence)
+      const reason = 'Another change of this group came first, and is no longer available.'
+      throw new RefusedError('superseded', reason)
     }
     const { messageId, envelope } = row
     return {
@@ -147,30 +147,30 @@ export class MessageStorage {
     }
   }
 
-  #expectRoomOfNode(more: number): void {
-    const { bytesTaken, settings } = this.#parts
-    if (bytesTaken() + more + rowBytes <= settings.bytesMax) return
+  #assertNodeHasSpace(more: number): void {
+    const { bytesTaken, settings } = this.#deps
+    if (bytesTaken() + more + messageOverheadBytes <= settings.bytesMax) return
     throw new RefusedError('mailbox-full', 'This node has no space for more messages.', fullRetryMs)
   }
 
   /** Returns whether a mailbox with the totals `current` has no space for the message `added`. */
-  #isFull(all: MailboxTotals, one: MailboxTotals): boolean {
-    const { settings, bytesTaken } = this.#parts
+  #isFull(current: MailboxTotals, added: MailboxTotals): boolean {
+    const { settings, bytesTaken } = this.#deps
     const { messagesPerName, bytesPerName, strangersPart, bytesMax } = settings
-    const { messages, bytes, strangerMessages, strangerBytes } = all
-    if (messages >= messagesPerName || bytes + one.bytes > bytesPerName) return true
-    const own = bytes + messages * rowBytes
-    const room = { max: bytesMax, taken: bytesTaken(), more: one.bytes + rowBytes }
-    if (one.strangerMessages > 0) {
+    const { messages, bytes, strangerMessages, strangerBytes } = current
+    if (messages >= messagesPerName || bytes + added.bytes > bytesPerName) return true
+    const own = bytes + messages * messageOverheadBytes
+    const room = { max: bytesMax, taken: bytesTaken(), more: added.bytes + messageOverheadBytes }
+    if (added.strangerMessages > 0) {
       const areTooMany = strangerMessages >= messagesPerName * strangersPart
-      const areTooLarge = strangerBytes + one.bytes > bytesPerName * strangersPart
-      return areTooMany || areTooLarge || !leavesRoom({ ...room, own, part: strangersPart })
+      const areTooLarge = strangerBytes + added.bytes > bytesPerName * strangersPart
+      return areTooMany || areTooLarge || !isWithinFairShare({ ...room, own, part: strangersPart })
     }
-    const ofStrangers = strangerBytes + strangerMessages * rowBytes
+    const ofStrangers = strangerBytes + strangerMessages * messageOverheadBytes
     // Contacts have their own part of the small share, so strangers and contacts together add at most one small share
     // while the node is nearly full.
     const part = 1 - strangersPart
-    return !leavesRoom({ ...room, own }) && !leavesRoom({ ...room, own: own - ofStrangers, part })
+    return !isWithinFairShare({ ...room, own }) && !isWithinFairShare({ ...room, own: own - ofStrangers, part })
   }
 
   /**
@@ -179,46 +179,46 @@ export class MessageStorage {
    * evicted first, and those from contacts only while contacts exceed their reserved part.
    * @throws RefusedError `mailbox-full` if eviction would not free enough space
    */
-  #makeRoom(recipient: string, one: MailboxTotals, nowMs: number): void {
-    const { totals, settings, finished } = this.#parts
-    let left = totals.of(recipient)
-    if (!this.#isFull(left, one)) return
-    const isByStranger = one.strangerMessages > 0
-    const givenUp = new Map<number, MessageRow>()
-    for (const row of this.#heldUp(recipient, isByStranger, nowMs - settings.awayMs)) {
-      const isSafe = isByStranger && row.byStranger === 0 && !this.#haveContactsMore(left)
-      if (givenUp.has(row.message) || isSafe) continue
-      givenUp.set(row.message, row)
-      left = withoutOne(left, totalsOfOne(row.bytes, row.byStranger === 1))
-      if (this.#isFull(left, one)) continue
-      for (const each of givenUp.values()) finished.giveUp(each)
+  #evictIfFull(recipient: string, added: MailboxTotals, nowMs: number): void {
+    const { totals, settings, finished } = this.#deps
+    let remaining = totals.of(recipient)
+    if (!this.#isFull(remaining, added)) return
+    const isByStranger = added.strangerMessages > 0
+    const evicted = new Map<number, MessageRow>()
+    for (const row of this.#evictableMessages(recipient, isByStranger, nowMs - settings.awayMs)) {
+      const isProtected = isByStranger && row.byStranger === 0 && !this.#contactsExceedReserve(remaining)
+      if (evicted.has(row.message) || isProtected) continue
+      evicted.set(row.message, row)
+      remaining = subtractTotals(remaining, totalsOfMessage(row.bytes, row.byStranger === 1))
+      if (this.#isFull(remaining, added)) continue
+      for (const each of evicted.values()) finished.evict(each)
       return
     }
-    const sentence =
+    const reason =
       'The mailbox of this name is full. It gets space when its owner receives the messages.'
-    throw new RefusedError('mailbox-full', sentence, fullRetryMs)
+    throw new RefusedError('mailbox-full', reason, fullRetryMs)
   }
 
   /** Yields the fetched messages that only devices inactive since `sinceMs` still wait for. */
-  *#heldUp(recipient: string, isByStranger: boolean, sinceMs: number): Iterable<MessageRow> {
+  *#evictableMessages(recipient: string, isByStranger: boolean, sinceMs: number): Iterable<MessageRow> {
     const { awayQueues, heldUp, heldUpOfStrangers } = this.#statements
     if (isByStranger) yield* heldUpOfStrangers.all(recipient, sinceMs)
     for (const { queue } of awayQueues.all(recipient, sinceMs)) yield* heldUp.all(queue, sinceMs)
   }
 
   /** Returns whether messages from contacts use more than the part of the mailbox that is reserved for them. */
-  #haveContactsMore({ messages, bytes, strangerMessages, strangerBytes }: MailboxTotals): boolean {
-    const { messagesPerName, bytesPerName, strangersPart } = this.#parts.settings
+  #contactsExceedReserve({ messages, bytes, strangerMessages, strangerBytes }: MailboxTotals): boolean {
+    const { messagesPerName, bytesPerName, strangersPart } = this.#deps.settings
     const part = 1 - strangersPart
     const areMany = messages - strangerMessages > messagesPerName * part
     return areMany || bytes - strangerBytes > bytesPerName * part
   }
 
-  #put(
+  #enqueue(
     message: RelayedMessage,
     options: StoreOptions,
     expiresAtMs: number,
-    keys: OrderKeys | undefined,
+    keys: CommitSlotKeys | undefined,
   ): Arrival[] {
     const { recipient, messageId, receiptHash, envelope } = message
     const { devices, nowMs, leadMs = 0, bytes = envelope.length, isByStranger = false } = options
@@ -228,21 +228,21 @@ export class MessageStorage {
       ...[devices.length, keys?.key ?? null, keys?.secret ?? null, leadMs, Number(isByStranger)],
     )
     insertEnvelope.run(lastInsertRowid, envelope)
-    this.#parts.totals.add(recipient, totalsOfOne(bytes, isByStranger))
+    this.#deps.totals.add(recipient, totalsOfMessage(bytes, isByStranger))
     return devices.map((device) => {
-      const queued = enqueue.get(recipient, device) ?? this.#beginQueue(recipient, device, nowMs)
+      const queued = enqueue.get(recipient, device) ?? this.#createQueue(recipient, device, nowMs)
       wait.run(queued.queue, queued.place, lastInsertRowid)
       return { device, place: queued.place, waiting: queued.waiting }
     })
   }
 
   /** Creates a device's queue with a random first position, which hides its age and how many messages it has had. */
-  #beginQueue(recipient: string, device: Uint8Array, nowMs: number): QueuedRow {
+  #createQueue(recipient: string, device: Uint8Array, nowMs: number): QueuedRow {
     const { droppedPlace, begin } = this.#statements
     // Start behind any queue that was just dropped, because its device may still be fetching from the old positions.
     const before = droppedPlace.get(recipient)?.place ?? 0
-    const place = before + randomFirstPlace()
-    const queued = begin.get(recipient, device, place, toWholeDays(nowMs))
+    const place = before + randomFirstPosition()
+    const queued = begin.get(recipient, device, place, roundUpToDay(nowMs))
     if (queued === undefined) throw new Error('An insert returns its row')
     return queued
   }
@@ -258,8 +258,8 @@ interface QueuedRow {
  * Builds the query that selects messages to evict, among the first rows of the subquery `messages`: one device has
  * fetched them, and only inactive devices still wait for them.
  */
-function heldUpOf(messages: string): string {
-  return `SELECT ${messageColumns} FROM messages CROSS JOIN (${messages} LIMIT ${givenUpMax}) ON message = held
+function evictableQuery(messages: string): string {
+  return `SELECT ${messageColumns} FROM messages CROSS JOIN (${messages} LIMIT ${evictionCandidatesMax}) ON message = held
     WHERE state = 'fetched' AND NOT EXISTS (
       SELECT 1 FROM waiting AS other JOIN queues USING (queue)
       WHERE other.message = held AND device IS NOT NULL AND seen_at_ms >= ?)`
@@ -298,10 +298,10 @@ function prepare(sql: Database.Database) {
          AND seen_at_ms < ? ORDER BY seen_at_ms LIMIT 8`,
     ),
     heldUp: sql.prepare<[number, number], MessageRow>(
-      heldUpOf('SELECT message AS held FROM waiting WHERE queue = ? ORDER BY place'),
+      evictableQuery('SELECT message AS held FROM waiting WHERE queue = ? ORDER BY place'),
     ),
     heldUpOfStrangers: sql.prepare<[string, number], MessageRow>(
-      heldUpOf(
+      evictableQuery(
         'SELECT message AS held FROM messages WHERE recipient = ? AND by_stranger = 1 ORDER BY message',
       ),
     ),

@@ -1,26 +1,26 @@
 /** Periodic maintenance of the mailboxes, in steps of a few milliseconds. */
 
-import type { CommitPlaces } from './commit-places.js'
+import type { CommitSlots } from './commit-places.js'
 import type { MailboxDatabase } from './database.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 import type { KeyPackages } from './key-packages.js'
 import { monthMs } from './message-traces.js'
-import type { Queues } from './queues.js'
+import type { DeviceQueues } from './queues.js'
 
 /** Limits of one step. Each expired message may have an envelope of 64 KiB, which is overwritten. */
-const dueMax = 32
+const expiredMax = 32
 const droppedMax = 64
 const packagesMax = 128
 const namesMax = 16
 
-export interface SweeperParts {
+export interface SweeperDeps {
   readonly database: MailboxDatabase
   readonly finished: FinishedMessages
-  readonly places: Pick<CommitPlaces, 'forgetDue'>
-  readonly queues: Pick<Queues, 'empty'>
+  readonly places: Pick<CommitSlots, 'forgetDue'>
+  readonly queues: Pick<DeviceQueues, 'empty'>
   readonly packages: Pick<KeyPackages, 'removeExpired'>
   readonly devicesOf: (name: string) => readonly Uint8Array[] | undefined
-  readonly dropOthers: (name: string, devices: readonly Uint8Array[]) => void
+  readonly dropUnlistedDevices: (name: string, devices: readonly Uint8Array[]) => void
 }
 
 export interface Sweeper {
@@ -28,8 +28,8 @@ export interface Sweeper {
   step(nowMs: number, dateMs: number): Promise<boolean>
 }
 
-export function createSweeper(parts: SweeperParts): Sweeper {
-  const { database, finished, places, queues, packages, devicesOf, dropOthers } = parts
+export function createSweeper(deps: SweeperDeps): Sweeper {
+  const { database, finished, places, queues, packages, devicesOf, dropUnlistedDevices } = deps
   const { sql } = database
   const due = sql.prepare<[number, number], MessageRow>(
     `SELECT ${messageColumns} FROM messages WHERE expires_at_ms <= ?
@@ -50,15 +50,15 @@ export function createSweeper(parts: SweeperParts): Sweeper {
   /**
    * The last name that was checked against its registration since the node started. Undefined once all were checked.
    */
-  let comparedUpTo: string | undefined = ''
+  let reconciledUpTo: string | undefined = ''
 
   function sweep(nowMs: number, dateMs: number): boolean {
-    const expired = due.all(nowMs, dueMax)
+    const expired = due.all(nowMs, expiredMax)
     for (const row of expired) finished.expire(row)
-    const forgotten = Math.max(finished.forgetDue(nowMs, dueMax), places.forgetDue(nowMs, dueMax))
+    const forgotten = Math.max(finished.forgetDue(nowMs, expiredMax), places.forgetDue(nowMs, expiredMax))
     const emptied = queues.empty(droppedMax)
     const old = packages.removeExpired(dateMs, packagesMax)
-    const isMore = expired.length === dueMax || forgotten === dueMax
+    const isMore = expired.length === expiredMax || forgotten === expiredMax
     return isMore || emptied >= droppedMax || old === packagesMax
   }
 
@@ -66,20 +66,20 @@ export function createSweeper(parts: SweeperParts): Sweeper {
    * Drops the data of unlisted devices for a batch of names. This covers registrations that were certified while the
    * node was down, or just before a crash. Returns the last name of the batch, or undefined at the end.
    */
-  function compare(after: string): string | undefined {
+  function reconcileDevices(after: string): string | undefined {
     const names = namesAfter.all(after, after, after, namesMax).map(({ name }) => name)
     for (const name of names) {
       const devices = devicesOf(name)
-      if (devices !== undefined) dropOthers(name, devices)
+      if (devices !== undefined) dropUnlistedDevices(name, devices)
     }
     return names.length < namesMax ? undefined : names.at(-1)
   }
 
   return {
     async step(nowMs, dateMs) {
-      const after = comparedUpTo
+      const after = reconciledUpTo
       if (after !== undefined) {
-        comparedUpTo = await database.write(() => compare(after))
+        reconciledUpTo = await database.write(() => reconcileDevices(after))
         return true
       }
       const month = Math.floor(nowMs / monthMs)

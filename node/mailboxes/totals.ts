@@ -21,7 +21,7 @@ export interface NodeTotals extends NameTotals {
 /**
  * The overhead of a message in tables and indexes, beyond its envelope. For short messages, this is most of the size.
  */
-export const rowBytes = 512
+export const messageOverheadBytes = 512
 
 export interface Totals {
   readonly all: NodeTotals
@@ -42,12 +42,12 @@ export const noTotals: MailboxTotals = {
 }
 
 /** Returns the totals of a single message. */
-export function totalsOfOne(bytes: number, isByStranger: boolean): MailboxTotals {
+export function totalsOfMessage(bytes: number, isByStranger: boolean): MailboxTotals {
   const stranger = isByStranger ? 1 : 0
   return { messages: 1, bytes, strangerMessages: stranger, strangerBytes: stranger * bytes }
 }
 
-export function withoutOne(all: MailboxTotals, one: MailboxTotals): MailboxTotals {
+export function subtractTotals(all: MailboxTotals, one: MailboxTotals): MailboxTotals {
   return {
     messages: all.messages - one.messages,
     bytes: all.bytes - one.bytes,
@@ -88,18 +88,18 @@ export function openTotals(sql: Database.Database): Totals {
   return {
     all,
     get bytesTaken() {
-      return all.bytes + all.messages * rowBytes
+      return all.bytes + all.messages * messageOverheadBytes
     },
     of: (name) => select.get(name) ?? noTotals,
     namesAfter: (after, namesMax) => namesAfter.all(after, namesMax),
     add(name, { messages, bytes, strangerMessages, strangerBytes }) {
-      const now = change.get(name, messages, bytes, strangerMessages, strangerBytes) ?? noTotals
-      const before = now.messages - messages
-      all.names += Number(now.messages > 0) - Number(before > 0)
+      const updated = change.get(name, messages, bytes, strangerMessages, strangerBytes) ?? noTotals
+      const before = updated.messages - messages
+      all.names += Number(updated.messages > 0) - Number(before > 0)
       all.messages += messages
       all.bytes += bytes
-      if (now.messages === 0) remove.run(name)
-      return now
+      if (updated.messages === 0) remove.run(name)
+      return updated
     },
   }
 }

@@ -55,21 +55,21 @@ export function signCard(content: CardContent, nodeKey: Signer): Presence {
   return signPresence(presence, nodeKey)
 }
 
-export function isForFounding({ federationId }: Presence): boolean {
+export function isFounderCard({ federationId }: Presence): boolean {
   return equalBytes(federationId, noFederation)
 }
 
 /** Returns the card as the JSON object that is printed and passed to other operators. */
-export function formatCard(one: Presence): object {
+export function formatCard(card: Presence): object {
   return {
     rookery: 'member card',
     version: 1,
-    federationId: isForFounding(one) ? null : bytesToHex(one.federationId),
-    nodeKey: bytesToHex(one.nodeKey),
-    votingKey: one.nextVotingKey === undefined ? null : bytesToHex(one.nextVotingKey),
-    votingKeyEpoch: isForFounding(one) ? 0 : one.epoch + 1,
-    multiaddrs: one.multiaddrs,
-    presence: Buffer.from(encodePresence(one)).toString('base64'),
+    federationId: isFounderCard(card) ? null : bytesToHex(card.federationId),
+    nodeKey: bytesToHex(card.nodeKey),
+    votingKey: card.nextVotingKey === undefined ? null : bytesToHex(card.nextVotingKey),
+    votingKeyEpoch: isFounderCard(card) ? 0 : card.epoch + 1,
+    multiaddrs: card.multiaddrs,
+    presence: Buffer.from(encodePresence(card)).toString('base64'),
   }
 }
 
@@ -78,10 +78,10 @@ export function formatCard(one: Presence): object {
  * @param label The name of the card in error messages.
  * @throws MembershipError
  */
-export function openCard(parsed: unknown, signatures: Signatures, where: string): Card {
-  const { rookery, version, presence, ...shown } = (parsed ?? {}) as Record<string, unknown>
+export function parseCard(parsed: unknown, signatures: Signatures, label: string): Card {
+  const { rookery, version, presence, ...readableFields } = (parsed ?? {}) as Record<string, unknown>
   if (rookery !== 'member card' || version !== 1 || typeof presence !== 'string') {
-    throw new MembershipError(`${where} is not a member card of this version.`)
+    throw new MembershipError(`${label} is not a member card of this version.`)
   }
   let card: Card
   try {
@@ -89,12 +89,12 @@ export function openCard(parsed: unknown, signatures: Signatures, where: string)
     card = verifyPresence(decodePresence(bytes), signatures)
   } catch (cause) {
     if (!(cause instanceof RefusedError)) throw cause
-    throw new MembershipError(`${where} is not valid: ${cause.message}`, { cause })
+    throw new MembershipError(`${label} is not valid: ${cause.message}`, { cause })
   }
   const signed = formatCard(card) as Record<string, unknown>
-  for (const [key, value] of Object.entries(shown)) {
+  for (const [key, value] of Object.entries(readableFields)) {
     if (JSON.stringify(signed[key]) === JSON.stringify(value)) continue
-    throw new MembershipError(`${where} was changed: its ${key} is not the one that was signed.`)
+    throw new MembershipError(`${label} was changed: its ${key} is not the one that was signed.`)
   }
   return card
 }

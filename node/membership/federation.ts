@@ -7,7 +7,7 @@ import {
   type Manifest,
   type ManifestChain,
   type Member,
-  newestOf,
+  newestManifestOf,
   openGenesis,
 } from '../../proto/members/manifest.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
@@ -34,8 +34,8 @@ export function openFederation(
   nodeKey: Signer,
   signatures: Signatures,
 ): Federation {
-  const chain = openChain(manifests, signatures)
-  const { manifest } = newestOf(chain)
+  const chain = verifyStoredChain(manifests, signatures)
+  const { manifest } = newestManifestOf(chain)
   return { id: manifest.federationId, chain, current: manifest, nodeKey }
 }
 
@@ -43,7 +43,7 @@ export function openFederation(
  * Verifies a chain of manifests, starting at the genesis.
  * @throws FederationError if there is no genesis, RefusedError if the chain is invalid
  */
-export function openChain(
+export function verifyStoredChain(
   manifests: readonly CertifiedManifest[],
   signatures: Signatures,
 ): ManifestChain {
@@ -54,7 +54,7 @@ export function openChain(
 }
 
 /** Returns a view of the federation that follows the consensus driver's chain, which grows while the node runs. */
-export function livingFederation(
+export function createLiveFederation(
   { id, nodeKey }: Federation,
   driver: Pick<Driver, 'chain'>,
 ): Federation {
@@ -65,7 +65,7 @@ export function livingFederation(
       return driver.chain
     },
     get current() {
-      return newestOf(driver.chain).manifest
+      return newestManifestOf(driver.chain).manifest
     },
   }
 }
@@ -75,11 +75,11 @@ export function livingFederation(
  * @throws FederationError if the keys belong to another node, or if a federation of one has lost its only voting key;
  *   KeyFileError
  */
-export function expectOwnKeys(federation: Federation, keys: VotingKeys): void {
+export function assertKeysMatchChain(federation: Federation, keys: VotingKeys): void {
   const { chain, current, nodeKey } = federation
   const [{ manifest: genesis }] = chain
   // Only a founder has a voting key for epoch 0. A node that joined later has keys for later epochs only.
-  if (memberIn(genesis, nodeKey) === undefined && keys.signer(0) !== undefined) {
+  if (findMember(genesis, nodeKey) === undefined && keys.signer(0) !== undefined) {
     throw new FederationError(
       'The genesis lists a different node key than the one in this directory.',
     )
@@ -95,7 +95,7 @@ export function expectOwnKeys(federation: Federation, keys: VotingKeys): void {
  */
 export function votingKeyFault(federation: Federation, keys: VotingKeys): string | undefined {
   const { epoch } = federation.current
-  const listed = selfIn(federation)?.votingKey
+  const listed = ownMemberEntry(federation)?.votingKey
   if (listed === undefined) return undefined
   const onDisk = keys.signer(epoch)
   if (onDisk === undefined) return `The voting key of epoch ${epoch} is not in this directory.`
@@ -104,13 +104,13 @@ export function votingKeyFault(federation: Federation, keys: VotingKeys): string
 }
 
 /** Returns this node's entry in the newest manifest, or undefined for a mirror. */
-export function selfIn({
+export function ownMemberEntry({
   current,
   nodeKey,
 }: Pick<Federation, 'current' | 'nodeKey'>): Member | undefined {
-  return memberIn(current, nodeKey)
+  return findMember(current, nodeKey)
 }
 
-function memberIn({ members }: Manifest, { publicKey }: Signer): Member | undefined {
+function findMember({ members }: Manifest, { publicKey }: Signer): Member | undefined {
   return members.find((one) => equalBytes(one.nodeKey, publicKey))
 }

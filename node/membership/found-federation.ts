@@ -12,10 +12,10 @@ import {
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
-import { createKeyFile, type KeyKind, openKeyFile, publicKeyOf } from '../keys/key-file.js'
+import { createKeyFile, type KeyKind, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { openStore } from '../store/store.js'
-import { expectMembersCount } from './members-count.js'
-import { InitialiseError, placeStore } from './new-data-directory.js'
+import { assertMembersCount } from './members-count.js'
+import { InitialiseError, installStore } from './new-data-directory.js'
 
 export interface FoundOptions {
   /** The data directory of each member, in the order in which the genesis lists them. */
@@ -41,21 +41,21 @@ export interface Founded {
  */
 export function foundFederation(options: FoundOptions): Founded {
   const { directories, addresses } = options
-  expectMembersCount(directories.length)
+  assertMembersCount(directories.length)
   if (addresses.length !== directories.length) {
     throw new RangeError('Every member has its addresses')
   }
   const members = directories.map(dataPaths)
-  const genesis = genesisIn(members)
-  if (genesis === undefined) return { made: true, genesis: foundAnew(members, options) }
+  const genesis = findExistingGenesis(members)
+  if (genesis === undefined) return { made: true, genesis: createFederation(members, options) }
   const unfinished = members.filter(({ store }) => !existsSync(store))
-  for (const paths of members) expectListed(paths, members.indexOf(paths), genesis)
-  for (const paths of unfinished) placeStore(paths, [genesis])
+  for (const paths of members) assertListedInGenesis(paths, members.indexOf(paths), genesis)
+  for (const paths of unfinished) installStore(paths, [genesis])
   return { made: unfinished.length > 0, genesis }
 }
 
 /** Returns the genesis that these directories were founded with, or undefined if none has a store yet. */
-function genesisIn(members: readonly DataPaths[]): CertifiedManifest | undefined {
+function findExistingGenesis(members: readonly DataPaths[]): CertifiedManifest | undefined {
   let found: CertifiedManifest | undefined
   for (const { directory, store: path } of members) {
     if (!existsSync(path)) continue
@@ -79,7 +79,7 @@ function genesisIn(members: readonly DataPaths[]): CertifiedManifest | undefined
  * Checks that the directory belongs to the genesis member with this index.
  * @throws InitialiseError
  */
-function expectListed(
+function assertListedInGenesis(
   { directory, nodeKey }: DataPaths,
   index: number,
   { manifest }: CertifiedManifest,
@@ -88,22 +88,22 @@ function expectListed(
   const isListed =
     listed !== undefined &&
     existsSync(nodeKey) &&
-    equalBytes(listed.nodeKey, publicKeyOf(nodeKey, 'node key'))
+    equalBytes(listed.nodeKey, readPublicKey(nodeKey, 'node key'))
   if (isListed) return
   throw new InitialiseError(
     `The existing federation does not list ${directory} as member ${index}. Nothing was changed.`,
   )
 }
 
-function foundAnew(
+function createFederation(
   members: readonly DataPaths[],
   { addresses, policy, passphrase }: FoundOptions,
 ): CertifiedManifest {
   const keys = members.map((paths) => {
     mkdirSync(paths.directory, { recursive: true, mode: 0o700 })
     return {
-      node: keyIn(paths.nodeKey, 'node key', passphrase),
-      voting: keyIn(paths.votingKey(0), 'voting key', passphrase),
+      node: openOrCreateKey(paths.nodeKey, 'node key', passphrase),
+      voting: openOrCreateKey(paths.votingKey(0), 'voting key', passphrase),
     }
   })
   const bytes = encodeManifest({
@@ -121,14 +121,14 @@ function foundAnew(
     return approve(manifest.federationId, bytes, i, node)
   })
   const genesis = { manifest, approvals, round: 0, precommits: [] }
-  for (const paths of members) placeStore(paths, [genesis])
+  for (const paths of members) installStore(paths, [genesis])
   return genesis
 }
 
 /**
  * Opens or creates a key file. A key left by an interrupted founding is safe to reuse, because it was never published.
  */
-function keyIn(path: string, kind: KeyKind, passphrase: Uint8Array | undefined): Signer {
+function openOrCreateKey(path: string, kind: KeyKind, passphrase: Uint8Array | undefined): Signer {
   return existsSync(path)
     ? openKeyFile(path, kind, passphrase)
     : createKeyFile(path, kind, passphrase)

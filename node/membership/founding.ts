@@ -16,13 +16,13 @@ import {
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
-import { createKeyFile, openKeyFile, publicKeyOf } from '../keys/key-file.js'
+import { createKeyFile, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { type Card, isForFounding, signCard } from './card.js'
-import { openChain } from './federation.js'
-import { expectMembersCount, MembershipError } from './members-count.js'
-import { emptyDirectory, InitialiseError, placeStore } from './new-data-directory.js'
-import { shown } from './next-manifest.js'
+import { type Card, isFounderCard, signCard } from './card.js'
+import { verifyStoredChain } from './federation.js'
+import { assertMembersCount, MembershipError } from './members-count.js'
+import { prepareNewDataDirectory, InitialiseError, installStore } from './new-data-directory.js'
+import { shortNodeKey } from './next-manifest.js'
 import { withApproval } from './proposal-file.js'
 
 export interface FounderOptions {
@@ -38,7 +38,7 @@ export interface FounderOptions {
  */
 export function initialiseFounder(options: FounderOptions) {
   const { dataDirectory, multiaddrs, issuedAtMs, passphrase } = options
-  const paths = emptyDirectory(dataDirectory, 0)
+  const paths = prepareNewDataDirectory(dataDirectory, 0)
   const nodeKey = createKeyFile(paths.nodeKey, 'node key', passphrase)
   const votingKey = createKeyFile(paths.votingKey(0), 'voting key', passphrase).publicKey
   const content = { federationId: undefined, epoch: 0, votingKey, multiaddrs, issuedAtMs }
@@ -50,10 +50,10 @@ export function initialiseFounder(options: FounderOptions) {
  * @throws MembershipError, or RefusedError for content that is invalid in a manifest
  */
 export function genesisOfCards(cards: readonly Card[], policy: Policy): CertifiedManifest {
-  expectMembersCount(cards.length)
-  const wrong = cards.find((card) => !isForFounding(card) || card.nextVotingKey === undefined)
+  assertMembersCount(cards.length)
+  const wrong = cards.find((card) => !isFounderCard(card) || card.nextVotingKey === undefined)
   if (wrong !== undefined) {
-    throw new MembershipError(`The card of ${shown(wrong.nodeKey)} is for another federation.`)
+    throw new MembershipError(`The card of ${shortNodeKey(wrong.nodeKey)} is for another federation.`)
   }
   const members = cards.map(({ nodeKey, nextVotingKey: votingKey, multiaddrs }) => {
     return { nodeKey, votingKey, multiaddrs }
@@ -74,12 +74,12 @@ export function approveGenesis(
   const paths = dataPaths(directory)
   const nodeKey = openKeyFile(paths.nodeKey, 'node key', passphrase)
   const { manifest, approvals } = genesis
-  const member = expectFounder(paths, manifest, nodeKey)
+  const member = requireFounderIndex(paths, manifest, nodeKey)
   const own = approve(manifest.federationId, manifest.bytes, member, nodeKey)
   return { ...genesis, approvals: withApproval(approvals, own) }
 }
 
-function expectFounder(
+function requireFounderIndex(
   paths: DataPaths,
   { members }: Manifest,
   { publicKey }: Pick<Signer, 'publicKey'>,
@@ -88,14 +88,14 @@ function expectFounder(
   const listed = members[member]?.votingKey
   if (member === -1) {
     throw new MembershipError(
-      `The genesis does not list this node (${shown(publicKey)}). Create the genesis again, with the card of this node.`,
+      `The genesis does not list this node (${shortNodeKey(publicKey)}). Create the genesis again, with the card of this node.`,
     )
   }
   const path = paths.votingKey(0)
   if (
     listed !== undefined &&
     existsSync(path) &&
-    equalBytes(listed, publicKeyOf(path, 'voting key'))
+    equalBytes(listed, readPublicKey(path, 'voting key'))
   ) {
     return member
   }
@@ -109,20 +109,20 @@ function expectFounder(
  * @returns The federation id in hex.
  * @throws MembershipError, InitialiseError if the directory already holds a node, KeyFileError
  */
-export function joinFounded(directory: string, genesis: CertifiedManifest): string {
+export function joinAsFounder(directory: string, genesis: CertifiedManifest): string {
   const paths = dataPaths(directory)
   if (existsSync(paths.store)) {
     throw new InitialiseError(`There is already a node in ${directory}. Nothing was changed.`)
   }
-  expectFounder(paths, genesis.manifest, { publicKey: publicKeyOf(paths.nodeKey, 'node key') })
+  requireFounderIndex(paths, genesis.manifest, { publicKey: readPublicKey(paths.nodeKey, 'node key') })
   try {
-    openChain([genesis], nodeSignatures)
+    verifyStoredChain([genesis], nodeSignatures)
   } catch (cause) {
     if (!(cause instanceof RefusedError)) throw cause
     throw new MembershipError(`Not all founders have approved the genesis yet: ${cause.message}`, {
       cause,
     })
   }
-  placeStore(paths, [genesis])
+  installStore(paths, [genesis])
   return bytesToHex(genesis.manifest.federationId)
 }

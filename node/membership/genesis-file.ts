@@ -16,7 +16,7 @@ import {
 } from '../../proto/members/manifest.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { writeDurably } from '../keys/durable-file.js'
-import { FederationError, openChain } from './federation.js'
+import { FederationError, verifyStoredChain } from './federation.js'
 
 /** A genesis, proposal or card file cannot be used. The message is meant for the operator. */
 export class GenesisFileError extends Error {
@@ -55,7 +55,7 @@ export function writeGenesisFile(
  * Reads the manifests of a genesis file. It checks their format, but no signatures.
  * @throws GenesisFileError
  */
-export function readManifestsOf(path: string): readonly CertifiedManifest[] {
+export function readUnverifiedManifests(path: string): readonly CertifiedManifest[] {
   const parsed = readJsonFile(path)
   const { rookery, version, federationId, manifests } = parsed
   if (rookery !== 'genesis' || version !== 1 || !Array.isArray(manifests)) {
@@ -75,9 +75,9 @@ export function readManifestsOf(path: string): readonly CertifiedManifest[] {
  * @throws GenesisFileError
  */
 export function readGenesisFile(path: string, signatures: Signatures): ManifestChain {
-  const manifests = readManifestsOf(path)
+  const manifests = readUnverifiedManifests(path)
   try {
-    return openChain(manifests, signatures)
+    return verifyStoredChain(manifests, signatures)
   } catch (cause) {
     if (!(cause instanceof RefusedError || cause instanceof FederationError)) throw cause
     throw new GenesisFileError(`${path} is not valid: ${cause.message}`, { cause })

@@ -12,7 +12,7 @@ export class MembershipError extends OperatorError {
  * one is down.
  * @throws MembershipError
  */
-export function expectMembersCount(count: number): void {
+export function assertMembersCount(count: number): void {
   if (count === 2) {
     throw new MembershipError(
       'With two members, registrations stop when one is down. Go from 1 member to 3.',

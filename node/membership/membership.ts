@@ -2,35 +2,35 @@
  * Handles the operator's membership requests on a running node: `card`, `propose` and `approve`. See
  * docs/protocol/epochs.md.
  */
-import type { Answer, Driver, Timers } from '../../cluster/ports.js'
+import type { ClaimOutcome, Driver, Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { approve, decodeManifest } from '../../proto/members/manifest.js'
 import { verifyClaim } from '../../proto/names/claim.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { formatCard } from './card.js'
 import { MembershipError } from './members-count.js'
-import { nextManifest } from './next-manifest.js'
+import { buildNextManifest } from './next-manifest.js'
 import {
-  type CheckParts,
-  checkKeys,
-  expectFitting,
-  expectReachable,
-  expectVouchers,
+  type CheckDeps,
+  checkVotingKeys,
+  assertProposalApplies,
+  assertMembersReachable,
+  assertMembersSupportVouchers,
 } from './proposal-checks.js'
 import {
   epochOfProposal,
   formatProposal,
   isSameManifest,
-  openProposal,
+  parseProposal,
   type Proposal,
   withApproval,
 } from './proposal-file.js'
-import { changeOf } from './requested-change.js'
+import { parseMembershipChange } from './requested-change.js'
 
 /** How long the operator's command waits for the members to decide. */
-const decidedMs = 15_000
+const decisionTimeoutMs = 15_000
 
-export interface MembershipParts extends CheckParts {
+export interface MembershipDeps extends CheckDeps {
   readonly driver: Pick<Driver, 'submit' | 'chain'>
   readonly timers: Pick<Timers, 'after'>
   readonly signatures: Signatures
@@ -52,80 +52,80 @@ export interface MembershipAnswer {
   readonly notes: readonly string[]
 }
 
-type Given = Readonly<Record<string, unknown>>
+type RequestArguments = Readonly<Record<string, unknown>>
 
 export class Membership {
-  readonly #parts: MembershipParts
+  readonly #deps: MembershipDeps
 
-  constructor(parts: MembershipParts) {
-    this.#parts = parts
+  constructor(deps: MembershipDeps) {
+    this.#deps = deps
   }
 
   /** Returns this node's member card, with which others can add it to a manifest. */
   card(): object {
-    return formatCard(this.#parts.presence())
+    return formatCard(this.#deps.presence())
   }
 
   /**
    * Builds the next manifest for the requested change, and adds this node's approval.
    * @throws MembershipError
    */
-  async propose(given: Given): Promise<MembershipAnswer> {
-    const { federation, driver, presence } = this.#parts
-    const member = this.#expectMember()
-    const change = changeOf(given, this.#parts)
+  async propose(args: RequestArguments): Promise<MembershipAnswer> {
+    const { federation, driver, presence } = this.#deps
+    const member = this.#requireMemberIndex()
+    const change = parseMembershipChange(args, this.#deps)
     const presenceOf = (nodeKey: Uint8Array) => {
       const isOwn = equalBytes(nodeKey, federation.nodeKey.publicKey)
-      return isOwn ? presence() : this.#parts.presenceOf(nodeKey)
+      return isOwn ? presence() : this.#deps.presenceOf(nodeKey)
     }
-    const { bytes, notes } = nextManifest({ chain: driver.chain, presenceOf }, change)
+    const { bytes, notes } = buildNextManifest({ chain: driver.chain, presenceOf }, change)
     const manifest = decodeManifest(bytes)
-    expectReachable(manifest, this.#parts)
-    return await this.#goOn(this.#withOwnApproval({ manifest, approvals: [] }, member), notes)
+    assertMembersReachable(manifest, this.#deps)
+    return await this.#submitIfApproved(this.#withOwnApproval({ manifest, approvals: [] }, member), notes)
   }
 
   /**
    * Checks and approves another member's proposal.
    * @throws MembershipError
    */
-  async approve(given: Given): Promise<MembershipAnswer> {
-    const { chain } = this.#parts.driver
-    const { current } = this.#parts.federation
-    const epoch = epochOfProposal(given.proposal)
+  async approve(args: RequestArguments): Promise<MembershipAnswer> {
+    const { chain } = this.#deps.driver
+    const { current } = this.#deps.federation
+    const epoch = epochOfProposal(args.proposal)
     const before = chain[epoch - 1]?.manifest
     if (before === undefined) {
       throw new MembershipError(
         `The proposal is for epoch ${epoch}, but this node is still in epoch ${current.epoch}. Try again when it has caught up.`,
       )
     }
-    const proposal = openProposal(given.proposal, before, this.#parts.signatures)
+    const proposal = parseProposal(args.proposal, before, this.#deps.signatures)
     if (epoch <= current.epoch) {
-      if (!isSameManifest(proposal.manifest, chain[epoch]?.manifest)) throw otherwise(epoch)
+      if (!isSameManifest(proposal.manifest, chain[epoch]?.manifest)) throw supersededError(epoch)
       const approvals = proposal.approvals.length
-      const told = { epoch, approvals, needed: before.quorum, notes: [] }
-      return { ...told, proposal: undefined, outcome: 'decided' }
+      const summary = { epoch, approvals, needed: before.quorum, notes: [] }
+      return { ...summary, proposal: undefined, outcome: 'decided' }
     }
-    expectFitting(proposal.manifest, this.#parts)
-    expectVouchers(proposal.manifest, this.#parts)
-    const notes = checkKeys(proposal.manifest, this.#parts)
+    assertProposalApplies(proposal.manifest, this.#deps)
+    assertMembersSupportVouchers(proposal.manifest, this.#deps)
+    const notes = checkVotingKeys(proposal.manifest, this.#deps)
     const isComplete = proposal.approvals.length >= current.quorum
-    const approved = isComplete ? proposal : this.#withOwnApproval(proposal, this.#expectMember())
-    return await this.#goOn(approved, notes)
+    const approved = isComplete ? proposal : this.#withOwnApproval(proposal, this.#requireMemberIndex())
+    return await this.#submitIfApproved(approved, notes)
   }
 
   /**
    * Returns this node's index among the members.
    * @throws MembershipError if it is not a member
    */
-  #expectMember(): number {
-    const { current, nodeKey } = this.#parts.federation
-    const place = current.members.findIndex((one) => equalBytes(one.nodeKey, nodeKey.publicKey))
-    if (place !== -1) return place
+  #requireMemberIndex(): number {
+    const { current, nodeKey } = this.#deps.federation
+    const index = current.members.findIndex((one) => equalBytes(one.nodeKey, nodeKey.publicKey))
+    if (index !== -1) return index
     throw new MembershipError('This node is not a member and cannot approve changes.')
   }
 
   #withOwnApproval({ manifest, approvals }: Proposal, member: number): Proposal {
-    const { id, nodeKey } = this.#parts.federation
+    const { id, nodeKey } = this.#deps.federation
     const own = approve(id, manifest.bytes, member, nodeKey)
     return { manifest, approvals: withApproval(approvals, own) }
   }
@@ -134,30 +134,30 @@ export class Membership {
    * Submits the proposal for consensus, like any other claim, if a quorum has approved it. Otherwise returns it for the
    * next operator.
    */
-  async #goOn(proposal: Proposal, notes: readonly string[]): Promise<MembershipAnswer> {
-    const { current } = this.#parts.federation
+  async #submitIfApproved(proposal: Proposal, notes: readonly string[]): Promise<MembershipAnswer> {
+    const { current } = this.#deps.federation
     const { epoch } = proposal.manifest
     const approvals = proposal.approvals.length
-    const told = { epoch, approvals, needed: current.quorum, notes }
+    const summary = { epoch, approvals, needed: current.quorum, notes }
     if (approvals < current.quorum) {
-      return { ...told, proposal: formatProposal(proposal, current), outcome: 'incomplete' }
+      return { ...summary, proposal: formatProposal(proposal, current), outcome: 'incomplete' }
     }
     const answer = await this.#submit(proposal)
     if (answer?.outcome === 'decided' && answer.won) {
-      return { ...told, proposal: undefined, outcome: 'decided' }
+      return { ...summary, proposal: undefined, outcome: 'decided' }
     }
-    if (answer?.outcome === 'decided') throw otherwise(epoch)
+    if (answer?.outcome === 'decided') throw supersededError(epoch)
     if (answer?.outcome === 'refused') throw new MembershipError(answer.refusal.message)
     if (answer !== undefined) throw new MembershipError('The node has failed. See its log.')
-    return { ...told, proposal: formatProposal(proposal, current), outcome: 'undecided' }
+    return { ...summary, proposal: formatProposal(proposal, current), outcome: 'undecided' }
   }
 
   /** Submits the proposal and waits for the decision. Resolves with undefined on timeout, while consensus continues. */
-  #submit(proposal: Proposal): Promise<Answer | undefined> {
-    const { driver, signatures, timers } = this.#parts
+  #submit(proposal: Proposal): Promise<ClaimOutcome | undefined> {
+    const { driver, signatures, timers } = this.#deps
     const claim = verifyClaim({ kind: 'manifest', ...proposal }, driver.chain, signatures)
     return new Promise((resolve) => {
-      const cancel = timers.after(decidedMs, () => resolve(undefined))
+      const cancel = timers.after(decisionTimeoutMs, () => resolve(undefined))
       driver.submit(claim, (answer) => {
         cancel()
         resolve(answer)
@@ -166,6 +166,6 @@ export class Membership {
   }
 }
 
-function otherwise(epoch: number): MembershipError {
+function supersededError(epoch: number): MembershipError {
   return new MembershipError(`Another change was made first (epoch ${epoch}). Propose yours again.`)
 }

@@ -5,8 +5,8 @@
 
 import { randomBytes } from 'node:crypto'
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
-import { shellWord } from '../../client/platform/command-line/shell-words.js'
-import { isThere } from '../../client/platform/files/folders.js'
+import { quoteForShell } from '../../client/platform/command-line/shell-words.js'
+import { pathExists } from '../../client/platform/files/folders.js'
 import {
   approve,
   type CertifiedManifest,
@@ -14,7 +14,7 @@ import {
   encodeManifest,
   type ManifestChain,
   type Policy,
-  policyFault,
+  describePolicyProblem,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
@@ -39,12 +39,12 @@ export class InitialiseError extends Error {
  * Returns the default policy with the given values applied.
  * @throws InitialiseError if the result is invalid
  */
-export function policyOf(
-  chosen: Pick<InitialiseOptions, 'admissionBits' | 'quarantineMs'>,
+export function buildInitialPolicy(
+  overrides: Pick<InitialiseOptions, 'admissionBits' | 'quarantineMs'>,
 ): Policy {
-  const { admissionBits, quarantineMs } = chosen
+  const { admissionBits, quarantineMs } = overrides
   const policy = { ...defaultPolicy, admissionBits, quarantineMs }
-  const fault = policyFault(policy)
+  const fault = describePolicyProblem(policy)
   if (fault !== undefined) throw new InitialiseError(`The policy is not valid: ${fault}`)
   return policy
 }
@@ -55,8 +55,8 @@ export function policyOf(
  */
 export function initialise(options: InitialiseOptions): Uint8Array {
   const { dataDirectory, passphrase } = options
-  const policy = policyOf(options)
-  const paths = emptyDirectory(dataDirectory, 0)
+  const policy = buildInitialPolicy(options)
+  const paths = prepareNewDataDirectory(dataDirectory, 0)
   const nodeKey = createKeyFile(paths.nodeKey, 'node key', passphrase)
   const votingKey = createKeyFile(paths.votingKey(0), 'voting key', passphrase)
   const members = [
@@ -65,7 +65,7 @@ export function initialise(options: InitialiseOptions): Uint8Array {
   const bytes = encodeManifest({ epoch: 0, members, policy, random: randomBytes(32) })
   const manifest = decodeManifest(bytes)
   const approvals = [approve(manifest.federationId, bytes, 0, nodeKey)]
-  placeStore(paths, [{ manifest, approvals, round: 0, precommits: [] }])
+  installStore(paths, [{ manifest, approvals, round: 0, precommits: [] }])
   return manifest.federationId
 }
 
@@ -88,14 +88,14 @@ export function initialiseFollower(options: FollowOptions): {
   readonly votingKey: Signer | undefined
 } {
   const { dataDirectory, chain, role, passphrase } = options
-  const paths = emptyDirectory(dataDirectory, chain.length)
+  const paths = prepareNewDataDirectory(dataDirectory, chain.length)
   const nodeKey = createKeyFile(paths.nodeKey, 'node key', passphrase)
   const votingKey =
     role === 'mirror'
       ? undefined
       : createKeyFile(paths.votingKey(chain.length), 'voting key', passphrase)
   if (role === 'mirror') writeDurably(paths.mirror, mirrorNote, { replace: false })
-  placeStore(paths, chain)
+  installStore(paths, chain)
   return { nodeKey, votingKey }
 }
 
@@ -106,10 +106,10 @@ const mirrorNote = 'This node is a mirror: it has no voting keys and never votes
  * @param epoch The epoch of the voting key that is about to be created.
  * @throws InitialiseError if the directory holds a node, or the leftovers of an interrupted init
  */
-export function emptyDirectory(directory: string, epoch: number): DataPaths {
+export function prepareNewDataDirectory(directory: string, epoch: number): DataPaths {
   mkdirSync(directory, { recursive: true, mode: 0o700 })
   const paths = dataPaths(directory)
-  if (isThere(paths.store, '--data')) {
+  if (pathExists(paths.store, '--data')) {
     throw new InitialiseError(`There is already a node in ${paths.directory}. Nothing was changed.`)
   }
   const files = [paths.nodeKey, paths.votingKey(0), paths.votingKey(epoch), paths.mirror]
@@ -125,18 +125,18 @@ export function emptyDirectory(directory: string, epoch: number): DataPaths {
 }
 
 /** Returns the error message for a directory without a store, which tells the operator what to do next. */
-export function noNodeSentence({ directory, nodeKey }: DataPaths): string {
-  const place = `--data ${shellWord(directory)}`
+export function missingNodeMessage({ directory, nodeKey }: DataPaths): string {
+  const dataOption = `--data ${quoteForShell(directory)}`
   return existsSync(nodeKey)
-    ? `${directory} has keys, but no genesis yet. When all founders have approved it, run: rookery-node join GENESIS ${place}`
-    : `There is no node in ${directory}. Create one: rookery-node init ${place}`
+    ? `${directory} has keys, but no genesis yet. When all founders have approved it, run: rookery-node join GENESIS ${dataOption}`
+    : `There is no node in ${directory}. Create one: rookery-node init ${dataOption}`
 }
 
 /**
  * Creates the store with these manifests, and renames it into place atomically. Call this last, because a directory
  * counts as a node's once it has a store.
  */
-export function placeStore(paths: DataPaths, manifests: readonly CertifiedManifest[]): void {
+export function installStore(paths: DataPaths, manifests: readonly CertifiedManifest[]): void {
   const temporary = `${paths.store}.new`
   // Remove the leftovers of an interrupted attempt.
   for (const suffix of ['', '-wal', '-shm']) rmSync(`${temporary}${suffix}`, { force: true })

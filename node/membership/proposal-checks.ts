@@ -3,10 +3,10 @@ import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import type { Federation } from './federation.js'
-import { expectMembersCount, MembershipError } from './members-count.js'
-import { knowsVouchers, shown, tooEarly } from './next-manifest.js'
+import { assertMembersCount, MembershipError } from './members-count.js'
+import { supportsVouchers, shortNodeKey, outdatedVersionMessage } from './next-manifest.js'
 
-export interface CheckParts {
+export interface CheckDeps {
   readonly federation: Federation
   /** Returns this node's current presence. */
   readonly presence: () => Presence
@@ -21,9 +21,9 @@ export interface CheckParts {
  * voting key for this node.
  * @throws MembershipError
  */
-export function expectFitting(
+export function assertProposalApplies(
   manifest: Manifest,
-  { federation, presence }: Pick<CheckParts, 'federation' | 'presence'>,
+  { federation, presence }: Pick<CheckDeps, 'federation' | 'presence'>,
 ): void {
   const { current, nodeKey } = federation
   if (!equalBytes(manifest.federationId, federation.id)) {
@@ -35,7 +35,7 @@ export function expectFitting(
     )
   }
   if (manifest.members.length !== current.members.length) {
-    expectMembersCount(manifest.members.length)
+    assertMembersCount(manifest.members.length)
   }
   const own = manifest.members.find((one) => equalBytes(one.nodeKey, nodeKey.publicKey))
   const announced = presence().nextVotingKey
@@ -53,18 +53,18 @@ export function expectFitting(
  * @returns A note for each key that could not be checked.
  * @throws MembershipError
  */
-export function checkKeys(
+export function checkVotingKeys(
   { members, epoch }: Manifest,
-  { federation, presenceOf }: Pick<CheckParts, 'federation' | 'presenceOf'>,
+  { federation, presenceOf }: Pick<CheckDeps, 'federation' | 'presenceOf'>,
 ): string[] {
   return members.flatMap(({ nodeKey, votingKey }) => {
     if (votingKey === undefined || equalBytes(nodeKey, federation.nodeKey.publicKey)) return []
     const presence = presenceOf(nodeKey)
     const announced = presence?.epoch === epoch - 1 ? presence.nextVotingKey : undefined
-    if (announced === undefined) return [uncheckedKey(nodeKey, epoch)]
+    if (announced === undefined) return [uncheckedKeyNote(nodeKey, epoch)]
     if (equalBytes(votingKey, announced)) return []
     throw new MembershipError(
-      `The proposal lists a wrong voting key for ${shown(nodeKey)} in epoch ${epoch}. ` +
+      `The proposal lists a wrong voting key for ${shortNodeKey(nodeKey)} in epoch ${epoch}. ` +
         'Somebody else could vote with it. Propose the change again.',
     )
   })
@@ -74,21 +74,21 @@ export function checkKeys(
  * Refuses a policy of names by invitation if a member's presence shows a version that does not support it.
  * @throws MembershipError
  */
-export function expectVouchers(
+export function assertMembersSupportVouchers(
   { members, policy }: Manifest,
-  { presenceOf }: Pick<CheckParts, 'presenceOf'>,
+  { presenceOf }: Pick<CheckDeps, 'presenceOf'>,
 ): void {
   if (!policy.isByInvitation) return
   for (const { nodeKey } of members) {
     const version = presenceOf(nodeKey)?.version
-    if (version === undefined || knowsVouchers(version)) continue
-    throw new MembershipError(tooEarly(nodeKey, version))
+    if (version === undefined || supportsVouchers(version)) continue
+    throw new MembershipError(outdatedVersionMessage(nodeKey, version))
   }
 }
 
-function uncheckedKey(nodeKey: Uint8Array, epoch: number): string {
+function uncheckedKeyNote(nodeKey: Uint8Array, epoch: number): string {
   return (
-    `This node has not heard from ${shown(nodeKey)} in epoch ${epoch - 1}, so it could not check the voting key that ` +
+    `This node has not heard from ${shortNodeKey(nodeKey)} in epoch ${epoch - 1}, so it could not check the voting key that ` +
     'the proposal lists for it. Compare it with the operator of that node.'
   )
 }
@@ -97,9 +97,9 @@ function uncheckedKey(nodeKey: Uint8Array, epoch: number): string {
  * Refuses a manifest of several members that cannot reach each other, because they could never decide anything again.
  * @throws MembershipError
  */
-export function expectReachable(
+export function assertMembersReachable(
   { members }: Manifest,
-  { hasOverlay, federation }: Pick<CheckParts, 'hasOverlay' | 'federation'>,
+  { hasOverlay, federation }: Pick<CheckDeps, 'hasOverlay' | 'federation'>,
 ): void {
   if (members.length === 1) return
   if (!hasOverlay()) {
@@ -110,6 +110,6 @@ export function expectReachable(
   const unreachable = members.filter(({ multiaddrs }) => multiaddrs.length === 0)
   if (unreachable.length < members.length) return
   throw new MembershipError(
-    `No member has an address for other nodes. Restart ${shown(federation.nodeKey.publicKey)} with --listen.`,
+    `No member has an address for other nodes. Restart ${shortNodeKey(federation.nodeKey.publicKey)} with --listen.`,
   )
 }

@@ -51,15 +51,15 @@ export function formatProposal({ manifest, approvals }: Proposal, before: Manife
  * @param before The previous manifest, whose members approve.
  * @throws MembershipError
  */
-export function openProposal(parsed: unknown, before: Manifest, signatures: Signatures): Proposal {
-  const { approvals, ...given } = proposalFields(parsed)
-  const manifest = manifestIn(given.manifest)
-  expectShown(given, manifest)
+export function parseProposal(parsed: unknown, before: Manifest, signatures: Signatures): Proposal {
+  const { approvals, ...fields } = proposalFields(parsed)
+  const manifest = decodeProposedManifest(fields.manifest)
+  assertReadableFieldsMatch(fields, manifest)
   const message = approvalSigningBytes(before.federationId, manifest.bytes)
   const opened = approvals.map((one) => {
     const { nodeKey, signature } = (one ?? {}) as Record<string, unknown>
     const member = before.members.findIndex((listed) => bytesToHex(listed.nodeKey) === nodeKey)
-    const approval = { member, signature: bytesOf(signature, signatureBytes) }
+    const approval = { member, signature: parseSignatureHex(signature, signatureBytes) }
     const key = before.members[member]?.nodeKey
     if (key !== undefined && signatures.verifyEd25519(key, message, approval.signature)) {
       return approval
@@ -80,19 +80,19 @@ export function openProposal(parsed: unknown, before: Manifest, signatures: Sign
  * @throws MembershipError
  */
 export function epochOfProposal(parsed: unknown): number {
-  return manifestIn(proposalFields(parsed).manifest).epoch
+  return decodeProposedManifest(proposalFields(parsed).manifest).epoch
 }
 
 function proposalFields(parsed: unknown) {
-  const given = (parsed ?? {}) as Record<string, unknown>
-  const { rookery, version, approvals } = given
+  const fields = (parsed ?? {}) as Record<string, unknown>
+  const { rookery, version, approvals } = fields
   if (rookery !== 'proposal' || version !== 1 || !Array.isArray(approvals)) {
     throw new MembershipError('This is not a proposal file of this version.')
   }
-  return { ...given, approvals: approvals as readonly unknown[], manifest: given.manifest }
+  return { ...fields, approvals: approvals as readonly unknown[], manifest: fields.manifest }
 }
 
-function manifestIn(text: unknown): Manifest {
+function decodeProposedManifest(text: unknown): Manifest {
   try {
     return decodeManifest(new Uint8Array(Buffer.from(String(text), 'base64')))
   } catch (cause) {
@@ -102,10 +102,10 @@ function manifestIn(text: unknown): Manifest {
 }
 
 /** Checks that the readable part of the file says the same as the bytes that are approved. */
-function expectShown(given: Readonly<Record<string, unknown>>, manifest: Manifest): void {
+function assertReadableFieldsMatch(fields: Readonly<Record<string, unknown>>, manifest: Manifest): void {
   const expected = formatProposal({ manifest, approvals: [] }, manifest) as Record<string, unknown>
   for (const key of ['federationId', 'epoch', 'members', 'policy']) {
-    if (key in given && JSON.stringify(given[key]) !== JSON.stringify(expected[key])) {
+    if (key in fields && JSON.stringify(fields[key]) !== JSON.stringify(expected[key])) {
       throw new MembershipError(
         `The proposal was changed: its ${key} does not match the signed content.`,
       )
@@ -113,7 +113,7 @@ function expectShown(given: Readonly<Record<string, unknown>>, manifest: Manifes
   }
 }
 
-function bytesOf(text: unknown, length: number): Uint8Array {
+function parseSignatureHex(text: unknown, length: number): Uint8Array {
   if (typeof text === 'string' && /^[0-9a-f]*$/.test(text) && text.length === 2 * length) {
     return hexToBytes(text)
   }

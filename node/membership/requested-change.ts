@@ -3,11 +3,11 @@ import { quoted } from '../../proto/basics/brief.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import type { Policy } from '../../proto/members/manifest.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
-import { openCard } from './card.js'
+import { parseCard } from './card.js'
 import { MembershipError } from './members-count.js'
-import type { Change } from './next-manifest.js'
+import type { MembershipChange } from './next-manifest.js'
 
-interface ChangeParts {
+interface ChangeDeps {
   readonly signatures: Signatures
   /** Returns the node keys that the operator may abbreviate by a prefix. */
   readonly nodeKeys: () => readonly Uint8Array[]
@@ -17,10 +17,10 @@ interface ChangeParts {
  * Validates the arguments of a `propose` request.
  * @throws MembershipError if they describe no valid change
  */
-export function changeOf(given: Readonly<Record<string, unknown>>, parts: ChangeParts): Change {
-  const { change, nodeKeys, cards, policy } = given
-  const keys = listOf(nodeKeys).map((one) => wholeKey(String(one), parts.nodeKeys()))
-  const opened = listOf(cards).map((one, i) => openCard(one, parts.signatures, `Card ${i + 1}`))
+export function parseMembershipChange(args: Readonly<Record<string, unknown>>, deps: ChangeDeps): MembershipChange {
+  const { change, nodeKeys, cards, policy } = args
+  const keys = listOf(nodeKeys).map((one) => resolveNodeKey(String(one), deps.nodeKeys()))
+  const opened = listOf(cards).map((one, i) => parseCard(one, deps.signatures, `Card ${i + 1}`))
   const [nodeKey, ...moreKeys] = keys
   const [card, ...moreCards] = opened
   if (change === 'add' && card !== undefined && nodeKey === undefined) {
@@ -34,7 +34,7 @@ export function changeOf(given: Readonly<Record<string, unknown>>, parts: Change
     return { kind: 'replace', nodeKey, card }
   }
   if (change === 'policy' && typeof policy === 'object' && policy !== null) {
-    return { kind: 'policy', policy: policyChanges(policy as Record<string, unknown>) }
+    return { kind: 'policy', policy: parsePolicyChanges(policy as Record<string, unknown>) }
   }
   if (change === 'renew' && nodeKey === undefined && card === undefined) return { kind: 'renew' }
   throw new MembershipError(
@@ -48,8 +48,8 @@ function listOf(value: unknown): readonly unknown[] {
 
 const policyNumbers = ['admissionBits', 'quarantineMs', 'retentionMs'] as const
 
-function policyChanges(given: Readonly<Record<string, unknown>>): Partial<Policy> {
-  const { names, ...numbers } = given
+function parsePolicyChanges(args: Readonly<Record<string, unknown>>): Partial<Policy> {
+  const { names, ...numbers } = args
   if (names !== undefined && names !== 'open' && names !== 'invited') {
     throw new MembershipError(`--names must be open or invited, not ${quoted(names)}.`)
   }
@@ -74,7 +74,7 @@ function policyChanges(given: Readonly<Record<string, unknown>>): Partial<Policy
  * Resolves a full node key, or a prefix of at least eight digits that matches exactly one known key.
  * @throws MembershipError
  */
-function wholeKey(text: string, known: readonly Uint8Array[]): Uint8Array {
+function resolveNodeKey(text: string, known: readonly Uint8Array[]): Uint8Array {
   if (/^[0-9a-f]{64}$/.test(text)) return hexToBytes(text)
   const matching = known.filter((key) => bytesToHex(key).startsWith(text))
   const [only, ...more] = matching

@@ -5,7 +5,7 @@
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
-import { replyPackets } from '../../proto/requests/reply-packets.js'
+import { countReplyPackets } from '../../proto/requests/reply-packets.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { Arrival } from '../mailboxes/store-message.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
@@ -20,7 +20,7 @@ export interface ArrivalHints {
   hint(message: RelayedMessage, arrivals: readonly Arrival[]): void
 }
 
-export interface ArrivalHintsParts {
+export interface ArrivalHintsDeps {
   readonly routes: Pick<ReplyRoutes, 'tagOf' | 'session' | 'hint' | 'isHinted'>
   /** Sends an unsolicited response to a sender tag, and counts its packets against the reply blocks at once. */
   readonly push: (senderTag: SenderTag, body: ResponseBody) => void
@@ -28,14 +28,14 @@ export interface ArrivalHintsParts {
   readonly clock: () => number
 }
 
-export function createArrivalHints({ routes, push, clock }: ArrivalHintsParts): ArrivalHints {
-  function hintOne(message: RelayedMessage, arrival: Arrival): void {
+export function createArrivalHints({ routes, push, clock }: ArrivalHintsDeps): ArrivalHints {
+  function notifyDevice(message: RelayedMessage, arrival: Arrival): void {
     const { device, place, waiting } = arrival
     const nowMs = clock()
     const senderTag = routes.tagOf(message.recipient, device, nowMs)
     if (senderTag === undefined || routes.isHinted(senderTag, nowMs)) return
     const { messageId, envelope } = message
-    const packets = replyPackets(envelope.length + overheadBytes)
+    const packets = countReplyPackets(envelope.length + overheadBytes)
     const budget = routes.session(senderTag, nowMs)?.budget ?? 0
     if (packets + reservedReplyBlocks <= budget) {
       const pushed = { place, messageId, envelope, storedAtMs: nowMs }
@@ -48,7 +48,7 @@ export function createArrivalHints({ routes, push, clock }: ArrivalHintsParts): 
 
   return {
     hint(message, arrivals) {
-      for (const arrival of arrivals) hintOne(message, arrival)
+      for (const arrival of arrivals) notifyDevice(message, arrival)
     },
   }
 }

@@ -13,7 +13,7 @@ const sealedVersion = 1
  * Others, such as those of nymCHAT, count as the next larger of these sizes.
  * @throws RefusedError `malformed` if an envelope of a Rookery client has another size
  */
-export function countedBytes(envelope: Uint8Array): number {
+export function countedEnvelopeBytes(envelope: Uint8Array): number {
   const { length } = envelope
   const counted = envelopeBuckets.find((size) => size >= length) ?? length
   if (envelope[0] === sealedVersion && counted !== length) {

@@ -7,14 +7,14 @@ import type { StoredCertificate } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
-import type { HandedOn, LeavingMessage } from '../mailboxes/left-mailboxes.js'
+import type { ForwardProgress, MessageToForward } from '../mailboxes/left-mailboxes.js'
 import type { Mailboxes } from '../mailboxes/mailboxes.js'
 import type { Relay } from '../relay/relay.js'
 
 /** The number of names checked in one step of the scan that follows a start of the node. */
 const namesMax = 64
 
-export interface HandingOnParts {
+export interface MailboxForwarderParts {
   readonly database: Pick<MailboxDatabase, 'write' | 'isBusy'>
   readonly mailboxes: Pick<Mailboxes, 'namesAfter' | 'hasMessages' | 'handOn'>
   readonly relay: Pick<Relay, 'takeOver'>
@@ -29,36 +29,36 @@ export interface HandingOnParts {
 }
 
 /** Forwards the mailboxes of names that have moved. Every method may throw or reject with a StoreFault. */
-export interface HandingOn {
+export interface MailboxForwarder {
   /** Handles a newly certified registration of a name: schedules forwarding if the name has moved away. */
   registered(name: string): Promise<void>
   /** Does one step of scanning or forwarding, and returns whether there is more to do right away. */
   step(): Promise<boolean>
 }
 
-export function createHandingOn(parts: HandingOnParts): HandingOn {
-  const { database, mailboxes, relay, names, isHomeOf, retentionMs, leftMs, elapsedMs } = parts
+export function createMailboxForwarder(deps: MailboxForwarderParts): MailboxForwarder {
+  const { database, mailboxes, relay, names, isHomeOf, retentionMs, leftMs, elapsedMs } = deps
   /**
    * The time at which each name's messages are due to be forwarded. It is not stored, so a restart begins the delay
    * anew.
    */
   const due = new Map<string, number>()
   /** The last name that was scanned since the node started. Undefined once all were scanned. */
-  let lookedUpTo: string | undefined = ''
+  let scannedUpTo: string | undefined = ''
 
   /** Returns whether the name has home nodes, and this node is not among them. */
-  function hasLeft(name: string): boolean {
+  function hasMovedAway(name: string): boolean {
     const registration = names.newest(name)?.certificate.registration
     if (registration === undefined || registration.action === 'retire') return false
     return registration.homeNodes.length > 0 && !isHomeOf(registration)
   }
 
-  function note(name: string): void {
-    if (!hasLeft(name)) due.delete(name)
+  function scheduleIfMoved(name: string): void {
+    if (!hasMovedAway(name)) due.delete(name)
     else if (!due.has(name)) due.set(name, elapsedMs() + leftMs)
   }
 
-  function take({ message, expiresAtMs, state }: LeavingMessage): 'taken' | 'full' | 'refused' {
+  function offerToRelay({ message, expiresAtMs, state }: MessageToForward): 'taken' | 'full' | 'refused' {
     try {
       // Choose the send time so that the message expires at the new home node when it would have expired here.
       const sentAtMs = expiresAtMs - retentionMs()
@@ -70,10 +70,10 @@ export function createHandingOn(parts: HandingOnParts): HandingOn {
     }
   }
 
-  function lookAtSome(after: string): string | undefined {
-    const some = mailboxes.namesAfter(after, namesMax)
-    for (const name of some) note(name)
-    return some.length < namesMax ? undefined : some.at(-1)
+  function scanNames(after: string): string | undefined {
+    const batch = mailboxes.namesAfter(after, namesMax)
+    for (const name of batch) scheduleIfMoved(name)
+    return batch.length < namesMax ? undefined : batch.at(-1)
   }
 
   function nextDue(): string | undefined {
@@ -87,21 +87,21 @@ export function createHandingOn(parts: HandingOnParts): HandingOn {
       const hasMessages = () => mailboxes.hasMessages(name)
       // A message that arrived while this was still a home node may be queued for writing, so check after the queued
       // writes.
-      if (database.isBusy ? await database.write(hasMessages) : hasMessages()) note(name)
+      if (database.isBusy ? await database.write(hasMessages) : hasMessages()) scheduleIfMoved(name)
     },
     async step() {
-      if (lookedUpTo !== undefined) {
-        lookedUpTo = lookAtSome(lookedUpTo)
+      if (scannedUpTo !== undefined) {
+        scannedUpTo = scanNames(scannedUpTo)
         return true
       }
       const name = nextDue()
       if (name === undefined) return false
       due.delete(name)
-      const handedOn = await database.write<HandedOn>(() =>
-        hasLeft(name) ? mailboxes.handOn(name, take) : 'all',
+      const progress = await database.write<ForwardProgress>(() =>
+        hasMovedAway(name) ? mailboxes.handOn(name, offerToRelay) : 'all',
       )
       // Requeue the name behind the others. If the relay was full, wait before the next attempt.
-      if (handedOn !== 'all') due.set(name, elapsedMs() + (handedOn === 'full' ? leftMs : 0))
+      if (progress !== 'all') due.set(name, elapsedMs() + (progress === 'full' ? leftMs : 0))
       return true
     },
   }

@@ -46,12 +46,12 @@ export function createMessageRates(settings: MailboxSettings): MessageRates {
  * Takes one token from the bucket of `key`.
  * @throws RefusedError `rate-limited` if the bucket is empty
  */
-export function expectRate<Key>(
+export function enforceRateLimit<Key>(
   rate: KeyedTokenBuckets<Key>,
   key: Key,
   nowMs: number,
-  sentence: string,
+  reason: string,
 ): void {
   const waitMs = rate.take(key, nowMs)
-  if (waitMs > 0) throw new RefusedError('rate-limited', sentence, waitMs)
+  if (waitMs > 0) throw new RefusedError('rate-limited', reason, waitMs)
 }

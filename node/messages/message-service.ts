@@ -4,7 +4,7 @@
  */
 
 import type { SenderTag } from '../../client/mixnet/carrier.js'
-import type { Known, StoredCertificate, Timers } from '../../cluster/ports.js'
+import type { NameLookupResult, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Certificate } from '../../proto/names/certificate.js'
@@ -13,37 +13,37 @@ import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
-import { createHomeNode, type HomeNode, notHome } from '../mailboxes/home-node.js'
+import { createHomeNode, type HomeNode, notHomeError } from '../mailboxes/home-node.js'
 import { type MailboxCounts, type Mailboxes, openMailboxes } from '../mailboxes/mailboxes.js'
 import type { MailboxSettings } from '../mailboxes/settings.js'
 import { type ClockDoubt, openSteadyClock, type SteadyClock } from '../mailboxes/steady-clock.js'
 import type { Arrival } from '../mailboxes/store-message.js'
 import type { Federation } from '../membership/federation.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
-import type { LateOverlay } from '../peers/peering.js'
+import type { DeferredOverlay } from '../peers/peering.js'
 import type { Presences } from '../peers/presences.js'
 import { createRelay, type Relay } from '../relay/relay.js'
 import type { RelayCounts } from '../relay/relay-port.js'
 import { createSentTimes } from '../relay/sent-times.js'
 import { startSweeping } from '../sweeping.js'
 import { createArrivalHints } from './arrival-hints.js'
-import { countedBytes } from './envelope-size.js'
-import { createHandingOn } from './handing-on.js'
-import { createMessageRates, expectRate, type MessageRates } from './message-rates.js'
+import { countedEnvelopeBytes } from './envelope-size.js'
+import { createMailboxForwarder } from './handing-on.js'
+import { createMessageRates, enforceRateLimit, type MessageRates } from './message-rates.js'
 
-export interface MessagesParts {
+export interface MessagesDeps {
   readonly database: MailboxDatabase
   readonly settings: MailboxSettings
   readonly federation: Federation
   readonly names: { newest(name: string): StoredCertificate | undefined }
-  readonly look: (name: string) => Known
+  readonly look: (name: string) => NameLookupResult
   readonly routes: ReplyRoutes
   readonly timers: Timers
   /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
   readonly nodeKey: Uint8Array
   readonly presences: Pick<Presences, 'of' | 'all'>
-  readonly overlay: Pick<LateOverlay, 'peers' | 'relay'>
+  readonly overlay: Pick<DeferredOverlay, 'peers' | 'relay'>
   readonly push: (senderTag: SenderTag, body: ResponseBody) => void
   readonly onFault: (fault: unknown) => void
 }
@@ -90,10 +90,10 @@ export interface MessageService {
   close(): Promise<void>
 }
 
-export function createMessageService(given: MessagesParts): MessageService {
+export function createMessageService(given: MessagesDeps): MessageService {
   const { database, settings, federation, names, look, routes, elapsedMs, push, onFault } = given
   const clock = openSteadyClock({ database, wallMs: () => given.timers.now(), elapsedMs })
-  const timers = steadied(given.timers, clock)
+  const timers = withSteadyClock(given.timers, clock)
   const parts = { ...given, timers }
   const mailboxes = openMailboxes({
     database,
@@ -120,8 +120,8 @@ export function createMessageService(given: MessagesParts): MessageService {
       onArrived(name, arrivals)
     },
   })
-  const relay = relayOf(parts, home, clock)
-  const handingOn = createHandingOn({
+  const relay = createNodeRelay(parts, home, clock)
+  const forwarder = createMailboxForwarder({
     database,
     mailboxes,
     relay,
@@ -135,10 +135,10 @@ export function createMessageService(given: MessagesParts): MessageService {
     timers,
     sweepMs: settings.sweepMs,
     async sweep() {
-      if (clock.doubt() !== undefined && isClockConfirmed(parts)) clock.believe()
-      await clock.keepMark()
+      if (clock.doubt() !== undefined && isClockConfirmed(parts)) clock.trustSystemClock()
+      await clock.saveIfDue()
       // Sweep first, so that expired and dropped messages are not forwarded.
-      return (await mailboxes.sweep(clock.now(), clock.date())) || handingOn.step()
+      return (await mailboxes.sweep(clock.now(), clock.date())) || forwarder.step()
     },
     onFault,
   })
@@ -153,8 +153,8 @@ export function createMessageService(given: MessagesParts): MessageService {
     lead,
     clockDoubt: clock.doubt,
     async take(message, order) {
-      const taken = await take({ home, relay, rates, now: clock.now }, message, order)
-      return taken.outcome === 'conflict' ? taken : { ...taken, untilMs: taken.untilMs + lead() }
+      const outcome = await acceptMessage({ home, relay, rates, now: clock.now }, message, order)
+      return outcome.outcome === 'conflict' ? outcome : { ...outcome, untilMs: outcome.untilMs + lead() }
     },
     onStored(listener) {
       onStored = listener
@@ -163,9 +163,9 @@ export function createMessageService(given: MessagesParts): MessageService {
       onArrived = listener
     },
     onCertified({ registration }) {
-      mailboxes.keepOnly(registration.name, listedDevices(registration)).catch(onFault)
+      mailboxes.retainDevices(registration.name, listedDevices(registration)).catch(onFault)
       relay.registered(registration.name)
-      handingOn.registered(registration.name).catch(onFault)
+      forwarder.registered(registration.name).catch(onFault)
     },
     counts() {
       const outbox = relay.counts()
@@ -180,11 +180,11 @@ export function createMessageService(given: MessagesParts): MessageService {
   }
 }
 
-function steadied({ after, defer }: Timers, { now }: SteadyClock): Timers {
+function withSteadyClock({ after, defer }: Timers, { now }: SteadyClock): Timers {
   return { now, after, defer }
 }
 
-async function take(
+async function acceptMessage(
   { home, relay, rates, now }: Pick<MessageService, 'home' | 'relay' | 'rates' | 'now'>,
   message: RelayedMessage,
   order: CommitOrder | undefined,
@@ -203,16 +203,16 @@ async function take(
   }
   if (home.isHomeOf(registration)) return home.keep(registration, message, nowMs, order)
   if (registration.homeNodes.length === 0) {
-    throw notHome('This name has no home node and cannot receive messages.')
+    throw notHomeError('This name has no home node and cannot receive messages.')
   }
   if (order !== undefined) {
     // This node may have been the group's sequencer before the name moved. Members may still ask which slots are taken.
     const known = home.placed(message, order)
     if (known !== undefined) return known
-    throw notHome('Only a home node of the name accepts ordered messages.')
+    throw notHomeError('Only a home node of the name accepts ordered messages.')
   }
-  countedBytes(message.envelope)
-  expectRate(
+  countedEnvelopeBytes(message.envelope)
+  enforceRateLimit(
     rates.ofRecipient,
     recipient,
     nowMs,
@@ -226,8 +226,8 @@ function listedDevices(registration: Registration): readonly Uint8Array[] {
   return registration.action === 'retire' ? [] : loginKeys(registration)
 }
 
-function relayOf(parts: MessagesParts, home: HomeNode, clock: SteadyClock): Relay {
-  const { database, federation, names, timers, nodeKey, presences, overlay, onFault } = parts
+function createNodeRelay(deps: MessagesDeps, home: HomeNode, clock: SteadyClock): Relay {
+  const { database, federation, names, timers, nodeKey, presences, overlay, onFault } = deps
   const retentionMs = () => federation.current.policy.retentionMs
   return createRelay({
     database,
@@ -241,7 +241,7 @@ function relayOf(parts: MessagesParts, home: HomeNode, clock: SteadyClock): Rela
     isPresent: (node) => presences.of(hexToBytes(node)) !== undefined,
     present: () => presences.all().map(({ presence }) => bytesToHex(presence.nodeKey)),
     relay: (to, message) => overlay.relay(to, message),
-    deliverHere: (message) => home.takeRelayed(message),
+    deliverHere: (message) => home.handleRelayed(message),
     retentionMs,
     sentTimes: createSentTimes(clock, retentionMs),
   })
@@ -252,7 +252,7 @@ function relayOf(parts: MessagesParts, home: HomeNode, clock: SteadyClock): Rela
  * agrees, because presences with a very different time are ignored. So dishonest members alone cannot confirm a wrong
  * time.
  */
-function isClockConfirmed({ federation, presences, nodeKey }: MessagesParts): boolean {
+function isClockConfirmed({ federation, presences, nodeKey }: MessagesDeps): boolean {
   const { members, quorum } = federation.current
   const agreeing = members.filter(
     (member) => equalBytes(member.nodeKey, nodeKey) || presences.of(member.nodeKey) !== undefined,

@@ -22,7 +22,7 @@ const packetsUnmeasured = 256
  * queueing.
  */
 const queueMsMin = 1_500
-const measuredMs = 60_000
+const measurementLifetimeMs = 60_000
 /** The extra backlog, in packets, allowed for preferred senders, so that a flood from others does not shut them out. */
 const packetsPreferred = 256
 /**
@@ -30,18 +30,18 @@ const packetsPreferred = 256
  */
 const packetsMax = 1_500
 /** The number of packets after which another probe is sent. */
-const markEvery = 32
+const packetsPerProbe = 32
 /** While no request is admitted, no packets trigger probes, so one is sent after this time instead. */
-const remarkMs = 3_000
+const idleProbeMs = 3_000
 /** If a probe has not returned after this time, the packets before it no longer count as waiting. */
-const lostMs = 30_000
+const probeTimeoutMs = 30_000
 /** The longest gap between two dropped requests that still counts as the same overload. */
-const pauseMsMax = 60_000
+const dropGapMsMax = 60_000
 const slotMs = 250
 /** The number of time slots kept. They cover a minute, or more if no packets left in some of them. */
 const slotsMax = 240
 
-export interface AnswerQueueParts {
+export interface ResponseBacklogParts {
   /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
   /**
@@ -54,23 +54,23 @@ export interface AnswerQueueParts {
 }
 
 /** A probe that was sent among the responses. */
-interface Mark {
+interface BacklogProbe {
   readonly sentMs: number
   /** The total number of packets that were handed to the transport before this probe. */
   readonly before: number
 }
 
-export class AnswerQueue {
-  readonly #parts: AnswerQueueParts
-  readonly #pace: Pace
+export class ResponseBacklog {
+  readonly #deps: ResponseBacklogParts
+  readonly #throughput: ThroughputCounter
   /** The total number of packets handed to the transport, and the number known to have left it. */
-  #handed = 0
-  #left = 0
+  #packetsHandedOver = 0
+  #packetsSent = 0
   /** The last probe sent, and the probes that have not returned yet, oldest first. */
-  #last: Mark = { sentMs: Number.NEGATIVE_INFINITY, before: 0 }
-  #awaited: Mark[] = []
+  #lastProbe: BacklogProbe = { sentMs: Number.NEGATIVE_INFINITY, before: 0 }
+  #awaited: BacklogProbe[] = []
   /** The shortest round-trip time seen, which is the time that a probe takes without a backlog. */
-  #wayMs = Number.POSITIVE_INFINITY
+  #minRoundTripMs = Number.POSITIVE_INFINITY
   /**
    * The last measurement of throughput: the packets that left within the allowed waiting time, while there was a
    * backlog.
@@ -79,15 +79,15 @@ export class AnswerQueue {
   #firstDropMs = Number.NEGATIVE_INFINITY
   #lastDropMs = Number.NEGATIVE_INFINITY
 
-  constructor(parts: AnswerQueueParts) {
-    this.#parts = parts
-    this.#pace = new Pace(parts.elapsedMs)
+  constructor(deps: ResponseBacklogParts) {
+    this.#deps = deps
+    this.#throughput = new ThroughputCounter(deps.elapsedMs)
   }
 
   /** Records packets that are handed to the transport, and sends a probe if one is due. */
   add(packets: number): void {
-    this.#handed += packets
-    if (this.#handed - this.#last.before >= markEvery) this.#mark()
+    this.#packetsHandedOver += packets
+    if (this.#packetsHandedOver - this.#lastProbe.before >= packetsPerProbe) this.#sendProbe()
   }
 
   /**
@@ -97,7 +97,7 @@ export class AnswerQueue {
    */
   admits(isPreferred: boolean): boolean {
     const isAdmitted = this.#isInTime(isPreferred)
-    if (!isAdmitted) this.#drop()
+    if (!isAdmitted) this.#recordDrop()
     return isAdmitted
   }
 
@@ -107,93 +107,93 @@ export class AnswerQueue {
    */
   admitsPiece(): boolean {
     this.#forgetLost()
-    const isAdmitted = this.#handed - this.#left < Math.min(packetsMax, this.#mayWait()) / 2
-    if (!isAdmitted) this.#remark()
+    const isAdmitted = this.#packetsHandedOver - this.#packetsSent < Math.min(packetsMax, this.#backlogLimit()) / 2
+    if (!isAdmitted) this.#sendProbeIfIdle()
     return isAdmitted
   }
 
   /** How long the current overload has lasted, during which requests were dropped off and on. 0 if there is none. */
   get droppingMs(): number {
-    const nowMs = this.#parts.elapsedMs()
-    return nowMs - this.#lastDropMs > pauseMsMax ? 0 : nowMs - this.#firstDropMs
+    const nowMs = this.#deps.elapsedMs()
+    return nowMs - this.#lastDropMs > dropGapMsMax ? 0 : nowMs - this.#firstDropMs
   }
 
   /** Sends a probe behind the packets that were handed to the transport so far. */
-  #mark(): void {
-    const one: Mark = { sentMs: this.#parts.elapsedMs(), before: this.#handed }
-    this.#last = one
-    this.#awaited.push(one)
-    this.#parts.probe(() => this.#isBack(one))
+  #sendProbe(): void {
+    const sent: BacklogProbe = { sentMs: this.#deps.elapsedMs(), before: this.#packetsHandedOver }
+    this.#lastProbe = sent
+    this.#awaited.push(sent)
+    this.#deps.probe(() => this.#handleProbeReturned(sent))
   }
 
-  #isBack(mark: Mark): void {
+  #handleProbeReturned(returned: BacklogProbe): void {
     // Stop waiting for earlier probes: they are lost, or this one has overtaken them.
-    this.#awaited = this.#awaited.filter(({ before }) => before > mark.before)
-    if (mark.before > this.#left) {
-      this.#pace.count(mark.before - this.#left)
-      this.#left = mark.before
+    this.#awaited = this.#awaited.filter(({ before }) => before > returned.before)
+    if (returned.before > this.#packetsSent) {
+      this.#throughput.count(returned.before - this.#packetsSent)
+      this.#packetsSent = returned.before
     }
-    if (!this.#hasWaited(mark)) return
-    this.#measured = { packets: this.#lately(), atMs: this.#parts.elapsedMs() }
+    if (!this.#wasQueued(returned)) return
+    this.#measured = { packets: this.#recentPackets(), atMs: this.#deps.elapsedMs() }
   }
 
-  #leastWayMs(): number {
-    this.#wayMs = Math.min(this.#wayMs, this.#parts.roundTripMs() ?? this.#wayMs)
-    return this.#wayMs === Number.POSITIVE_INFINITY ? waitMsMax : this.#wayMs
+  #baseRoundTripMs(): number {
+    this.#minRoundTripMs = Math.min(this.#minRoundTripMs, this.#deps.roundTripMs() ?? this.#minRoundTripMs)
+    return this.#minRoundTripMs === Number.POSITIVE_INFINITY ? waitMsMax : this.#minRoundTripMs
   }
 
   #forgetLost(): void {
     const [oldest] = this.#awaited
-    if (oldest === undefined || this.#parts.elapsedMs() - oldest.sentMs < lostMs) return
+    if (oldest === undefined || this.#deps.elapsedMs() - oldest.sentMs < probeTimeoutMs) return
     this.#awaited = []
-    this.#left = Math.max(this.#left, this.#last.before)
+    this.#packetsSent = Math.max(this.#packetsSent, this.#lastProbe.before)
   }
 
-  #hasWaited({ sentMs }: Mark): boolean {
-    return this.#parts.elapsedMs() - sentMs - this.#leastWayMs() > queueMsMin
+  #wasQueued({ sentMs }: BacklogProbe): boolean {
+    return this.#deps.elapsedMs() - sentMs - this.#baseRoundTripMs() > queueMsMin
   }
 
   /**
    * Returns the number of packets that left within the allowed waiting time plus one round trip. The round trip is
    * added because packets in transit are not waiting, although no probe behind them has returned yet.
    */
-  #lately(): number {
-    return this.#pace.within(waitMsMax + this.#leastWayMs())
+  #recentPackets(): number {
+    return this.#throughput.within(waitMsMax + this.#baseRoundTripMs())
   }
 
-  #mayWait(): number {
+  #backlogLimit(): number {
     const [oldest] = this.#awaited
     const { packets, atMs } = this.#measured
-    const isQueue = oldest !== undefined && this.#hasWaited(oldest)
-    if (isQueue || this.#parts.elapsedMs() - atMs < measuredMs) {
-      return Math.max(packetsMin, packets, this.#lately())
+    const isQueue = oldest !== undefined && this.#wasQueued(oldest)
+    if (isQueue || this.#deps.elapsedMs() - atMs < measurementLifetimeMs) {
+      return Math.max(packetsMin, packets, this.#recentPackets())
     }
     // Assume that the mixnet carries at least one packet per round trip.
-    return Math.max(packetsUnmeasured, this.#lately(), waitMsMax / Math.max(1, this.#leastWayMs()))
+    return Math.max(packetsUnmeasured, this.#recentPackets(), waitMsMax / Math.max(1, this.#baseRoundTripMs()))
   }
 
   #isInTime(isPreferred: boolean): boolean {
-    const waiting = this.#handed - this.#left
+    const waiting = this.#packetsHandedOver - this.#packetsSent
     if (waiting < packetsMin) return true
     this.#forgetLost()
-    const limit = Math.min(packetsMax, this.#mayWait())
+    const limit = Math.min(packetsMax, this.#backlogLimit())
     return waiting < (isPreferred ? Math.max(limit, packetsUnmeasured) + packetsPreferred : limit)
   }
 
-  #drop(): void {
-    const nowMs = this.#parts.elapsedMs()
-    if (nowMs - this.#lastDropMs > pauseMsMax) this.#firstDropMs = nowMs
+  #recordDrop(): void {
+    const nowMs = this.#deps.elapsedMs()
+    if (nowMs - this.#lastDropMs > dropGapMsMax) this.#firstDropMs = nowMs
     this.#lastDropMs = nowMs
-    this.#remark()
+    this.#sendProbeIfIdle()
   }
 
-  #remark(): void {
-    if (this.#parts.elapsedMs() - this.#last.sentMs >= remarkMs) this.#mark()
+  #sendProbeIfIdle(): void {
+    if (this.#deps.elapsedMs() - this.#lastProbe.sentMs >= idleProbeMs) this.#sendProbe()
   }
 }
 
 /** Counts the packets that left recently, in slots of a quarter of a second. */
-class Pace {
+class ThroughputCounter {
   readonly #elapsedMs: () => number
   #slots: { readonly number: number; packets: number }[] = []
 

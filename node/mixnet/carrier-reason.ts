@@ -9,7 +9,7 @@ const tagLike = /[1-9A-HJ-NP-Za-km-z]+/g
  * Returns the reason as one line of limited length, without sender tags or a final full stop, for use within a
  * sentence.
  */
-export function plainReason(reason: string): string {
+export function sanitizeReason(reason: string): string {
   const line = reason
     .replace(/[\p{C}\s]+/gu, ' ')
     .trim()

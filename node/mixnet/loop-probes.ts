@@ -2,7 +2,7 @@
  * Loop probes are messages from this node to itself. One that returns has crossed the mixnet just as requests and
  * responses do, which shows that others can reach this node. An open socket to the gateway does not show that.
  */
-import type { Asker, Frame } from '../../client/mixnet/carrier.js'
+import type { ClientTransport, Frame } from '../../client/mixnet/carrier.js'
 import type { Timers } from '../../cluster/ports.js'
 import { byteKey } from '../limits/byte-key.js'
 
@@ -18,9 +18,9 @@ export interface LoopProbeCounts {
   readonly lost: number
 }
 
-export interface LoopProbesParts {
+export interface LoopProbesDeps {
   /** The time after which a probe counts as lost. */
-  readonly patienceMs: number
+  readonly timeoutMs: number
   readonly random: (length: number) => Uint8Array
   readonly timers: Pick<Timers, 'after'>
   /** Returns monotonic milliseconds, which do not change when the system clock is set. */
@@ -38,7 +38,7 @@ export interface LoopProbes {
    * Sends a probe.
    * @param onBack Called when the probe returns, whether in time or late.
    */
-  send(carrier: Pick<Asker, 'address' | 'send'>, onBack?: () => void): void
+  send(transport: Pick<ClientTransport, 'address' | 'send'>, onBack?: () => void): void
   /** Consumes a frame if it is a probe. Returns whether it was one, in which case it needs no further handling. */
   take(frame: Frame): boolean
   /** Cancels all timeouts. No callback is called afterwards. */
@@ -47,23 +47,23 @@ export interface LoopProbes {
 
 interface Probe {
   readonly sentAtMs: number
-  readonly callOff: () => void
+  readonly cancelTimeout: () => void
   readonly onBack: () => void
   state: 'underway' | 'lost' | 'returned'
 }
 
-export function createLoopProbes(parts: LoopProbesParts): LoopProbes {
-  const { patienceMs, random, timers, elapsedMs, onReturned, onLost, onLate } = parts
+export function createLoopProbes(deps: LoopProbesDeps): LoopProbes {
+  const { timeoutMs, random, timers, elapsedMs, onReturned, onLost, onLate } = deps
   const counts = { sent: 0, returned: 0, lost: 0 }
   const probes = new Map<string, Probe>()
 
-  function keep(key: string, probe: Probe): void {
+  function remember(key: string, probe: Probe): void {
     probes.set(key, probe)
     const [oldest] = probes.keys()
     if (oldest !== undefined && probes.size > rememberedMax) probes.delete(oldest)
   }
 
-  function lose(key: string): void {
+  function markLost(key: string): void {
     const probe = probes.get(key)
     if (probe === undefined) return
     probe.state = 'lost'
@@ -73,21 +73,21 @@ export function createLoopProbes(parts: LoopProbesParts): LoopProbes {
 
   return {
     counts,
-    send(carrier, onBack = () => undefined) {
+    send(transport, onBack = () => undefined) {
       const bytes = random(probeBytes)
       const key = byteKey(bytes)
-      const callOff = timers.after(patienceMs, () => lose(key))
-      keep(key, { sentAtMs: elapsedMs(), callOff, onBack, state: 'underway' })
+      const cancelTimeout = timers.after(timeoutMs, () => markLost(key))
+      remember(key, { sentAtMs: elapsedMs(), cancelTimeout, onBack, state: 'underway' })
       counts.sent += 1
       // A probe that the transport does not accept counts as lost once it times out.
-      carrier.send(carrier.address, bytes, 0).catch(() => undefined)
+      transport.send(transport.address, bytes, 0).catch(() => undefined)
     },
     take({ bytes }) {
       const probe = bytes.length === probeBytes ? probes.get(byteKey(bytes)) : undefined
       if (probe === undefined) return false
       const { state, sentAtMs } = probe
       probe.state = 'returned'
-      probe.callOff()
+      probe.cancelTimeout()
       if (state === 'underway') {
         counts.returned += 1
         onReturned(sentAtMs)
@@ -97,7 +97,7 @@ export function createLoopProbes(parts: LoopProbesParts): LoopProbes {
     },
     stop() {
       for (const probe of probes.values()) {
-        probe.callOff()
+        probe.cancelTimeout()
         probe.state = 'returned'
       }
     },

@@ -3,13 +3,13 @@
  * come back. The transport's own state only shows when sending probes is pointless.
  */
 
-import type { Answerer, CarrierState, Frame } from '../../client/mixnet/carrier.js'
+import type { ServerTransport, TransportState, Frame } from '../../client/mixnet/carrier.js'
 import type { Timers } from '../../cluster/ports.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { gatewayOf } from '../../proto/invites/mixnet-address.js'
 import type { Loggers } from '../loggers.js'
 import type { ReachabilitySettings } from '../settings.js'
-import { plainReason } from './carrier-reason.js'
+import { sanitizeReason } from './carrier-reason.js'
 import { createLoopProbes, type LoopProbeCounts, type LoopProbes } from './loop-probes.js'
 
 /** The delay before the next probe while none comes back. It doubles with each further probe. */
@@ -21,15 +21,15 @@ const lostMax = 2
 /** The mixnet client is restarted when no probe has come back for this long, not even late. */
 const silentMsMax = 120_000
 /** The minimum delay between restarts, doubled each time, because a restart loses the reply blocks of all clients. */
-const renewalDelays = { firstMs: 120_000, longestMs: 3_600_000 }
+const restartDelays = { firstMs: 120_000, longestMs: 3_600_000 }
 /** The grace period for outages. A transport reconnects within seconds, so clients need not learn of shorter ones. */
-const healingMs = 30_000
+const outageGraceMs = 30_000
 
-const notYetBack = 'checking whether clients can reach this node through the mixnet'
-const noneBack = 'the gateway is connected, but messages do not arrive through the mixnet'
-const notListed = 'nym-api does not list its gateway right now, so new clients cannot find the node'
+const checkingReason = 'checking whether clients can reach this node through the mixnet'
+const probesLostReason = 'the gateway is connected, but messages do not arrive through the mixnet'
+const notListedReason = 'nym-api does not list its gateway right now, so new clients cannot find the node'
 
-export interface ReachabilityParts {
+export interface ReachabilityDeps {
   readonly settings: ReachabilitySettings
   readonly timers: Pick<Timers, 'now' | 'after'>
   /** Returns monotonic milliseconds, which do not change when the system clock is set. */
@@ -41,11 +41,11 @@ export interface ReachabilityParts {
 export class Reachability {
   /** Resolves when the first probe has come back. */
   readonly reached: Promise<void>
-  readonly #parts: ReachabilityParts
+  readonly #deps: ReachabilityDeps
   readonly #probes: LoopProbes
-  #carrier: Answerer | undefined
-  #carrierState: CarrierState = 'connecting'
-  #carrierReason: string | undefined
+  #transport: ServerTransport | undefined
+  #transportState: TransportState = 'connecting'
+  #transportReason: string | undefined
   /** Whether probes currently come back. */
   #isReachable = false
   #isListed = true
@@ -53,22 +53,22 @@ export class Reachability {
   #sinceMs: number
   #roundTripMs: number | undefined
   /** The time, by `elapsedMs`, before which sent probes say nothing about the current state. */
-  #provenMs = 0
+  #probesCountFromMs = 0
   /** The number of probes sent since `#probesCountFromMs`, and the number of those that were lost. */
   #unanswered = 0
   #lost = 0
   #firstLostMs = 0
   /** The send time of the first lost probe since any probe last came back, whether in time or late. */
   #silentSinceMs: number | undefined
-  #renewals = 0
-  #renewableMs = 0
-  #callOffNext: () => void = () => undefined
+  #restarts = 0
+  #nextRestartAllowedMs = 0
+  #cancelNextProbe: () => void = () => undefined
   #onReached: () => void = () => undefined
   #logged = ''
 
-  constructor(parts: ReachabilityParts) {
-    const { settings, timers, elapsedMs, random } = parts
-    this.#parts = parts
+  constructor(deps: ReachabilityDeps) {
+    const { settings, timers, elapsedMs, random } = deps
+    this.#deps = deps
     this.#sinceMs = timers.now()
     this.reached = new Promise((resolve) => {
       this.#onReached = resolve
@@ -77,9 +77,9 @@ export class Reachability {
       timers,
       elapsedMs,
       random,
-      patienceMs: settings.loopProbePatienceMs,
-      onReturned: (sentAtMs) => this.#returned(sentAtMs),
-      onLost: (sentAtMs) => this.#missed(sentAtMs),
+      timeoutMs: settings.loopProbePatienceMs,
+      onReturned: (sentAtMs) => this.#handleProbeReturned(sentAtMs),
+      onLost: (sentAtMs) => this.#handleProbeLost(sentAtMs),
       onLate: () => {
         this.#silentSinceMs = undefined
       },
@@ -87,8 +87,8 @@ export class Reachability {
   }
 
   /** The transport's state, except that it is `connected` only while probes come back. */
-  get state(): CarrierState {
-    if (this.#carrierState !== 'connected') return this.#carrierState
+  get state(): TransportState {
+    if (this.#transportState !== 'connected') return this.#transportState
     if (this.isReachable) return 'connected'
     return this.#wasReachable || this.#lost > 0 ? 'reconnecting' : 'connecting'
   }
@@ -96,11 +96,11 @@ export class Reachability {
   /** The reason why others cannot reach this node, if one is known. */
   get reason(): string | undefined {
     if (this.isReachable) return undefined
-    const isConnected = this.#carrierState === 'connected'
-    if (this.#isReachable) return notListed
-    if (isConnected && this.#lost > 0) return noneBack
+    const isConnected = this.#transportState === 'connected'
+    if (this.#isReachable) return notListedReason
+    if (isConnected && this.#lost > 0) return probesLostReason
     // Most first probes come back at once, so there is no reason to show yet.
-    return isConnected && this.#unanswered > 1 ? notYetBack : this.#carrierReason
+    return isConnected && this.#unanswered > 1 ? checkingReason : this.#transportReason
   }
 
   /** The time at which the node became reachable or unreachable, in milliseconds since 1970. */
@@ -118,7 +118,7 @@ export class Reachability {
   }
 
   get isGatewayConnected(): boolean {
-    return this.#carrierState === 'connected'
+    return this.#transportState === 'connected'
   }
 
   /** Whether clients should be directed to this address: it is reachable, or only briefly interrupted. */
@@ -128,8 +128,8 @@ export class Reachability {
 
   /** Whether the node has been unreachable for longer than a transport needs to reconnect. */
   get isLost(): boolean {
-    const passedMs = Math.abs(this.#parts.timers.now() - this.#sinceMs)
-    return !this.isReachable && passedMs >= healingMs
+    const passedMs = Math.abs(this.#deps.timers.now() - this.#sinceMs)
+    return !this.isReachable && passedMs >= outageGraceMs
   }
 
   /** The round-trip time of the last probe that came back. */
@@ -142,31 +142,31 @@ export class Reachability {
   }
 
   /** Starts sending probes through a transport. */
-  open(carrier: Answerer): void {
-    this.#carrier = carrier
-    this.#carrierState = carrier.state
-    if (carrier.state === 'connected') this.#begin()
+  open(transport: ServerTransport): void {
+    this.#transport = transport
+    this.#transportState = transport.state
+    if (transport.state === 'connected') this.#startProbing()
     this.#logChange()
   }
 
   /** Handles a state that the transport reports, which may be the same as before. */
-  heed(state: CarrierState, reason: string | undefined): void {
-    const isNew = state !== this.#carrierState
-    this.#carrierState = state
+  handleTransportState(state: TransportState, reason: string | undefined): void {
+    const isNew = state !== this.#transportState
+    this.#transportState = state
     if (state === 'connected') {
-      if (isNew) this.#begin()
+      if (isNew) this.#startProbing()
     } else {
-      if (isNew || reason !== undefined) this.#carrierReason = reason && plainReason(reason)
-      this.#callOffNext()
-      this.#leave(this.#parts.timers.now())
+      if (isNew || reason !== undefined) this.#transportReason = reason && sanitizeReason(reason)
+      this.#cancelNextProbe()
+      this.#markUnreachable(this.#deps.timers.now())
     }
     this.#logChange()
   }
 
   /** Handles nym-api's information on whether it lists the gateway. */
-  heedListing(isListed: boolean): void {
+  handleGatewayListing(isListed: boolean): void {
     if (isListed === this.#isListed) return
-    if (this.#isReachable) this.#sinceMs = this.#parts.timers.now()
+    if (this.#isReachable) this.#sinceMs = this.#deps.timers.now()
     this.#isListed = isListed
     this.#logChange()
   }
@@ -181,77 +181,77 @@ export class Reachability {
    * @param onBack Called when the probe returns, if it does.
    */
   probe(onBack: () => void): void {
-    if (this.#carrier !== undefined) this.#probes.send(this.#carrier, onBack)
+    if (this.#transport !== undefined) this.#probes.send(this.#transport, onBack)
   }
 
   stop(): void {
-    this.#carrier = undefined
-    this.#callOffNext()
+    this.#transport = undefined
+    this.#cancelNextProbe()
     this.#probes.stop()
   }
 
-  #begin(): void {
-    this.#provenMs = this.#parts.elapsedMs()
+  #startProbing(): void {
+    this.#probesCountFromMs = this.#deps.elapsedMs()
     this.#unanswered = 0
     this.#lost = 0
     this.#silentSinceMs = undefined
-    this.#probeInTurn()
+    this.#sendScheduledProbe()
   }
 
-  #probeInTurn(): void {
-    if (this.#carrier === undefined) return
-    this.#probes.send(this.#carrier)
+  #sendScheduledProbe(): void {
+    if (this.#transport === undefined) return
+    this.#probes.send(this.#transport)
     this.#unanswered += 1
-    const isWell = this.#isReachable && this.#lost === 0
-    const { loopProbeMs } = this.#parts.settings
+    const isHealthy = this.#isReachable && this.#lost === 0
+    const { loopProbeMs } = this.#deps.settings
     const repeatDelays = { firstMs: firstRepeatMs, longestMs: loopProbeMs }
-    this.#probeIn(isWell ? loopProbeMs : retryDelayMs(this.#unanswered - 1, repeatDelays))
+    this.#scheduleProbe(isHealthy ? loopProbeMs : retryDelayMs(this.#unanswered - 1, repeatDelays))
     this.#logChange()
   }
 
-  #probeIn(delayMs: number): void {
-    const { settings, timers } = this.#parts
-    this.#callOffNext()
+  #scheduleProbe(delayMs: number): void {
+    const { settings, timers } = this.#deps
+    this.#cancelNextProbe()
     const atMostMs = Math.min(settings.loopProbeMs, delayMs)
-    this.#callOffNext = timers.after(atMostMs, () => this.#probeInTurn())
+    this.#cancelNextProbe = timers.after(atMostMs, () => this.#sendScheduledProbe())
   }
 
-  #isNews(sentAtMs: number): boolean {
-    return this.#carrierState === 'connected' && sentAtMs >= this.#provenMs
+  #isCurrentProbe(sentAtMs: number): boolean {
+    return this.#transportState === 'connected' && sentAtMs >= this.#probesCountFromMs
   }
 
-  #returned(sentAtMs: number): void {
-    this.#roundTripMs = this.#parts.elapsedMs() - sentAtMs
-    if (!this.#isNews(sentAtMs)) return
-    this.#provenMs = sentAtMs
+  #handleProbeReturned(sentAtMs: number): void {
+    this.#roundTripMs = this.#deps.elapsedMs() - sentAtMs
+    if (!this.#isCurrentProbe(sentAtMs)) return
+    this.#probesCountFromMs = sentAtMs
     this.#unanswered = 0
     this.#lost = 0
     this.#silentSinceMs = undefined
-    this.#renewals = 0
-    this.#carrierReason = undefined
-    if (!this.#isReachable) this.#sinceMs = this.#parts.timers.now()
+    this.#restarts = 0
+    this.#transportReason = undefined
+    if (!this.#isReachable) this.#sinceMs = this.#deps.timers.now()
     this.#isReachable = true
     this.#wasReachable = true
-    this.#probeIn(this.#parts.settings.loopProbeMs)
+    this.#scheduleProbe(this.#deps.settings.loopProbeMs)
     this.#onReached()
     this.#logChange()
   }
 
-  #missed(sentAtMs: number): void {
-    if (!this.#isNews(sentAtMs)) return
+  #handleProbeLost(sentAtMs: number): void {
+    if (!this.#isCurrentProbe(sentAtMs)) return
     this.#lost += 1
     this.#silentSinceMs ??= sentAtMs
     if (this.#lost === 1) this.#firstLostMs = sentAtMs
-    if (this.#isReachable && this.#lost === 1) this.#probeIn(firstRepeatMs)
+    if (this.#isReachable && this.#lost === 1) this.#scheduleProbe(firstRepeatMs)
     if (this.#lost >= lostMax) {
-      const { timers, elapsedMs } = this.#parts
-      this.#leave(timers.now() - (elapsedMs() - this.#firstLostMs))
+      const { timers, elapsedMs } = this.#deps
+      this.#markUnreachable(timers.now() - (elapsedMs() - this.#firstLostMs))
     }
     this.#logChange()
-    this.#renewStuck()
+    this.#restartIfStuck()
   }
 
-  #leave(sinceMs: number): void {
+  #markUnreachable(sinceMs: number): void {
     if (!this.#isReachable) return
     this.#isReachable = false
     this.#sinceMs = sinceMs
@@ -260,31 +260,31 @@ export class Reachability {
   /**
    * Restarts the mixnet client if its gateway answers but no message gets through. The transport cannot detect that.
    */
-  #renewStuck(): void {
-    const { elapsedMs, log } = this.#parts
-    const carrier = this.#carrier
+  #restartIfStuck(): void {
+    const { elapsedMs, log } = this.#deps
+    const transport = this.#transport
     const nowMs = elapsedMs()
     const silentMs = nowMs - (this.#silentSinceMs ?? nowMs)
-    const isDue = silentMs >= silentMsMax && nowMs >= this.#renewableMs
-    if (!isDue || carrier?.renew === undefined) return
-    this.#renewableMs = nowMs + retryDelayMs(this.#renewals, renewalDelays)
-    this.#renewals += 1
+    const isDue = silentMs >= silentMsMax && nowMs >= this.#nextRestartAllowedMs
+    if (!isDue || transport?.renew === undefined) return
+    this.#nextRestartAllowedMs = nowMs + retryDelayMs(this.#restarts, restartDelays)
+    this.#restarts += 1
     this.#silentSinceMs = undefined
     log.warn({ lostInRow: this.#lost }, 'messages do not arrive: restarting the mixnet client')
-    carrier.renew()
+    transport.renew()
   }
 
   /** Logs each change of state once, however often the transport retries. */
   #logChange(): void {
     const { state, reason } = this
-    const told = `${state} ${reason ?? ''}`
-    const isBegun = state === 'connecting' && reason === undefined
-    if (isBegun || told === this.#logged) return
-    this.#logged = told
-    const { log } = this.#parts
-    const facts = { state, reason, gateway: this.#carrier && gatewayOf(this.#carrier.address) }
+    const summary = `${state} ${reason ?? ''}`
+    const isStarting = state === 'connecting' && reason === undefined
+    if (isStarting || summary === this.#logged) return
+    this.#logged = summary
+    const { log } = this.#deps
+    const fields = { state, reason, gateway: this.#transport && gatewayOf(this.#transport.address) }
     const isTrouble = state === 'reconnecting' || state === 'failed'
-    if (isTrouble) log.warn(facts, 'the mixnet cannot be reached')
-    else log.info(facts, 'mixnet')
+    if (isTrouble) log.warn(fields, 'the mixnet cannot be reached')
+    else log.info(fields, 'mixnet')
   }
 }

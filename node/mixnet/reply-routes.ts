@@ -8,7 +8,7 @@
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { byteKey } from '../limits/byte-key.js'
-import { type ReplyBlocksEnd, replyBlocksEnd } from './reply-blocks.js'
+import { type ReplyBlockExpiry, replyBlockExpiry } from './reply-blocks.js'
 
 /** The most reply blocks that a transport keeps for one sender (docs/protocol/nym.md, "Reply blocks"). */
 const budgetMax = 200
@@ -22,7 +22,7 @@ export interface RouteSettings {
   /** How long before its end a session is reported as expiring, which happens once. */
   readonly noticeSeconds: number
   /** Computes when reply blocks expire. By default, they are assumed to have the longest possible lifetime. */
-  readonly replyBlocksEndMs?: ReplyBlocksEnd
+  readonly replyBlocksEndMs?: ReplyBlockExpiry
 }
 
 /** The state of a device's session that may be shown to that device. */
@@ -36,7 +36,7 @@ export interface Session {
   readonly budget: number
 }
 
-export interface Swept {
+export interface SessionSweepResult {
   readonly ended: number
   readonly expiring: readonly { readonly senderTag: SenderTag; readonly sessionSeconds: number }[]
 }
@@ -51,10 +51,10 @@ interface Route {
   readonly device: string
   readonly loginSecond: number
   /** The second at which the newest reply blocks expire. */
-  reachedSecond: number
+  reachableUntilSecond: number
   repliesSpent: number
   budget: number
-  noticed: boolean
+  isExpiryNotified: boolean
   /** The second at which the device was sent a hint to fetch, or -1 if it has fetched since. */
   hintedSecond: number
 }
@@ -64,7 +64,7 @@ export class ReplyRoutes {
   readonly #byTag = new Map<SenderTag, Route>()
   readonly #byDevice = new Map<string, Route>()
   readonly #originMs: number
-  #madeRoomSecond = -1
+  #lastPruneSecond = -1
 
   /** @param nowMs The time that counts as second 0, so that seconds stay small integers. */
   constructor(settings: RouteSettings, nowMs: number) {
@@ -92,7 +92,7 @@ export class ReplyRoutes {
     const before = this.#byDevice.get(key)
     const replaces = before !== undefined || this.#byTag.has(senderTag)
     if (!replaces && this.#byTag.size >= this.#settings.routesMax) {
-      this.#makeRoom(nowMs)
+      this.#pruneExpired(nowMs)
       if (this.#byTag.size >= this.#settings.routesMax) return false
     }
     this.#end(before)
@@ -103,10 +103,10 @@ export class ReplyRoutes {
       name,
       device: byteKey(device),
       loginSecond: second,
-      reachedSecond: this.#replyBlocksEndSecond(nowMs),
+      reachableUntilSecond: this.#replyBlocksEndSecond(nowMs),
       repliesSpent: 0,
       budget: Math.min(budgetMax, replyBlocks),
-      noticed: false,
+      isExpiryNotified: false,
       hintedSecond: -1,
     }
     this.#byTag.set(senderTag, route)
@@ -118,13 +118,13 @@ export class ReplyRoutes {
    * Records a request from a sender, which brings one reply block for the response.
    * @param replyBlocksKept The number of that sender's reply blocks that this node can assume to have at least.
    */
-  noteRequest(senderTag: SenderTag, replyBlocksKept: number, nowMs: number): void {
-    const route = this.#live(senderTag, nowMs)
+  recordRequest(senderTag: SenderTag, replyBlocksKept: number, nowMs: number): void {
+    const route = this.#liveRoute(senderTag, nowMs)
     if (route === undefined) return
     // Expired reply blocks are useless, although their sender may still count on them.
-    const left = this.#isReached(route, nowMs) ? Math.max(replyBlocksKept, route.budget) : 0
+    const left = this.#hasValidReplyBlocks(route, nowMs) ? Math.max(replyBlocksKept, route.budget) : 0
     route.budget = Math.min(budgetMax, left + 1)
-    route.reachedSecond = this.#replyBlocksEndSecond(nowMs)
+    route.reachableUntilSecond = this.#replyBlocksEndSecond(nowMs)
   }
 
   /** Records that packets of a response or push were handed to the transport. Each uses up one reply block. */
@@ -137,11 +137,11 @@ export class ReplyRoutes {
 
   /** Returns whether a sender tag has a session. */
   has(senderTag: SenderTag, nowMs: number): boolean {
-    return this.#live(senderTag, nowMs) !== undefined
+    return this.#liveRoute(senderTag, nowMs) !== undefined
   }
 
   session(senderTag: SenderTag, nowMs: number): Session | undefined {
-    const route = this.#live(senderTag, nowMs)
+    const route = this.#liveRoute(senderTag, nowMs)
     if (route === undefined) return undefined
     return {
       name: route.name,
@@ -168,7 +168,7 @@ export class ReplyRoutes {
   }
 
   /** Records that a session has fetched, so that it can be sent another hint. */
-  followHint(senderTag: SenderTag): void {
+  clearHint(senderTag: SenderTag): void {
     const route = this.#byTag.get(senderTag)
     if (route !== undefined) route.hintedSecond = -1
   }
@@ -176,8 +176,8 @@ export class ReplyRoutes {
   /** Returns the sender tag that reaches a device. Undefined if it has no session, or its reply blocks have expired. */
   tagOf(name: string, device: Uint8Array, nowMs: number): SenderTag | undefined {
     const known = this.#byDevice.get(deviceKey(name, device))
-    const route = known && this.#live(known.senderTag, nowMs)
-    return route && this.#isReached(route, nowMs) ? route.senderTag : undefined
+    const route = known && this.#liveRoute(known.senderTag, nowMs)
+    return route && this.#hasValidReplyBlocks(route, nowMs) ? route.senderTag : undefined
   }
 
   /** Ends a device's session, under whichever sender tag. Returns whether there was one. */
@@ -188,15 +188,15 @@ export class ReplyRoutes {
   }
 
   /** Removes expired sessions, and returns those that expire soon and have not been reported yet. */
-  sweep(nowMs: number): Swept {
+  sweep(nowMs: number): SessionSweepResult {
     const before = this.#byTag.size
     const expiring: { senderTag: SenderTag; sessionSeconds: number }[] = []
     for (const route of this.#byTag.values()) {
       const sessionSeconds = this.#secondsLeft(route, nowMs)
-      const isToldNow = !route.noticed && sessionSeconds <= this.#settings.noticeSeconds
+      const needsNotice = !route.isExpiryNotified && sessionSeconds <= this.#settings.noticeSeconds
       if (sessionSeconds <= 0) this.#end(route)
-      else if (isToldNow && this.#isReached(route, nowMs)) {
-        route.noticed = true
+      else if (needsNotice && this.#hasValidReplyBlocks(route, nowMs)) {
+        route.isExpiryNotified = true
         expiring.push({ senderTag: route.senderTag, sessionSeconds })
       }
     }
@@ -204,16 +204,16 @@ export class ReplyRoutes {
   }
 
   /** Removes expired sessions. It scans at most once a second, so that refusing a login stays cheap. */
-  #makeRoom(nowMs: number): void {
+  #pruneExpired(nowMs: number): void {
     const second = this.#second(nowMs)
-    if (second === this.#madeRoomSecond) return
-    this.#madeRoomSecond = second
+    if (second === this.#lastPruneSecond) return
+    this.#lastPruneSecond = second
     for (const route of this.#byTag.values()) {
       if (this.#secondsLeft(route, nowMs) <= 0) this.#end(route)
     }
   }
 
-  #live(senderTag: SenderTag, nowMs: number): Route | undefined {
+  #liveRoute(senderTag: SenderTag, nowMs: number): Route | undefined {
     const route = this.#byTag.get(senderTag)
     if (route === undefined || this.#secondsLeft(route, nowMs) > 0) return route
     this.#end(route)
@@ -224,13 +224,13 @@ export class ReplyRoutes {
     return route.loginSecond + this.#settings.sessionSeconds - this.#second(nowMs)
   }
 
-  #isReached(route: Route, nowMs: number): boolean {
-    return this.#second(nowMs) < route.reachedSecond
+  #hasValidReplyBlocks(route: Route, nowMs: number): boolean {
+    return this.#second(nowMs) < route.reachableUntilSecond
   }
 
-  #replyBlocksEndSecond(cameMs: number): number {
-    const { replyBlocksEndMs = replyBlocksEnd } = this.#settings
-    return this.#second(replyBlocksEndMs(cameMs))
+  #replyBlocksEndSecond(receivedAtMs: number): number {
+    const { replyBlocksEndMs = replyBlockExpiry } = this.#settings
+    return this.#second(replyBlocksEndMs(receivedAtMs))
   }
 
   #end(route: Route | undefined): void {

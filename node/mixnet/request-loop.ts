@@ -1,41 +1,41 @@
 /** Passes frames from the transport of one mixnet address to the frame handler, and sends the responses back. */
 import { randomBytes } from 'node:crypto'
 import type {
-  Answerer,
-  Asker,
-  CarrierEvents,
-  CarrierState,
-  CarrierTraffic,
+  ServerTransport,
+  ClientTransport,
+  TransportEvents,
+  TransportState,
+  TransportTraffic,
   Frame,
   SenderTag,
 } from '../../client/mixnet/carrier.js'
 import type { Timers } from '../../cluster/ports.js'
-import { replyPackets } from '../../proto/requests/reply-packets.js'
+import { countReplyPackets } from '../../proto/requests/reply-packets.js'
 import type { Loggers } from '../loggers.js'
-import type { Entrance } from '../requests/context.js'
+import type { MixnetEndpoint } from '../requests/context.js'
 import type { FrameHandler } from '../requests/handle-frame.js'
 import type { ReachabilitySettings } from '../settings.js'
 import { createDayTraffic } from '../status/day-traffic.js'
 import { createPerSecondCounter } from '../status/per-second-counter.js'
-import { AnswerQueue } from './answer-queue.js'
+import { ResponseBacklog } from './answer-queue.js'
 import { Reachability } from './reachability.js'
-import { replyBlocksEnd } from './reply-blocks.js'
+import { replyBlockExpiry } from './reply-blocks.js'
 import type { ReplyRoutes } from './reply-routes.js'
 
 /** Limits on the frames that are buffered until the node is ready to answer. */
 const earlyFramesMax = 1_024
 const earlyBytesMax = 16 * 2 ** 20
 /** The number of buffered frames handled in one turn of the event loop. */
-const earlyAtOnce = 32
+const earlyFramesPerTurn = 32
 
-export interface RequestLoopParts {
+export interface RequestLoopDeps {
   readonly frameHandler: FrameHandler
   readonly settings: ReachabilitySettings
   readonly timers: Timers
   /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
   /** Returns the presence that clients get at this address. */
-  readonly presence: Entrance['presence']
+  readonly presence: MixnetEndpoint['presence']
   /** The prefix added to sender tags that arrive at this address, to distinguish them from those of other addresses. */
   readonly tagPrefix: string
   readonly log: Loggers['mixnet']
@@ -48,14 +48,14 @@ export interface RequestLoopParts {
 }
 
 export class RequestLoop {
-  readonly #parts: RequestLoopParts
+  readonly #deps: RequestLoopDeps
   /** Tracks whether messages get through, using loop probes that start once the node can answer. */
   readonly reachability: Reachability
-  readonly backlog: AnswerQueue
+  readonly backlog: ResponseBacklog
   /** The view of this address that request handlers get. */
-  readonly entrance: Entrance
+  readonly entrance: MixnetEndpoint
   /** The event handlers to open the transport with. Frames are buffered until `startAnswering` is called. */
-  readonly events: CarrierEvents = {
+  readonly events: TransportEvents = {
     onFrame: (frame) => this.#onFrame(frame),
     onState: (state, reason) => this.#onState(state, reason),
   }
@@ -64,15 +64,15 @@ export class RequestLoop {
   readonly #received = createPerSecondCounter()
   readonly #sent = createPerSecondCounter()
   /** The responses and pushes that have not been handed to the transport yet. */
-  readonly #leaving = new Set<Promise<unknown>>()
-  #carrier: Answerer | undefined
+  readonly #inFlight = new Set<Promise<unknown>>()
+  #transport: ServerTransport | undefined
   #unanswered = 0
 
-  constructor(parts: RequestLoopParts) {
-    const { settings, timers, elapsedMs, log, presence } = parts
-    this.#parts = parts
+  constructor(deps: RequestLoopDeps) {
+    const { settings, timers, elapsedMs, log, presence } = deps
+    this.#deps = deps
     this.reachability = new Reachability({ settings, timers, elapsedMs, log, random: randomBytes })
-    this.backlog = new AnswerQueue({
+    this.backlog = new ResponseBacklog({
       elapsedMs,
       probe: (onBack) => this.reachability.probe(onBack),
       roundTripMs: () => this.reachability.roundTripMs,
@@ -82,13 +82,13 @@ export class RequestLoop {
   }
 
   /** Starts answering through a transport. Resolves when all buffered frames were passed to the frame handler. */
-  async answerBy(carrier: Answerer): Promise<void> {
-    this.#carrier = carrier
+  async startAnswering(transport: ServerTransport): Promise<void> {
+    this.#transport = transport
     const waiting = this.#early.takeAll()
-    this.reachability.open(carrier)
+    this.reachability.open(transport)
     for (const [i, frame] of waiting.entries()) {
       // Yield between batches: the frame handler looks at the backlog of responses to decide whether to accept more.
-      if (i % earlyAtOnce === 0) await new Promise(setImmediate)
+      if (i % earlyFramesPerTurn === 0) await new Promise(setImmediate)
       this.#onFrame(frame)
     }
   }
@@ -98,16 +98,16 @@ export class RequestLoop {
    * lost.
    */
   push(senderTag: SenderTag, bytes: Uint8Array): void {
-    if (this.#carrier === undefined) return
+    if (this.#transport === undefined) return
     // Count before sending, so that each of several pushes in a row knows how many reply blocks are left.
-    this.#parts.routes.spent(senderTag, replyPackets(bytes.length))
-    void this.#untilDone(this.#leave(this.#carrier, senderTag, bytes))
+    this.#deps.routes.spent(senderTag, countReplyPackets(bytes.length))
+    void this.#track(this.#sendReply(this.#transport, senderTag, bytes))
   }
 
   /** Sends bytes to a sender tag without counting reply blocks. Returns whether the transport accepted them. */
   async send(senderTag: SenderTag, bytes: Uint8Array): Promise<boolean> {
-    if (this.#carrier === undefined) return false
-    return this.#untilDone(this.#leave(this.#carrier, senderTag, bytes))
+    if (this.#transport === undefined) return false
+    return this.#track(this.#sendReply(this.#transport, senderTag, bytes))
   }
 
   /** Returns the packets sent and received in the last second, as estimated on this side of the transport. */
@@ -116,16 +116,16 @@ export class RequestLoop {
   }
 
   replyBlocksEndMs(cameMs: number): number {
-    return replyBlocksEnd(cameMs, this.#carrier?.replyBlocksEndMs)
+    return replyBlockExpiry(cameMs, this.#transport?.replyBlocksEndMs)
   }
 
   /**
    * Returns the bytes sent to and received from the gateway in the last 24 hours, or undefined if the transport does
    * not count them. Call this at least once an hour, so that traffic is attributed to the right hour.
    */
-  dayTraffic(): CarrierTraffic | undefined {
-    if (this.#carrier?.traffic === undefined) return undefined
-    this.#traffic.note(this.#carrier.traffic)
+  dayTraffic(): TransportTraffic | undefined {
+    if (this.#transport?.traffic === undefined) return undefined
+    this.#traffic.note(this.#transport.traffic)
     return this.#traffic.total
   }
 
@@ -135,36 +135,36 @@ export class RequestLoop {
 
   /** Resolves when all responses have been handed to the transport. */
   async settled(): Promise<void> {
-    await Promise.all(this.#leaving)
+    await Promise.all(this.#inFlight)
   }
 
   /** The transport for sending requests to other nodes. Undefined while the gateway is not connected. */
-  get asker(): Pick<Asker, 'send'> | undefined {
-    return this.reachability.isGatewayConnected ? this.#carrier : undefined
+  get asker(): Pick<ClientTransport, 'send'> | undefined {
+    return this.reachability.isGatewayConnected ? this.#transport : undefined
   }
 
   #onFrame(frame: Frame): void {
     if (this.reachability.take(frame)) return
-    if (frame.senderTag === undefined && this.#parts.takeAnswer(frame.bytes)) return
-    if (this.#carrier === undefined) {
+    if (frame.senderTag === undefined && this.#deps.takeAnswer(frame.bytes)) return
+    if (this.#transport === undefined) {
       this.#early.add(frame)
       return
     }
-    this.#received.count(replyPackets(frame.bytes.length), this.#parts.timers.now())
-    void this.#untilDone(this.#answer(this.#carrier, frame))
+    this.#received.count(countReplyPackets(frame.bytes.length), this.#deps.timers.now())
+    void this.#track(this.#answer(this.#transport, frame))
   }
 
-  async #untilDone<Result>(work: Promise<Result>): Promise<Result> {
-    this.#leaving.add(work)
+  async #track<Result>(work: Promise<Result>): Promise<Result> {
+    this.#inFlight.add(work)
     try {
       return await work
     } finally {
-      this.#leaving.delete(work)
+      this.#inFlight.delete(work)
     }
   }
 
-  async #answer(to: Answerer, { bytes, senderTag: tag }: Frame): Promise<void> {
-    const { frameHandler, routes, tagPrefix } = this.#parts
+  async #answer(transport: ServerTransport, { bytes, senderTag: tag }: Frame): Promise<void> {
+    const { frameHandler, routes, tagPrefix } = this.#deps
     const senderTag = tag && (`${tagPrefix}${tag}` as SenderTag)
     let reply: Uint8Array | undefined
     try {
@@ -174,18 +174,18 @@ export class RequestLoop {
       return
     }
     if (reply === undefined || senderTag === undefined) return
-    const isSent = await this.#leave(to, senderTag, reply)
-    if (isSent) routes.spent(senderTag, replyPackets(reply.length))
+    const isSent = await this.#sendReply(transport, senderTag, reply)
+    if (isSent) routes.spent(senderTag, countReplyPackets(reply.length))
   }
 
   /**
    * Hands a reply to the transport. One that cannot be sent is lost like any packet, and the client repeats its
    * request.
    */
-  async #leave(to: Answerer, senderTag: SenderTag, bytes: Uint8Array): Promise<boolean> {
-    const { tagPrefix, timers, log } = this.#parts
-    const packets = replyPackets(bytes.length)
-    const accepted = to.reply(senderTag.slice(tagPrefix.length) as SenderTag, bytes)
+  async #sendReply(transport: ServerTransport, senderTag: SenderTag, bytes: Uint8Array): Promise<boolean> {
+    const { tagPrefix, timers, log } = this.#deps
+    const packets = countReplyPackets(bytes.length)
+    const accepted = transport.reply(senderTag.slice(tagPrefix.length) as SenderTag, bytes)
     this.backlog.add(packets)
     try {
       await accepted
@@ -198,11 +198,11 @@ export class RequestLoop {
     }
   }
 
-  #onState(state: CarrierState, reason?: string): void {
-    this.reachability.heed(state, reason)
+  #onState(state: TransportState, reason?: string): void {
+    this.reachability.handleTransportState(state, reason)
     if (state !== 'failed') return
     const why = this.reachability.reason === undefined ? '' : `: ${this.reachability.reason}`
-    this.#parts.onFailed(new Error(`The connection to the mixnet failed permanently${why}.`))
+    this.#deps.onFailed(new Error(`The connection to the mixnet failed permanently${why}.`))
   }
 }
 

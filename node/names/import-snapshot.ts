@@ -10,7 +10,7 @@ import { readSnapshot, SnapshotError, type SnapshotItem } from './snapshot.js'
 /** The most certificates written in one transaction. */
 const batchMax = 500
 
-export interface ImportParts {
+export interface ImportDeps {
   readonly store: Store
   readonly signatures: Signatures
   /** Opens the snapshot file. It is called twice, because the file is read twice. */
@@ -25,7 +25,7 @@ export interface ImportParts {
   readonly onProgress?: (step: 'verified' | 'stored', certificates: number) => void
 }
 
-export interface Imported {
+export interface ImportResult {
   readonly manifestsAdded: number
   readonly certificatesAdded: number
   readonly certificates: number
@@ -36,13 +36,13 @@ export interface Imported {
  * be completed by running it again.
  * @throws SnapshotError, StoreFault
  */
-export async function importSnapshot(parts: ImportParts): Promise<Imported> {
-  const { store, onProgress = () => undefined } = parts
+export async function importSnapshot(deps: ImportDeps): Promise<ImportResult> {
+  const { store, onProgress = () => undefined } = deps
   let seen = 0
-  for await (const item of items(parts)) {
-    if (item.kind === 'chain') expectOwnChain(parts, item.chain)
+  for await (const item of readItems(deps)) {
+    if (item.kind === 'chain') assertChainMatches(deps, item.chain)
     else {
-      expectNoContradiction(store, item.certificate)
+      assertNoConflict(store, item.certificate)
       seen += 1
       if (seen % 1_000 === 0) onProgress('verified', seen)
     }
@@ -51,29 +51,29 @@ export async function importSnapshot(parts: ImportParts): Promise<Imported> {
   let manifestsAdded = 0
   let batch: Certificate[] = []
   let stored = 0
-  for await (const item of items(parts)) {
+  for await (const item of readItems(deps)) {
     if (item.kind === 'chain') manifestsAdded = addManifests(store, item.chain)
     else batch.push(item.certificate)
     if (batch.length < batchMax) continue
-    commit(parts, batch)
+    commitBatch(deps, batch)
     stored += batch.length
     batch = []
     onProgress('stored', stored)
   }
-  commit(parts, batch)
+  commitBatch(deps, batch)
   const certificatesAdded = store.counts().certificates - before
   return { manifestsAdded, certificatesAdded, certificates: seen }
 }
 
 /** Reads the snapshot. Both passes verify it, because the file may have changed in between. */
-function items({ store, signatures, open }: ImportParts): AsyncIterable<SnapshotItem> {
+function readItems({ store, signatures, open }: ImportDeps): AsyncIterable<SnapshotItem> {
   const [genesis] = store.manifests()
   if (genesis === undefined) throw new RangeError('A store to import into has a genesis')
   return readSnapshot(open(), signatures, genesis.manifest.federationId)
 }
 
-function expectOwnChain(
-  { store, isMember }: ImportParts,
+function assertChainMatches(
+  { store, isMember }: ImportDeps,
   chain: readonly CertifiedManifest[],
 ): void {
   const own = store.manifests()
@@ -92,7 +92,7 @@ function expectOwnChain(
   )
 }
 
-function expectNoContradiction(store: Store, { registration }: Certificate): void {
+function assertNoConflict(store: Store, { registration }: Certificate): void {
   const { slot, id, name, sequence } = registration
   const stored = store.certificateOf(slot)?.certificate.registration
   if (stored === undefined || equalBytes(stored.id, id)) return
@@ -104,11 +104,11 @@ function expectNoContradiction(store: Store, { registration }: Certificate): voi
 
 function addManifests(store: Store, chain: readonly CertifiedManifest[]): number {
   const added = chain.slice(store.manifests().length)
-  for (const one of added) store.addManifest(one)
+  for (const manifest of added) store.addManifest(manifest)
   return added.length
 }
 
-function commit({ store, nowMs }: ImportParts, batch: readonly Certificate[]): void {
+function commitBatch({ store, nowMs }: ImportDeps, batch: readonly Certificate[]): void {
   if (batch.length === 0) return
   store.commit(
     {

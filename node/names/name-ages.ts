@@ -32,13 +32,13 @@ export function registrationsSince(
   sinceMs: number,
 ): readonly StoredCertificate[] {
   const found: StoredCertificate[] = []
-  for (let one = names.newest(name); one !== undefined; ) {
-    found.push(one)
-    const { registration } = one.certificate
-    if (certifiedAtMs(one) <= sinceMs || registration.sequence === 0) break
-    one = names.certificateAt(name, registration.sequence - 1)
-    const isBack = one !== undefined && isFormerOwner(registration, one.certificate.registration)
-    if (registration.action === 'claim' && !isBack) break
+  for (let current = names.newest(name); current !== undefined; ) {
+    found.push(current)
+    const { registration } = current.certificate
+    if (certifiedAtMs(current) <= sinceMs || registration.sequence === 0) break
+    current = names.certificateAt(name, registration.sequence - 1)
+    const isReclaimed = current !== undefined && isFormerOwner(registration, current.certificate.registration)
+    if (registration.action === 'claim' && !isReclaimed) break
   }
   return found
 }
@@ -84,7 +84,7 @@ export class NameAges {
       askStoredTimes(slot)
     }
     if (Math.abs(nowMs - firstMs) >= answerMs) return false
-    const sentence = 'This node is checking the age of your name. Try again in a moment.'
-    throw new RefusedError('not-ready', sentence, answerMs)
+    const reason = 'This node is checking the age of your name. Try again in a moment.'
+    throw new RefusedError('not-ready', reason, answerMs)
   }
 }

@@ -21,11 +21,11 @@ import {
   openCertificate,
 } from '../../proto/names/certificate.js'
 import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
-import { openChain } from '../membership/federation.js'
+import { verifyStoredChain } from '../membership/federation.js'
 
 const firstLine = Buffer.from('rookery names 1\n')
 const recordKinds = { end: 0, manifest: 1, certificate: 2 } as const
-const headBytes = 5
+const recordHeaderBytes = 5
 
 export class SnapshotError extends Error {
   override readonly name = 'SnapshotError'
@@ -39,26 +39,26 @@ export interface SnapshotSource {
 /** Yields the bytes of a snapshot file in chunks. */
 export function* writeSnapshot(source: SnapshotSource): Generator<Uint8Array> {
   const hash = createHash('sha256')
-  for (const piece of pieces(source)) {
-    hash.update(piece)
-    yield piece
+  for (const chunk of snapshotChunks(source)) {
+    hash.update(chunk)
+    yield chunk
   }
-  yield record(recordKinds.end, hash.digest())
+  yield encodeRecord(recordKinds.end, hash.digest())
 }
 
-function* pieces(source: SnapshotSource): Generator<Uint8Array> {
+function* snapshotChunks(source: SnapshotSource): Generator<Uint8Array> {
   yield firstLine
   for (const one of source.manifests()) {
-    yield record(recordKinds.manifest, encodeCertifiedManifest(one))
+    yield encodeRecord(recordKinds.manifest, encodeCertifiedManifest(one))
   }
-  for (const bytes of source.certificates()) yield record(recordKinds.certificate, bytes)
+  for (const bytes of source.certificates()) yield encodeRecord(recordKinds.certificate, bytes)
 }
 
-function record(kind: number, bytes: Uint8Array): Uint8Array {
+function encodeRecord(kind: number, bytes: Uint8Array): Uint8Array {
   return Buffer.concat([Uint8Array.of(kind), uint32Bytes(bytes.length), bytes])
 }
 
-export interface SnapshotFacts {
+export interface SnapshotInfo {
   readonly federationId: Uint8Array
   /** The epoch of the newest manifest. */
   readonly epoch: number
@@ -78,17 +78,17 @@ export async function verifySnapshot(
   chunks: AsyncIterable<Uint8Array>,
   signatures: Signatures,
   federationId?: Uint8Array,
-): Promise<SnapshotFacts> {
-  let facts: SnapshotFacts | undefined
+): Promise<SnapshotInfo> {
+  let info: SnapshotInfo | undefined
   for await (const item of readSnapshot(chunks, signatures, federationId)) {
     if (item.kind === 'chain') {
       const [{ manifest }] = item.chain
       const epoch = item.chain.length - 1
-      facts = { federationId: manifest.federationId, epoch, certificates: 0 }
-    } else if (facts !== undefined) facts = { ...facts, certificates: facts.certificates + 1 }
+      info = { federationId: manifest.federationId, epoch, certificates: 0 }
+    } else if (info !== undefined) info = { ...info, certificates: info.certificates + 1 }
   }
-  if (facts === undefined) throw new Error('A snapshot that was read has a chain')
-  return facts
+  if (info === undefined) throw new Error('A snapshot that was read has a chain')
+  return info
 }
 
 /**
@@ -105,30 +105,30 @@ export async function* readSnapshot(
   const manifests: CertifiedManifest[] = []
   let chain: ManifestChain | undefined
   let certificates = 0
-  for await (const { kind, bytes } of records(chunks)) {
+  for await (const { kind, bytes } of readRecords(chunks)) {
     if (kind === recordKinds.manifest && chain === undefined) {
-      manifests.push(held('A manifest', () => decodeCertifiedManifest(bytes)))
+      manifests.push(orSnapshotError('A manifest', () => decodeCertifiedManifest(bytes)))
       continue
     }
     if (kind !== recordKinds.certificate) {
       throw new SnapshotError(`A record of kind ${kind} is out of place.`)
     }
     if (chain === undefined) {
-      chain = expectChain(manifests, federationId, signatures)
+      chain = verifyChain(manifests, federationId, signatures)
       yield { kind: 'chain', chain }
     }
     const known = chain
     certificates += 1
-    const certificate = held(`Certificate ${certificates}`, () =>
+    const certificate = orSnapshotError(`Certificate ${certificates}`, () =>
       openCertificate(decodeCertificate(bytes), known, signatures),
     )
     yield { kind: 'certificate', certificate }
   }
   if (chain !== undefined) return
-  yield { kind: 'chain', chain: expectChain(manifests, federationId, signatures) }
+  yield { kind: 'chain', chain: verifyChain(manifests, federationId, signatures) }
 }
 
-function held<Value>(what: string, open: () => Value): Value {
+function orSnapshotError<Value>(what: string, open: () => Value): Value {
   try {
     return open()
   } catch (cause) {
@@ -137,7 +137,7 @@ function held<Value>(what: string, open: () => Value): Value {
   }
 }
 
-function expectChain(
+function verifyChain(
   manifests: readonly CertifiedManifest[],
   federationId: Uint8Array | undefined,
   signatures: Signatures,
@@ -156,7 +156,7 @@ function openSnapshotChain(
   signatures: Signatures,
 ): ManifestChain {
   try {
-    return openChain(manifests, signatures)
+    return verifyStoredChain(manifests, signatures)
   } catch (cause) {
     if (!(cause instanceof RefusedError)) throw cause
     throw new SnapshotError(`The chain of manifests is not valid: ${cause.message}`, { cause })
@@ -164,28 +164,28 @@ function openSnapshotChain(
 }
 
 /** Splits a stream of chunks into records, and checks the hash in the last record. */
-async function* records(
+async function* readRecords(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<{ readonly kind: number; readonly bytes: Uint8Array }> {
   const hash = createHash('sha256')
   let rest = Buffer.alloc(0)
-  let place: 'start' | 'inside' | 'end' = 'start'
+  let state: 'start' | 'inside' | 'end' = 'start'
   for await (const chunk of chunks) {
     rest = Buffer.concat([rest, chunk])
-    if (place === 'start') {
+    if (state === 'start') {
       if (rest.length < firstLine.length) continue
-      expectFirstLine(rest)
+      assertFirstLine(rest)
       hash.update(firstLine)
       rest = rest.subarray(firstLine.length)
-      place = 'inside'
+      state = 'inside'
     }
-    while (place === 'inside') {
-      const one = take(rest)
+    while (state === 'inside') {
+      const one = parseRecord(rest)
       if (one === undefined) break
-      const length = headBytes + one.bytes.length
+      const length = recordHeaderBytes + one.bytes.length
       if (one.kind === recordKinds.end) {
-        expectHash(hash.digest(), one.bytes)
-        place = 'end'
+        assertHash(hash.digest(), one.bytes)
+        state = 'end'
       } else {
         hash.update(rest.subarray(0, length))
         yield one
@@ -193,26 +193,26 @@ async function* records(
       rest = rest.subarray(length)
     }
   }
-  if (place !== 'end') throw new SnapshotError('The file is incomplete.')
+  if (state !== 'end') throw new SnapshotError('The file is incomplete.')
   if (rest.length > 0) throw new SnapshotError('The file has extra data at its end.')
 }
 
-function expectFirstLine(bytes: Buffer): void {
+function assertFirstLine(bytes: Buffer): void {
   if (bytes.subarray(0, firstLine.length).equals(firstLine)) return
   throw new SnapshotError('This is not an export of names.')
 }
 
-function expectHash(computed: Buffer, told: Uint8Array): void {
-  if (computed.equals(told)) return
+function assertHash(computed: Buffer, expected: Uint8Array): void {
+  if (computed.equals(expected)) return
   throw new SnapshotError('The file is damaged: its hash does not match.')
 }
 
-function take(rest: Buffer): { readonly kind: number; readonly bytes: Uint8Array } | undefined {
-  if (rest.length < headBytes) return undefined
+function parseRecord(rest: Buffer): { readonly kind: number; readonly bytes: Uint8Array } | undefined {
+  if (rest.length < recordHeaderBytes) return undefined
   const kind = rest.readUInt8(0)
   const length = rest.readUInt32BE(1)
   const lengthMax = kind === recordKinds.end ? hashBytes : certifiedManifestBytesMax
   if (length > lengthMax) throw new SnapshotError(`A record of ${length} bytes is too long.`)
-  if (rest.length < headBytes + length) return undefined
-  return { kind, bytes: new Uint8Array(rest.subarray(headBytes, headBytes + length)) }
+  if (rest.length < recordHeaderBytes + length) return undefined
+  return { kind, bytes: new Uint8Array(rest.subarray(recordHeaderBytes, recordHeaderBytes + length)) }
 }

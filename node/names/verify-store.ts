@@ -7,7 +7,7 @@ import type { ManifestChain } from '../../proto/members/manifest.js'
 import { decodeCertificate, openCertificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
-import { FederationError, openChain } from '../membership/federation.js'
+import { FederationError, verifyStoredChain } from '../membership/federation.js'
 import { StoreFault } from '../store/fault.js'
 import type { Store } from '../store/store.js'
 
@@ -33,15 +33,15 @@ export interface StoreFindings {
 export function verifyStore(
   store: Pick<Store, 'manifests' | 'certificates' | 'certificateOf' | 'counts'>,
   signatures: Signatures,
-  onProgress: (checked: number, of: number) => void = () => undefined,
+  onProgress: (checked: number, total: number) => void = () => undefined,
 ): StoreFindings {
   const faults: string[] = []
   let faultsCount = 0
   let gaps = 0
   let certificates = 0
-  const onFault = (sentence: string) => {
+  const onFault = (description: string) => {
     faultsCount += 1
-    if (faults.length < faultsListedMax) faults.push(sentence)
+    if (faults.length < faultsListedMax) faults.push(description)
   }
   const chain = openStoredChain(store, signatures, onFault)
   const found = () => ({
@@ -53,14 +53,14 @@ export function verifyStore(
     faults,
   })
   if (chain === undefined) return found()
-  const { certificates: of } = store.counts()
+  const { certificates: total } = store.counts()
   let before: Registration | undefined
   for (const bytes of store.certificates()) {
     certificates += 1
-    if (certificates % 1_000 === 0) onProgress(certificates, of)
+    if (certificates % 1_000 === 0) onProgress(certificates, total)
     const what = `Certificate ${certificates}`
-    const registration = check(bytes, chain, store, signatures, (why) => {
-      onFault(`${what}: ${why}`)
+    const registration = checkCertificate(bytes, chain, store, signatures, (reason) => {
+      onFault(`${what}: ${reason}`)
     })
     if (registration === undefined) continue
     if (registration.sequence > 0) {
@@ -68,9 +68,9 @@ export function verifyStore(
         before?.name === registration.name && before.sequence + 1 === registration.sequence
       if (!isNext) gaps += 1
       else
-        refusedTo(
+        reportFindings(
           () => expectSuccession(registration, before),
-          (why) => onFault(`${what}: ${why}`),
+          (reason) => onFault(`${what}: ${reason}`),
         )
     }
     before = registration
@@ -81,10 +81,10 @@ export function verifyStore(
 function openStoredChain(
   store: Pick<Store, 'manifests'>,
   signatures: Signatures,
-  onFault: (sentence: string) => void,
+  onFault: (description: string) => void,
 ): ManifestChain | undefined {
   try {
-    return openChain(store.manifests(), signatures)
+    return verifyStoredChain(store.manifests(), signatures)
   } catch (error) {
     if (!isFinding(error)) throw error
     onFault(`The chain of manifests is not valid: ${error.message}`)
@@ -93,15 +93,15 @@ function openStoredChain(
 }
 
 /** Verifies one certificate and its index entry. Returns its registration, or undefined if it cannot be decoded. */
-function check(
+function checkCertificate(
   bytes: Uint8Array,
   chain: ManifestChain,
   store: Pick<Store, 'certificateOf'>,
   signatures: Signatures,
-  onFault: (why: string) => void,
+  onFault: (reason: string) => void,
 ): Registration | undefined {
   let registration: Registration | undefined
-  refusedTo(() => {
+  reportFindings(() => {
     const certificate = decodeCertificate(bytes)
     registration = certificate.registration
     openCertificate(certificate, chain, signatures)
@@ -114,7 +114,7 @@ function check(
   return registration
 }
 
-function refusedTo(run: () => void, onFault: (why: string) => void): void {
+function reportFindings(run: () => void, onFault: (reason: string) => void): void {
   try {
     run()
   } catch (error) {

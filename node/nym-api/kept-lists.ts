@@ -18,8 +18,8 @@ export function readNymNodeLists(path: string): readonly NymNodeList[] {
     const { lists } = JSON.parse(readFileSync(path, 'utf8')) as { readonly lists: string[] }
     return lists.map((text) => decodeNymNodeList(Buffer.from(text, 'base64')))
   } catch (cause) {
-    const sentence = `${path} is damaged: ${(cause as Error).message} Delete it. The other members will send it again.`
-    throw new FederationError(sentence, { cause })
+    const message = `${path} is damaged: ${(cause as Error).message} Delete it. The other members will send it again.`
+    throw new FederationError(message, { cause })
   }
 }
 

@@ -9,18 +9,18 @@ import type { MeasuredNode } from '../../proto/members/quality.js'
 import type { NetworkView } from '../../proto/nym-api/documents.js'
 import type { QualityService } from '../quality/quality-service.js'
 import type { Verdict } from '../quality/quality-table.js'
-import { NymNodeLists, type NymNodeListsParts } from './nym-node-lists.js'
-import { isGood, NymNodeWatch, type SeenNymNode, unseen } from './nym-node-watch.js'
-import { epochOrigin, type MixnetNode, missingIn, viewMixnet } from './own-mixnet.js'
+import { NymNodeLists, type NymNodeListsDeps } from './nym-node-lists.js'
+import { isHealthy, NymNodeMonitor, type NymNodeHealth, unknownHealth } from './nym-node-watch.js'
+import { epochOrigin, type MixnetNode, describeMissingNodes, buildTopology } from './own-mixnet.js'
 
 /** The interval at which lists are broadcast again, for members that were offline and missed them. */
-const againMs = 60_000
+const republishMs = 60_000
 /** The delay before lists are sent after a peer connects, because a new peer takes a moment to receive all gossip. */
-const greetingMs = 1_000
+const connectDelayMs = 1_000
 
-const ownMultiaddr = /^\/(ip4\/127\.|ip6\/::1\/|dns[46]?\/localhost\/)/
+const loopbackMultiaddr = /^\/(ip4\/127\.|ip6\/::1\/|dns[46]?\/localhost\/)/
 
-export interface MixnetServiceParts extends Omit<NymNodeListsParts, 'onNamed'> {
+export interface MixnetServiceDeps extends Omit<NymNodeListsDeps, 'onNamed'> {
   readonly overlay: Pick<Overlay, 'broadcast'>
   readonly timers: Timers
   readonly elapsedMs: () => number
@@ -40,22 +40,22 @@ export interface MixnetSummary {
 
 export class MixnetService {
   readonly lists: NymNodeLists
-  readonly #parts: MixnetServiceParts
-  #watch: NymNodeWatch | undefined
+  readonly #deps: MixnetServiceDeps
+  #monitor: NymNodeMonitor | undefined
   #isServedHere = false
-  #callOff: () => void
-  #greeting: (() => void) | undefined
+  #cancelRepublish: () => void
+  #cancelConnectBroadcast: (() => void) | undefined
   /** The round-robin index of the other member's list that is broadcast next. */
-  #next = 0
+  #nextListIndex = 0
 
-  constructor(parts: MixnetServiceParts) {
-    this.#parts = parts
-    const { timers } = parts
+  constructor(deps: MixnetServiceDeps) {
+    this.#deps = deps
+    const { timers } = deps
     this.lists = new NymNodeLists({
-      ...parts,
-      onNamed: (key) => this.#watch?.lookAt(key),
+      ...deps,
+      onNamed: (key) => this.#monitor?.checkNow(key),
     })
-    this.#callOff = timers.after(againMs, this.#publishAgain)
+    this.#cancelRepublish = timers.after(republishMs, this.#republish)
   }
 
   /**
@@ -64,12 +64,12 @@ export class MixnetService {
    */
   watch(isServedHere: boolean): void {
     this.#isServedHere = isServedHere
-    const { timers, elapsedMs, quality } = this.#parts
-    this.#watch = new NymNodeWatch({
+    const { timers, elapsedMs, quality } = this.#deps
+    this.#monitor = new NymNodeMonitor({
       timers,
       elapsedMs,
       isLocal: () => this.isLocal,
-      isComplete: () => missingIn(this.view()) === undefined,
+      isComplete: () => describeMissingNodes(this.view()) === undefined,
       nodes: () => this.lists.nodes,
       onChanged: () => quality().reportSoon(),
     })
@@ -77,44 +77,44 @@ export class MixnetService {
 
   /** Whether all members run on this machine, so that a loopback address means the same to all of them. */
   get isLocal(): boolean {
-    const { members } = this.#parts.federation.current
+    const { members } = this.#deps.federation.current
     const others = members.filter(({ nodeKey }) => bytesToHex(nodeKey) !== this.#ownKey)
     return (
       this.#isServedHere &&
-      others.every(({ multiaddrs }) => multiaddrs.some((one) => ownMultiaddr.test(one)))
+      others.every(({ multiaddrs }) => multiaddrs.some((one) => loopbackMultiaddr.test(one)))
     )
   }
 
   get isWatching(): boolean {
-    return this.#watch !== undefined
+    return this.#monitor !== undefined
   }
 
   /** A summary of the mixnet. Undefined if it has no nodes, or this node does not monitor it. */
   get summary(): MixnetSummary | undefined {
     const { nodes } = this.lists
-    if (this.#watch === undefined || nodes.length === 0) return undefined
+    if (this.#monitor === undefined || nodes.length === 0) return undefined
     const failing = nodes.filter(({ key }) => {
       const { fault, ...seen } = this.seen(key)
-      return fault !== undefined && !isGood(seen)
+      return fault !== undefined && !isHealthy(seen)
     })
-    return { nodes: nodes.length, failing: failing.length, missing: missingIn(this.view()) }
+    return { nodes: nodes.length, failing: failing.length, missing: describeMissingNodes(this.view()) }
   }
 
   /** Resolves when all running checks of nym-nodes have finished. */
   async settled(): Promise<void> {
-    await this.#watch?.settled()
+    await this.#monitor?.settled()
   }
 
-  seen(key: string): SeenNymNode {
-    return this.#watch?.of(key) ?? unseen
+  seen(key: string): NymNodeHealth {
+    return this.#monitor?.of(key) ?? unknownHealth
   }
 
   get measured(): readonly MeasuredNode[] {
-    return this.#watch?.measured ?? []
+    return this.#monitor?.measured ?? []
   }
 
   view(): NetworkView {
-    const { clock, epochMs, rotationEpochs, quality } = this.#parts
+    const { clock, epochMs, rotationEpochs, quality } = this.#deps
     const reported = quality().table.nymNodes
     const nodes = this.lists.nodes.map(({ key, identity, isMix }): MixnetNode => {
       const { host, details, asked, answered } = this.seen(key)
@@ -122,7 +122,7 @@ export class MixnetService {
       const performance = reported.get(key) ?? (asked === 0 ? 0 : answered / asked)
       return { key, identity, isMix, host, details, performance }
     })
-    return viewMixnet(nodes, epochOrigin(epochMs, rotationEpochs), clock())
+    return buildTopology(nodes, epochOrigin(epochMs, rotationEpochs), clock())
   }
 
   /** Handles another member's list, and returns the gossip verdict for it. */
@@ -137,32 +137,32 @@ export class MixnetService {
 
   /** Handles a newly connected peer, which may have missed all lists, by broadcasting them shortly afterwards. */
   readonly connected = (): void => {
-    this.#greeting ??= this.#parts.timers.after(greetingMs, () => {
-      this.#greeting = undefined
+    this.#cancelConnectBroadcast ??= this.#deps.timers.after(connectDelayMs, () => {
+      this.#cancelConnectBroadcast = undefined
       for (const list of this.lists.lists) this.#broadcast(list)
     })
   }
 
   stop(): void {
-    this.#callOff()
-    this.#greeting?.()
-    this.#watch?.stop()
+    this.#cancelRepublish()
+    this.#cancelConnectBroadcast?.()
+    this.#monitor?.stop()
   }
 
-  readonly #publishAgain = (): void => {
-    this.#callOff = this.#parts.timers.after(againMs, this.#publishAgain)
+  readonly #republish = (): void => {
+    this.#cancelRepublish = this.#deps.timers.after(republishMs, this.#republish)
     this.publishOwn()
     const others = this.lists.lists.filter((list) => !this.#isOwn(list))
-    const other = others[this.#next++ % Math.max(1, others.length)]
+    const other = others[this.#nextListIndex++ % Math.max(1, others.length)]
     if (other !== undefined) this.#broadcast(other)
   }
 
   #broadcast(list: NymNodeList): void {
-    this.#parts.overlay.broadcast({ kind: 'nym-nodes', list })
+    this.#deps.overlay.broadcast({ kind: 'nym-nodes', list })
   }
 
   get #ownKey(): string {
-    return bytesToHex(this.#parts.federation.nodeKey.publicKey)
+    return bytesToHex(this.#deps.federation.nodeKey.publicKey)
   }
 
   #isOwn({ nodeKey }: NymNodeList): boolean {

@@ -4,7 +4,7 @@
  * docs/protocol/nym.md, "The federation's own mixnet".
  */
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import { namedNymNodesMax, nymNodesMax } from '../../proto/limits.js'
 import {
   type NamedNymNode,
@@ -19,7 +19,7 @@ import { OperatorError } from '../operator/protocol.js'
 import type { Verdict } from '../quality/quality-table.js'
 
 /** The host and port of a nym-node's HTTP interface. */
-export type Place = Pick<NamedNymNode, 'host' | 'httpPort'>
+export type NymNodeEndpoint = Pick<NamedNymNode, 'host' | 'httpPort'>
 
 /** One nym-node, with the entries of all members merged. */
 export interface KnownNymNode {
@@ -27,7 +27,7 @@ export interface KnownNymNode {
   readonly key: string
   readonly identity: Uint8Array
   /** The node's HTTP endpoints, in the order of the members. There are several if members list different ones. */
-  readonly places: readonly Place[]
+  readonly places: readonly NymNodeEndpoint[]
   /** The node keys of the members that list this nym-node. */
   readonly namedBy: readonly string[]
   /** Whether any member lists it as a mix node. */
@@ -35,9 +35,9 @@ export interface KnownNymNode {
 }
 
 /** The rate limit on one member's new lists. The burst lets an operator add several nodes in a row. */
-const changes = { perSecond: 0.2, burst: 16 }
+const listRateLimit = { perSecond: 0.2, burst: 16 }
 
-export interface NymNodeListsParts {
+export interface NymNodeListsDeps {
   readonly federation: Federation
   readonly signatures: Signatures
   /** Returns the time in milliseconds since 1970. */
@@ -50,32 +50,32 @@ export interface NymNodeListsParts {
 }
 
 export class NymNodeLists {
-  readonly #parts: NymNodeListsParts
+  readonly #deps: NymNodeListsDeps
   readonly #lists: Map<string, NymNodeList>
   readonly #buckets = new Map<string, TokenBucket>()
   #known: { readonly members: string; readonly nodes: readonly KnownNymNode[] } | undefined
 
-  constructor(parts: NymNodeListsParts) {
-    this.#parts = parts
-    this.#lists = new Map(parts.kept.map((list) => [bytesToHex(list.nodeKey), list]))
+  constructor(deps: NymNodeListsDeps) {
+    this.#deps = deps
+    this.#lists = new Map(deps.kept.map((list) => [bytesToHex(list.nodeKey), list]))
   }
 
   /**
    * Handles a list from another node, and returns the gossip verdict. It rejects only what an honest node never sends.
    */
   take(list: NymNodeList): Verdict {
-    const { federation, signatures, clock } = this.#parts
+    const { federation, signatures, clock } = this.#deps
     if (!equalBytes(list.federationId, federation.id)) return 'reject'
     const key = bytesToHex(list.nodeKey)
     if (!this.#members.includes(key)) return 'ignore'
     const before = this.#lists.get(key)
     if (before !== undefined && !isLater(list, before)) return 'ignore'
-    const bucket = this.#buckets.get(key) ?? createTokenBucket(changes)
+    const bucket = this.#buckets.get(key) ?? createTokenBucket(listRateLimit)
     this.#buckets.set(key, bucket)
     // Ignoring the list is safe, because it is sent again within a minute.
     if (bucket.take(clock()) > 0) return 'ignore'
-    if (refusedBy(() => verifyNymNodeList(list, signatures)) !== undefined) {
-      bucket.giveBack()
+    if (catchRefusal(() => verifyNymNodeList(list, signatures)) !== undefined) {
+      bucket.refund()
       return 'reject'
     }
     this.#set(key, list)
@@ -91,7 +91,7 @@ export class NymNodeLists {
   get nodes(): readonly KnownNymNode[] {
     const members = this.#members.join()
     if (this.#known?.members !== members) {
-      this.#known = { members, nodes: joined(this.lists) }
+      this.#known = { members, nodes: mergeLists(this.lists) }
     }
     return this.#known.nodes
   }
@@ -101,9 +101,9 @@ export class NymNodeLists {
    * @throws OperatorError if the list is full, or this node is not a member
    */
   name(node: NamedNymNode): void {
-    const before = this.#own.filter((one) => isSameNode(one, node) || isSamePlace(one, node))
+    const before = this.#own.filter((one) => isSameNode(one, node) || isSameEndpoint(one, node))
     const [known, ...more] = before
-    const isKnown = known !== undefined && isSameNode(known, node) && isSamePlace(known, node)
+    const isKnown = known !== undefined && isSameNode(known, node) && isSameEndpoint(known, node)
     if (isKnown && known.isGateway === node.isGateway && more.length === 0) return
     const others = this.#own.filter((one) => !before.includes(one))
     if (others.length >= namedNymNodesMax) {
@@ -112,7 +112,7 @@ export class NymNodeLists {
       )
     }
     this.#publish([...others, node])
-    this.#parts.onNamed(bytesToHex(node.identity))
+    this.#deps.onNamed(bytesToHex(node.identity))
   }
 
   /**
@@ -120,15 +120,15 @@ export class NymNodeLists {
    * @returns Whether it was on the list.
    * @throws OperatorError if this node is not a member
    */
-  remove(gone: Uint8Array): boolean {
-    const left = this.#own.filter(({ identity }) => !equalBytes(identity, gone))
-    if (left.length === this.#own.length) return false
-    this.#publish(left)
+  remove(removedIdentity: Uint8Array): boolean {
+    const remaining = this.#own.filter(({ identity }) => !equalBytes(identity, removedIdentity))
+    if (remaining.length === this.#own.length) return false
+    this.#publish(remaining)
     return true
   }
 
   get #ownKey(): string {
-    return bytesToHex(this.#parts.federation.nodeKey.publicKey)
+    return bytesToHex(this.#deps.federation.nodeKey.publicKey)
   }
 
   get #own(): readonly NamedNymNode[] {
@@ -136,12 +136,12 @@ export class NymNodeLists {
   }
 
   get #members(): readonly string[] {
-    const { members } = this.#parts.federation.current
+    const { members } = this.#deps.federation.current
     return members.map(({ nodeKey }) => bytesToHex(nodeKey)).sort()
   }
 
   #publish(unsorted: readonly NamedNymNode[]): void {
-    const { federation, clock } = this.#parts
+    const { federation, clock } = this.#deps
     const { id: federationId, nodeKey } = federation
     if (!this.#members.includes(this.#ownKey)) {
       throw new OperatorError(
@@ -159,13 +159,13 @@ export class NymNodeLists {
   #set(key: string, list: NymNodeList): void {
     this.#lists.set(key, list)
     this.#known = undefined
-    this.#parts.keep([...this.#lists.values()])
+    this.#deps.keep([...this.#lists.values()])
   }
 }
 
 const isSameNode = (one: NamedNymNode, other: NamedNymNode): boolean =>
   equalBytes(one.identity, other.identity)
-const isSamePlace = (one: Place, other: Place): boolean =>
+const isSameEndpoint = (one: NymNodeEndpoint, other: NymNodeEndpoint): boolean =>
   one.host === other.host && one.httpPort === other.httpPort
 
 /**
@@ -181,13 +181,13 @@ function isLater(list: NymNodeList, before: NymNodeList): boolean {
  * Merges the members' lists into one entry for each nym-node.
  * @param lists Sorted by node key.
  */
-function joined(lists: readonly NymNodeList[]): readonly KnownNymNode[] {
+function mergeLists(lists: readonly NymNodeList[]): readonly KnownNymNode[] {
   const byKey = new Map<string, KnownNymNode>()
   for (const { nodeKey, nodes } of lists) {
     for (const { identity, host, httpPort, isGateway } of nodes) {
       const key = bytesToHex(identity)
       const { places = [], namedBy = [], isMix = false } = byKey.get(key) ?? {}
-      const isNew = !places.some((place) => isSamePlace(place, { host, httpPort }))
+      const isNew = !places.some((endpoint) => isSameEndpoint(endpoint, { host, httpPort }))
       byKey.set(key, {
         key,
         identity,

@@ -5,42 +5,42 @@ import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import type { MeasuredNode } from '../../proto/members/quality.js'
 import {
-  expectIdentity,
-  expectPublic,
+  assertIdentity,
+  assertPublicAddress,
   type HostInformation,
   isPortOpen,
   type NymNodeDetails,
   NymNodeError,
-  ownPlace,
+  signedEndpointOf,
   type PacketCounts,
   readDetails,
   readHostInformation,
   readPacketCounts,
 } from './nym-node.js'
-import type { KnownNymNode, Place } from './nym-node-lists.js'
+import type { KnownNymNode, NymNodeEndpoint } from './nym-node-lists.js'
 
-const everyMs = 10_000
+const checkIntervalMs = 10_000
 /**
  * The retry delays for a node that has never answered. It may just be starting, so it is checked more often, and not
  * yet rated.
  */
-const firstDelays = { firstMs: 500, longestMs: everyMs }
+const startupRetryDelays = { firstMs: 500, longestMs: checkIntervalMs }
 const tickMs = 500
 /** The interval at which a node's details are read again. They rarely change. */
-const detailsMs = 60_000
+const detailsIntervalMs = 60_000
 /**
  * The interval between checks of an open mix port. It is long, because nym-nodes log every connection without packets.
  */
-const portMs = 600_000
+const portCheckIntervalMs = 600_000
 /**
  * How long a mix port may stay closed after the mixnet became complete. A nym-node opens the port only once nym-api
  * reports a complete mixnet, which may need this very node, so an earlier closed port does not count against it.
  */
 const closedMsMax = 180_000
 /** The number of recent checks by which a node is rated. They cover one minute. */
-const answersCounted = 6
+const checksCounted = 6
 
-export interface NymNodeWatchParts {
+export interface NymNodeMonitorParts {
   readonly timers: Pick<Timers, 'after'>
   /** Returns monotonic milliseconds, which do not change when the system clock is set. */
   readonly elapsedMs: () => number
@@ -61,7 +61,7 @@ export interface PacketRates {
 }
 
 /** The results of this node's checks of a nym-node. */
-export interface SeenNymNode {
+export interface NymNodeHealth {
   /** The host information that the nym-node last reported. Like `details`, it is undefined before the first answer. */
   readonly host: HostInformation | undefined
   readonly details: NymNodeDetails | undefined
@@ -73,8 +73,8 @@ export interface SeenNymNode {
   readonly roundTripMs: number
 }
 
-interface Watched {
-  seen: SeenNymNode
+interface MonitoredNode {
+  seen: NymNodeHealth
   /** The time of the next check. */
   dueMs: number
   /** The number of failed checks before the first answer. */
@@ -91,7 +91,7 @@ interface Watched {
 }
 
 /** The health of a node that was never checked. */
-export const unseen: SeenNymNode = {
+export const unknownHealth: NymNodeHealth = {
   host: undefined,
   details: undefined,
   packets: undefined,
@@ -101,68 +101,68 @@ export const unseen: SeenNymNode = {
   roundTripMs: 0,
 }
 
-export class NymNodeWatch {
-  readonly #parts: NymNodeWatchParts
-  readonly #watched = new Map<string, Watched>()
-  readonly #underway = new Set<Promise<void>>()
-  #callOff: () => void = () => {}
+export class NymNodeMonitor {
+  readonly #deps: NymNodeMonitorParts
+  readonly #watched = new Map<string, MonitoredNode>()
+  readonly #inFlight = new Set<Promise<void>>()
+  #cancelTick: () => void = () => {}
   #isStopped = false
 
-  constructor(parts: NymNodeWatchParts) {
-    this.#parts = parts
+  constructor(deps: NymNodeMonitorParts) {
+    this.#deps = deps
     this.#tick()
   }
 
-  of(key: string): SeenNymNode {
-    return this.#watched.get(key)?.seen ?? unseen
+  of(key: string): NymNodeHealth {
+    return this.#watched.get(key)?.seen ?? unknownHealth
   }
 
   /** The measurements to report to the other members. Nodes that have not been rated yet are left out. */
   get measured(): readonly MeasuredNode[] {
-    return this.#parts.nodes().flatMap(({ key, identity }) => {
+    return this.#deps.nodes().flatMap(({ key, identity }) => {
       const { asked, answered, roundTripMs } = this.of(key)
       return asked === 0 ? [] : [{ nodeKey: identity, asked, answered, roundTripMs }]
     })
   }
 
   /** Checks a node at once, unless a check is already running. Call this when a node is new or has a new endpoint. */
-  lookAt(key: string): void {
-    const node = this.#parts.nodes().find((one) => one.key === key)
+  checkNow(key: string): void {
+    const node = this.#deps.nodes().find((one) => one.key === key)
     const isUnderway = this.#watched.get(key)?.dueMs === Number.POSITIVE_INFINITY
-    if (node !== undefined && !isUnderway) this.#ask(node)
+    if (node !== undefined && !isUnderway) this.#startCheck(node)
   }
 
   /** Resolves when all running checks have finished. */
   async settled(): Promise<void> {
-    await Promise.all(this.#underway)
+    await Promise.all(this.#inFlight)
   }
 
   stop(): void {
     this.#isStopped = true
-    this.#callOff()
+    this.#cancelTick()
   }
 
   #tick(): void {
-    const { timers, nodes, elapsedMs } = this.#parts
-    this.#callOff = timers.after(tickMs, () => this.#tick())
+    const { timers, nodes, elapsedMs } = this.#deps
+    this.#cancelTick = timers.after(tickMs, () => this.#tick())
     const known = nodes()
     const keys = new Set(known.map(({ key }) => key))
     for (const key of this.#watched.keys()) if (!keys.has(key)) this.#watched.delete(key)
     const nowMs = elapsedMs()
     for (const node of known) {
-      if ((this.#watched.get(node.key)?.dueMs ?? 0) <= nowMs) this.#ask(node)
+      if ((this.#watched.get(node.key)?.dueMs ?? 0) <= nowMs) this.#startCheck(node)
     }
   }
 
-  #ask(node: KnownNymNode): void {
-    const asking: Promise<void> = this.#askOne(node).finally(() => this.#underway.delete(asking))
-    this.#underway.add(asking)
+  #startCheck(node: KnownNymNode): void {
+    const asking: Promise<void> = this.#check(node).finally(() => this.#inFlight.delete(asking))
+    this.#inFlight.add(asking)
   }
 
-  async #askOne(node: KnownNymNode): Promise<void> {
-    const { elapsedMs, onChanged } = this.#parts
+  async #check(node: KnownNymNode): Promise<void> {
+    const { elapsedMs, onChanged } = this.#deps
     const watched = this.#watched.get(node.key) ?? {
-      seen: unseen,
+      seen: unknownHealth,
       dueMs: 0,
       misses: 0,
       counts: undefined,
@@ -177,42 +177,42 @@ export class NymNodeWatch {
     watched.dueMs = Number.POSITIVE_INFINITY
     const before = watched.seen
     try {
-      const now = await this.#look(node, watched)
+      const now = await this.#fetchState(node, watched)
       const roundTripMs = Math.max(1, Math.round(elapsedMs() - startedMs))
-      watched.seen = { ...before, ...now, ...judged(watched, roundTripMs) }
-      watched.dueMs = startedMs + everyMs
+      watched.seen = { ...before, ...now, ...recordCheck(watched, roundTripMs) }
+      watched.dueMs = startedMs + checkIntervalMs
     } catch (error) {
       // Catch every error, so that a nym-node with a bad answer harms only its own rating.
       const fault = (error as Error).message
       const isNew = before.host === undefined
-      const judgement = isNew ? {} : judged(watched, undefined)
-      watched.seen = { ...before, packets: undefined, fault, ...judgement }
-      watched.dueMs = startedMs + (isNew ? retryDelayMs(watched.misses++, firstDelays) : everyMs)
+      const rating = isNew ? {} : recordCheck(watched, undefined)
+      watched.seen = { ...before, packets: undefined, fault, ...rating }
+      watched.dueMs = startedMs + (isNew ? retryDelayMs(watched.misses++, startupRetryDelays) : checkIntervalMs)
     }
-    if (!this.#isStopped && isGood(watched.seen) !== isGood(before)) onChanged()
+    if (!this.#isStopped && isHealthy(watched.seen) !== isHealthy(before)) onChanged()
   }
 
   /**
    * Reads a node's host information, details and packet counts, and checks its mix port.
    * @throws NymNodeError
    */
-  async #look({ identity, places }: KnownNymNode, watched: Watched) {
-    const { isLocal, elapsedMs } = this.#parts
+  async #fetchState({ identity, places }: KnownNymNode, watched: MonitoredNode) {
+    const { isLocal, elapsedMs } = this.#deps
     const asked = places.filter(({ host }) => isLocal() || !isLoopback(host))
     if (asked.length === 0) {
       throw new NymNodeError(
         'Another member added it with a local address, which this node cannot reach.',
       )
     }
-    const host = await firstAnswer(asked, identity)
-    if (!isLocal()) expectPublic(host)
+    const host = await fetchHostInformation(asked, identity)
+    if (!isLocal()) assertPublicAddress(host)
     let { details } = watched.seen
-    if (details === undefined || elapsedMs() - watched.detailsMs > detailsMs) {
-      details = await firstOf(placesOf(host, asked), readDetails)
+    if (details === undefined || elapsedMs() - watched.detailsMs > detailsIntervalMs) {
+      details = await tryEndpoints(signedEndpointsOf(host, asked), readDetails)
       watched.detailsMs = elapsedMs()
     }
-    const fault = await this.#portFault(host, details, watched)
-    const packets = await this.#packetsOf(placesOf(host, asked), watched)
+    const fault = await this.#checkMixPort(host, details, watched)
+    const packets = await this.#packetsOf(signedEndpointsOf(host, asked), watched)
     return { host, details, fault, packets }
   }
 
@@ -221,15 +221,15 @@ export class NymNodeWatch {
    * @returns A warning for the operator if the port is closed.
    * @throws NymNodeError if it has been closed for longer than `closedMsMax`
    */
-  async #portFault(
+  async #checkMixPort(
     { ipAddresses }: HostInformation,
     { mixPort }: NymNodeDetails,
-    watched: Watched,
+    watched: MonitoredNode,
   ) {
-    const { elapsedMs, isComplete } = this.#parts
+    const { elapsedMs, isComplete } = this.#deps
     const nowMs = elapsedMs()
     const [host = ''] = ipAddresses
-    if (watched.closedSinceMs !== undefined || nowMs - watched.portMs >= portMs) {
+    if (watched.closedSinceMs !== undefined || nowMs - watched.portMs >= portCheckIntervalMs) {
       const isOpen = await isPortOpen(host, mixPort)
       watched.portMs = nowMs
       watched.closedSinceMs = isOpen ? undefined : (watched.closedSinceMs ?? nowMs)
@@ -242,9 +242,9 @@ export class NymNodeWatch {
     return fault
   }
 
-  async #packetsOf(places: readonly Place[], watched: Watched): Promise<PacketRates | undefined> {
-    const told = await firstOf(places, readPacketCounts)
-    const counts = { ...told, atMs: this.#parts.elapsedMs() }
+  async #packetsOf(places: readonly NymNodeEndpoint[], watched: MonitoredNode): Promise<PacketRates | undefined> {
+    const reported = await tryEndpoints(places, readPacketCounts)
+    const counts = { ...reported, atMs: this.#deps.elapsedMs() }
     const { counts: before } = watched
     watched.counts = counts
     if (before === undefined) return undefined
@@ -261,12 +261,12 @@ export class NymNodeWatch {
 }
 
 /** Returns whether a node has answered at least half of the recent checks. */
-export function isGood({ asked, answered }: Pick<SeenNymNode, 'asked' | 'answered'>): boolean {
+export function isHealthy({ asked, answered }: Pick<NymNodeHealth, 'asked' | 'answered'>): boolean {
   return asked > 0 && answered * 2 >= asked
 }
 
-function judged(watched: Watched, roundTripMs: number | undefined) {
-  watched.answers = [...watched.answers, roundTripMs].slice(-answersCounted)
+function recordCheck(watched: MonitoredNode, roundTripMs: number | undefined) {
+  watched.answers = [...watched.answers, roundTripMs].slice(-checksCounted)
   const times = watched.answers.flatMap((time) => time ?? []).sort((a, b) => a - b)
   return {
     asked: watched.answers.length,
@@ -276,18 +276,18 @@ function judged(watched: Watched, roundTripMs: number | undefined) {
 }
 
 /** Returns the endpoints at which the nym-node itself answers, according to its signed addresses. */
-function placesOf(host: HostInformation, places: readonly Place[]): readonly Place[] {
-  return places.map((place) => ownPlace(host, place))
+function signedEndpointsOf(host: HostInformation, places: readonly NymNodeEndpoint[]): readonly NymNodeEndpoint[] {
+  return places.map((endpoint) => signedEndpointOf(host, endpoint))
 }
 
 /**
  * Returns the host information from the first endpoint that answers with the expected identity.
  * @throws NymNodeError
  */
-function firstAnswer(places: readonly Place[], identity: Uint8Array): Promise<HostInformation> {
-  return firstOf(places, async (place) => {
-    const host = await readHostInformation(place)
-    expectIdentity(host, identity, place)
+function fetchHostInformation(places: readonly NymNodeEndpoint[], identity: Uint8Array): Promise<HostInformation> {
+  return tryEndpoints(places, async (endpoint) => {
+    const host = await readHostInformation(endpoint)
+    assertIdentity(host, identity, endpoint)
     return host
   })
 }
@@ -296,14 +296,14 @@ function firstAnswer(places: readonly Place[], identity: Uint8Array): Promise<Ho
  * Tries the endpoints in order, and returns the first answer.
  * @throws The error of the last endpoint if all of them fail.
  */
-async function firstOf<Answer>(
-  places: readonly Place[],
-  ask: (place: Place) => Promise<Answer>,
+async function tryEndpoints<Answer>(
+  places: readonly NymNodeEndpoint[],
+  ask: (endpoint: NymNodeEndpoint) => Promise<Answer>,
 ): Promise<Answer> {
   let fault: unknown
-  for (const place of places) {
+  for (const endpoint of places) {
     try {
-      return await ask(place)
+      return await ask(endpoint)
     } catch (error) {
       fault = error
     }

@@ -1,14 +1,14 @@
 /** Reads what a nym-node reports about itself over HTTP. See docs/protocol/nym.md, "HTTP API of a nym-node". */
 import { connect, isIP } from 'node:net'
 import { base58 } from '@scure/base'
-import { fetchReason } from '../../client/mixnet/fetch-reason.js'
+import { describeFetchError } from '../../client/mixnet/fetch-reason.js'
 import { hostAndPort } from '../../client/platform/files/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { isHost } from '../../proto/members/nym-node-list.js'
-import type { EntryPlace } from '../../proto/nym-api/documents.js'
+import type { GatewayEndpoint } from '../../proto/nym-api/documents.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import type { Place } from './nym-node-lists.js'
+import type { NymNodeEndpoint } from './nym-node-lists.js'
 
 /** The information that a nym-node signs with its identity key. */
 export interface HostInformation {
@@ -36,7 +36,7 @@ export interface SphinxKey {
 export interface NymNodeDetails {
   readonly isGateway: boolean
   readonly mixPort: number
-  readonly entry: Omit<EntryPlace, 'hostname'>
+  readonly entry: Omit<GatewayEndpoint, 'hostname'>
 }
 
 /** The packets that a nym-node has handled since it started. */
@@ -61,27 +61,27 @@ const defaultEntryPort = 9_000
  * Fetches a nym-node's host information, and verifies its signature.
  * @throws NymNodeError
  */
-export async function readHostInformation(place: Place): Promise<HostInformation> {
-  const { data, signature } = fieldsOf(await read(place, 'host-information'))
+export async function readHostInformation(endpoint: NymNodeEndpoint): Promise<HostInformation> {
+  const { data, signature } = fieldsOf(await fetchDocument(endpoint, 'host-information'))
   const { ip_address: addresses, hostname, keys } = fieldsOf(data)
   const { ed25519_identity, primary_x25519_sphinx_key, ...more } = fieldsOf(keys)
-  const identity = keyOf(ed25519_identity, place)
+  const identity = keyOf(ed25519_identity, endpoint)
   // The node signs the exact JSON text that it sends, and `JSON.stringify` reproduces that text.
   const signed = Buffer.from(JSON.stringify(data))
   if (!nodeSignatures.verifyEd25519(identity, signed, bytesOf(signature))) {
     throw new NymNodeError(
-      `The answer of the nym-node at ${shown(place)} is not signed with its key.`,
+      `The answer of the nym-node at ${formatEndpoint(endpoint)} is not signed with its key.`,
     )
   }
   if (primary_x25519_sphinx_key === undefined) {
     throw new NymNodeError(
-      `The nym-node at ${shown(place)} is too old: it does not rotate its keys. Update it.`,
+      `The nym-node at ${formatEndpoint(endpoint)} is too old: it does not rotate its keys. Update it.`,
     )
   }
   const ipAddresses = Array.isArray(addresses) ? addresses.filter(isAddress) : []
   if (ipAddresses.length === 0) {
     throw new NymNodeError(
-      `The nym-node at ${shown(place)} does not announce an IP address. Start it with --public-ips.`,
+      `The nym-node at ${formatEndpoint(endpoint)} does not announce an IP address. Start it with --public-ips.`,
     )
   }
   const announced = more.pre_announced_x25519_sphinx_key ?? []
@@ -91,7 +91,7 @@ export async function readHostInformation(place: Place): Promise<HostInformation
     hostname: typeof hostname === 'string' && isHost(hostname) ? hostname : null,
     sphinxKeys: [primary_x25519_sphinx_key, announced].flat().map((one) => {
       const { rotation_id, public_key } = fieldsOf(one)
-      return { rotationId: countOf(rotation_id), key: keyOf(public_key, place) }
+      return { rotationId: countOf(rotation_id), key: keyOf(public_key, endpoint) }
     }),
     noiseKey: noiseKeyOf(more.x25519_versioned_noise),
   }
@@ -115,11 +115,11 @@ function noiseKeyOf(value: unknown): NoiseKey | null {
  * Fetches a nym-node's role and ports.
  * @throws NymNodeError
  */
-export async function readDetails(place: Place): Promise<NymNodeDetails> {
+export async function readDetails(endpoint: NymNodeEndpoint): Promise<NymNodeDetails> {
   const [roles, auxiliary, websockets] = await Promise.all([
-    read(place, 'roles'),
-    read(place, 'auxiliary-details'),
-    read(place, 'gateway/client-interfaces/mixnet-websockets'),
+    fetchDocument(endpoint, 'roles'),
+    fetchDocument(endpoint, 'auxiliary-details'),
+    fetchDocument(endpoint, 'gateway/client-interfaces/mixnet-websockets'),
   ])
   const { mix_port: mixPort } = fieldsOf(fieldsOf(auxiliary).announce_ports)
   const { ws_port: port, wss_port: tlsPort } = fieldsOf(websockets)
@@ -134,8 +134,8 @@ export async function readDetails(place: Place): Promise<NymNodeDetails> {
  * Fetches a nym-node's packet counters.
  * @throws NymNodeError
  */
-export async function readPacketCounts(place: Place): Promise<PacketCounts> {
-  const { ingress_mixing, egress_mixing } = fieldsOf(await read(place, 'metrics/packets-stats'))
+export async function readPacketCounts(endpoint: NymNodeEndpoint): Promise<PacketCounts> {
+  const { ingress_mixing, egress_mixing } = fieldsOf(await fetchDocument(endpoint, 'metrics/packets-stats'))
   const [into, out] = [fieldsOf(ingress_mixing), fieldsOf(egress_mixing)]
   const sum = (...counts: unknown[]) => counts.reduce<number>((all, one) => all + countOf(one), 0)
   return {
@@ -163,30 +163,30 @@ export function isPortOpen(host: string, port: number): Promise<boolean> {
   })
 }
 
-export function shown({ host, httpPort }: Place): string {
+export function formatEndpoint({ host, httpPort }: NymNodeEndpoint): string {
   return hostAndPort(host, httpPort)
 }
 
-async function read(place: Place, path: string): Promise<unknown> {
-  const url = `http://${shown(place)}/api/v1/${path}?output=json`
+async function fetchDocument(endpoint: NymNodeEndpoint, path: string): Promise<unknown> {
+  const url = `http://${formatEndpoint(endpoint)}/api/v1/${path}?output=json`
   let text: string
   try {
     const signal = AbortSignal.timeout(answerMsMax)
     const response = await fetch(url, { signal, redirect: 'error' })
     if (!response.ok) throw new Error(`it answers ${response.status}`)
-    text = await shortText(response)
+    text = await readLimitedText(response)
   } catch (cause) {
-    const sentence = `Cannot reach a nym-node at ${shown(place)}: ${fetchReason(cause)}.`
-    throw new NymNodeError(sentence, { cause })
+    const message = `Cannot reach a nym-node at ${formatEndpoint(endpoint)}: ${describeFetchError(cause)}.`
+    throw new NymNodeError(message, { cause })
   }
   try {
     return JSON.parse(text)
   } catch (cause) {
-    throw notNymNode(place, { cause })
+    throw notNymNodeError(endpoint, { cause })
   }
 }
 
-async function shortText(response: Response): Promise<string> {
+async function readLimitedText(response: Response): Promise<string> {
   const chunks: Uint8Array[] = []
   let bytes = 0
   if (response.body === null) return ''
@@ -198,8 +198,8 @@ async function shortText(response: Response): Promise<string> {
   return Buffer.concat(chunks).toString()
 }
 
-function notNymNode(place: Place, options?: ErrorOptions): NymNodeError {
-  return new NymNodeError(`The program at ${shown(place)} is not a nym-node.`, options)
+function notNymNodeError(endpoint: NymNodeEndpoint, options?: ErrorOptions): NymNodeError {
+  return new NymNodeError(`The program at ${formatEndpoint(endpoint)} is not a nym-node.`, options)
 }
 
 function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
@@ -210,10 +210,10 @@ function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
  * Decodes a 32-byte key from base58.
  * @throws NymNodeError
  */
-function keyOf(value: unknown, place: Place): Uint8Array {
+function keyOf(value: unknown, endpoint: NymNodeEndpoint): Uint8Array {
   const key = bytesOf(value)
   if (key.length === 32) return key
-  throw notNymNode(place)
+  throw notNymNodeError(endpoint)
 }
 
 function bytesOf(value: unknown): Uint8Array {
@@ -241,21 +241,21 @@ function countOf(value: unknown): number {
  * given a server that only replays the signed host information. The addresses inside that information are the node's
  * own.
  */
-export function ownPlace({ ipAddresses, hostname }: HostInformation, place: Place): Place {
+export function signedEndpointOf({ ipAddresses, hostname }: HostInformation, endpoint: NymNodeEndpoint): NymNodeEndpoint {
   const [address = ''] = ipAddresses
-  const isOwn = hostname === place.host || ipAddresses.includes(place.host)
-  return isOwn ? place : { host: address, httpPort: place.httpPort }
+  const isOwn = hostname === endpoint.host || ipAddresses.includes(endpoint.host)
+  return isOwn ? endpoint : { host: address, httpPort: endpoint.httpPort }
 }
 
 /**
  * Checks that a nym-node announces no loopback address, which other machines could not send packets to.
  * @throws NymNodeError
  */
-export function expectPublic({ ipAddresses }: HostInformation): void {
-  const own = ipAddresses.find(isLoopback)
-  if (own === undefined) return
+export function assertPublicAddress({ ipAddresses }: HostInformation): void {
+  const loopback = ipAddresses.find(isLoopback)
+  if (loopback === undefined) return
   throw new NymNodeError(
-    `It announces the address ${own}, which other machines cannot reach. Start it with --public-ips.`,
+    `It announces the address ${loopback}, which other machines cannot reach. Start it with --public-ips.`,
   )
 }
 
@@ -263,7 +263,7 @@ export function expectPublic({ ipAddresses }: HostInformation): void {
  * Checks that the expected nym-node has answered.
  * @throws NymNodeError if another nym-node answers at the endpoint
  */
-export function expectIdentity({ identity }: HostInformation, expected: Uint8Array, place: Place) {
+export function assertIdentity({ identity }: HostInformation, expected: Uint8Array, endpoint: NymNodeEndpoint) {
   if (equalBytes(identity, expected)) return
-  throw new NymNodeError(`Another nym-node answers at ${shown(place)}: ${base58.encode(identity)}.`)
+  throw new NymNodeError(`Another nym-node answers at ${formatEndpoint(endpoint)}: ${base58.encode(identity)}.`)
 }

@@ -1,11 +1,11 @@
 /** Starts the nym-api server if the operator has enabled it. */
-import type { ServedPlace } from '../../client/platform/files/ports.js'
+import type { ListenAddress } from '../../client/platform/files/ports.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
-import { within } from '../shutdown.js'
+import { settlesWithin } from '../shutdown.js'
 import type { MixnetService } from './mixnet-service.js'
 import type { NymApiServer } from './server.js'
 
-const firstLookMs = 3_000
+const firstCheckTimeoutMs = 3_000
 
 /**
  * Starts monitoring the mixnet and serving nym-api.
@@ -13,14 +13,14 @@ const firstLookMs = 3_000
  * @throws HttpPortError
  */
 export async function openNymApi(
-  place: ServedPlace | undefined,
+  address: ListenAddress | undefined,
   service: MixnetService,
 ): Promise<NymApiServer | undefined> {
-  if (place === undefined) return undefined
-  service.watch(isLoopback(place.host))
+  if (address === undefined) return undefined
+  service.watch(isLoopback(address.host))
   // Imported on demand, because most nodes need none of its dependencies.
   const { serveNymApi } = await import('./server.js')
   // Wait briefly for the first checks, so that early clients do not see an empty mixnet.
-  await within(firstLookMs, service.settled())
-  return serveNymApi(place, () => service.view())
+  await settlesWithin(firstCheckTimeoutMs, service.settled())
+  return serveNymApi(address, () => service.view())
 }

@@ -4,18 +4,18 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { isHost } from '../../proto/members/nym-node-list.js'
 import { OperatorError } from '../operator/protocol.js'
-import type { Given } from '../operator/server.js'
+import type { OperatorArguments } from '../operator/server.js'
 import type { MixnetService } from './mixnet-service.js'
 import {
-  expectPublic,
+  assertPublicAddress,
   NymNodeError,
-  ownPlace,
+  signedEndpointOf,
   readDetails,
   readHostInformation,
-  shown,
+  formatEndpoint,
 } from './nym-node.js'
-import type { KnownNymNode, Place } from './nym-node-lists.js'
-import { missingIn } from './own-mixnet.js'
+import type { KnownNymNode, NymNodeEndpoint } from './nym-node-lists.js'
+import { describeMissingNodes } from './own-mixnet.js'
 
 /** One line of `rookery-node mixnet list`. */
 export interface NymNodeLine {
@@ -50,15 +50,15 @@ export interface MixnetAnswer {
  * Applies the change that the operator asked for, if any, and returns the list of nodes.
  * @throws OperatorError
  */
-export async function answerMixnet(service: MixnetService, given: Given): Promise<MixnetAnswer> {
-  const { change, what } = given
+export async function handleMixnetCommand(service: MixnetService, args: OperatorArguments): Promise<MixnetAnswer> {
+  const { change, what } = args
   const items = Array.isArray(what) ? what.map(String) : []
   try {
     if (change === 'add') {
-      const done = await Promise.allSettled(items.map((item) => add(service, item)))
-      expectAll(done)
+      const results = await Promise.allSettled(items.map((item) => addNode(service, item)))
+      assertAllAdded(results)
     }
-    if (change === 'remove') for (const item of items) remove(service, item)
+    if (change === 'remove') for (const item of items) removeNode(service, item)
   } finally {
     // Publish even after an error, because other items may have been applied.
     if (change !== 'list') service.publishOwn()
@@ -71,12 +71,12 @@ export async function answerMixnet(service: MixnetService, given: Given): Promis
  * Checks that all nodes were added.
  * @throws OperatorError with the messages of all that failed
  */
-function expectAll(done: readonly PromiseSettledResult<void>[]): void {
-  const faults = done.flatMap((one) => (one.status === 'rejected' ? [one.reason as Error] : []))
+function assertAllAdded(results: readonly PromiseSettledResult<void>[]): void {
+  const faults = results.flatMap((one) => (one.status === 'rejected' ? [one.reason as Error] : []))
   const bug = faults.find((fault) => !(fault instanceof OperatorError))
   if (bug !== undefined) throw bug
   if (faults.length === 0) return
-  const rest = done.length > faults.length ? ['The others were added.'] : []
+  const rest = results.length > faults.length ? ['The others were added.'] : []
   throw new OperatorError([...faults.map(({ message }) => message), ...rest].join(' '))
 }
 
@@ -84,18 +84,18 @@ function expectAll(done: readonly PromiseSettledResult<void>[]): void {
  * Adds a nym-node to this member's list. The node is queried first, so that an unusable one is never announced to
  * others.
  */
-async function add(service: MixnetService, text: string): Promise<void> {
-  const place = placeOf(text)
-  if (isLoopback(place.host) && !service.isLocal) {
+async function addNode(service: MixnetService, text: string): Promise<void> {
+  const endpoint = parseEndpoint(text)
+  if (isLoopback(endpoint.host) && !service.isLocal) {
     throw new OperatorError(
-      `Other members cannot reach a node at ${shown(place)}. Use an address that they can reach.`,
+      `Other members cannot reach a node at ${formatEndpoint(endpoint)}. Use an address that they can reach.`,
     )
   }
   try {
-    const host = await readHostInformation(place)
-    if (!service.isLocal) expectPublic(host)
-    const { isGateway } = await readDetails(ownPlace(host, place))
-    service.lists.name({ identity: host.identity, isGateway, ...place })
+    const host = await readHostInformation(endpoint)
+    if (!service.isLocal) assertPublicAddress(host)
+    const { isGateway } = await readDetails(signedEndpointOf(host, endpoint))
+    service.lists.name({ identity: host.identity, isGateway, ...endpoint })
   } catch (error) {
     throw error instanceof NymNodeError ? new OperatorError(error.message) : error
   }
@@ -105,12 +105,12 @@ async function add(service: MixnetService, text: string): Promise<void> {
  * Removes the nym-nodes that match `text` from this member's list.
  * @throws OperatorError if none matches, or only other members list them
  */
-function remove(service: MixnetService, text: string): void {
-  const meant = service.lists.nodes.filter((one) => isMeant(one, text))
-  if (meant.length === 0) throw new OperatorError(`The mixnet has no node ${text}.`)
-  const removed = meant.filter(({ identity }) => service.lists.remove(identity))
+function removeNode(service: MixnetService, text: string): void {
+  const matching = service.lists.nodes.filter((one) => matchesNode(one, text))
+  if (matching.length === 0) throw new OperatorError(`The mixnet has no node ${text}.`)
+  const removed = matching.filter(({ identity }) => service.lists.remove(identity))
   if (removed.length > 0) return
-  const members = meant.flatMap(({ namedBy }) => namedBy.map((key) => key.slice(0, 8)))
+  const members = matching.flatMap(({ namedBy }) => namedBy.map((key) => key.slice(0, 8)))
   throw new OperatorError(
     `${text} was added by ${members.join(', ')}. Only that member can remove it.`,
   )
@@ -120,11 +120,11 @@ function remove(service: MixnetService, text: string): void {
 const shownKeyLength = 8
 
 /** Returns whether `text` is one of the node's endpoints, its key, or a prefix of its key. */
-function isMeant({ identity, places }: KnownNymNode, text: string): boolean {
+function matchesNode({ identity, places }: KnownNymNode, text: string): boolean {
   const key = base58.encode(identity)
   if (text.length >= shownKeyLength && key.startsWith(text)) return true
-  const meant = shown(placeOf(text))
-  return places.some((place) => shown(place) === meant)
+  const matching = formatEndpoint(parseEndpoint(text))
+  return places.some((endpoint) => formatEndpoint(endpoint) === matching)
 }
 
 const defaultHttpPort = 8_080
@@ -133,7 +133,7 @@ const defaultHttpPort = 8_080
  * Parses a host with an optional port, as the operator typed it.
  * @throws OperatorError
  */
-function placeOf(text: string): Place {
+function parseEndpoint(text: string): NymNodeEndpoint {
   const [, bracketed, plain, port] =
     /^(?:http:\/\/)?(?:\[([\da-f:.]+)\]|([^:[\]\s/]+))(?::(\d{1,5}))?\/?$/i.exec(text.trim()) ?? []
   const host = (bracketed ?? plain ?? '').toLowerCase()
@@ -146,7 +146,7 @@ function placeOf(text: string): Place {
 
 export function mixnetAnswer(service: MixnetService): MixnetAnswer {
   const view = service.view()
-  const missing = missingIn(view)
+  const missing = describeMissingNodes(view)
   const listedNodes = new Map(view.nodes.map((one) => [bytesToHex(one.identity), one]))
   const notes = service.isWatching
     ? [missing].flatMap((one) => one ?? [])
@@ -164,7 +164,7 @@ export function mixnetAnswer(service: MixnetService): MixnetAnswer {
         identity: base58.encode(node.identity),
         role: isGateway === undefined ? null : isGateway ? 'gateway' : 'mix',
         layer: typeof listed?.role === 'object' ? listed.role.mixLayer : null,
-        at: node.places.map(shown),
+        at: node.places.map(formatEndpoint),
         namedBy: node.namedBy,
         performance: listed?.performance ?? null,
         received,

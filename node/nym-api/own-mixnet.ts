@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto'
 import { compareBytes, uint32Bytes } from '../../proto/basics/bytes.js'
-import { counted } from '../../proto/basics/count-with-noun.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import type { ListedNode, NetworkView, NodeRole } from '../../proto/nym-api/documents.js'
 import { type EpochOrigin, epochAt } from '../../proto/nym-api/epochs.js'
 import type { HostInformation, NymNodeDetails } from './nym-node.js'
@@ -31,14 +31,14 @@ export function epochOrigin(epochMs: number, rotationEpochs: number): EpochOrigi
   return { rotationId: 0, epochId: 0, startMs: 0, epochMs, rotationEpochs }
 }
 
-export function viewMixnet(
+export function buildTopology(
   nodes: readonly MixnetNode[],
   origin: EpochOrigin,
   nowMs: number,
 ): NetworkView {
   const epoch = epochAt(origin, nowMs)
-  const ids = idsOf(nodes)
-  const layerOf = layersOf(nodes, epoch.id)
+  const ids = assignNodeIds(nodes)
+  const layerOf = assignLayers(nodes, epoch.id)
   const listed = nodes.flatMap((node): readonly ListedNode[] => {
     const { key, identity, host, details, performance } = node
     if (host === undefined || details === undefined) return []
@@ -67,7 +67,7 @@ export function viewMixnet(
 }
 
 /** Derives a numeric id from each identity. If two collide, the later node gets the next free number. */
-function idsOf(nodes: readonly MixnetNode[]): ReadonlyMap<string, number> {
+function assignNodeIds(nodes: readonly MixnetNode[]): ReadonlyMap<string, number> {
   const taken = new Set<number>()
   const ids = nodes.map(({ key, identity }): [string, number] => {
     let id = createHash('sha256').update(identity).digest().readUInt32BE() || 1
@@ -84,13 +84,13 @@ function idsOf(nodes: readonly MixnetNode[]): ReadonlyMap<string, number> {
  * disagree. Unhealthy mixes then stand by. Another mix moves only if that leaves a layer empty, so that the rest keep
  * their layers.
  */
-function layersOf(
+function assignLayers(
   nodes: readonly MixnetNode[],
   epochId: number,
 ): ReadonlyMap<string, { readonly mixLayer: number }> {
   const order = (identity: Uint8Array) =>
     createHash('sha256').update(uint32Bytes(epochId)).update(identity).digest()
-  const dealt = nodes
+  const assigned = nodes
     .filter(({ isMix }) => isMix)
     .map((mix) => ({ ...mix, order: order(mix.identity) }))
     .sort((a, b) => compareBytes(a.order, b.order))
@@ -100,23 +100,23 @@ function layersOf(
       isUsed: performance >= performanceMin && details?.isGateway === false,
     }))
     .filter(({ isUsed }) => isUsed)
-  const within = (layer: number) => dealt.filter((one) => one.layer === layer)
-  for (const empty of layers.filter((layer) => within(layer).length === 0)) {
-    const fullest = layers.map(within).sort((a, b) => b.length - a.length)[0] ?? []
+  const mixesIn = (layer: number) => assigned.filter((one) => one.layer === layer)
+  for (const empty of layers.filter((layer) => mixesIn(layer).length === 0)) {
+    const fullest = layers.map(mixesIn).sort((a, b) => b.length - a.length)[0] ?? []
     const last = fullest.at(-1)
     if (fullest.length > 1 && last !== undefined) last.layer = empty
   }
-  return new Map(dealt.map(({ key, layer }) => [key, { mixLayer: layer }]))
+  return new Map(assigned.map(({ key, layer }) => [key, { mixLayer: layer }]))
 }
 
 /** Returns a message that says what the mixnet lacks before clients can use it, or undefined if it is complete. */
-export function missingIn({ nodes }: NetworkView): string | undefined {
+export function describeMissingNodes({ nodes }: NetworkView): string | undefined {
   const missing = layers.filter(
     (layer) => !nodes.some(({ role }) => typeof role === 'object' && role.mixLayer === layer),
   )
   const hasGateway = nodes.some(({ role }) => role === 'gateway')
   const needs = [
-    ...(missing.length > 0 ? [counted(missing.length, 'mix node')] : []),
+    ...(missing.length > 0 ? [countWithNoun(missing.length, 'mix node')] : []),
     ...(hasGateway ? [] : ['a gateway']),
   ]
   return needs.length === 0

@@ -4,7 +4,7 @@
  */
 import type { AddressInfo } from 'node:net'
 import fastify from 'fastify'
-import { type ServedPlace, urlOf } from '../../client/platform/files/ports.js'
+import { type ListenAddress, localServerUrl } from '../../client/platform/files/ports.js'
 import {
   crossOriginHeaders,
   type NetworkView,
@@ -12,8 +12,8 @@ import {
   nymApiDocuments,
   pageNumber,
 } from '../../proto/nym-api/documents.js'
-import { portError } from '../http/port-error.js'
-import { remembered } from '../http/remembered.js'
+import { toHttpPortError } from '../http/port-error.js'
+import { cachedFor } from '../http/remembered.js'
 
 export interface NymApiServer {
   /** The base URL to give to clients. */
@@ -22,7 +22,7 @@ export interface NymApiServer {
 }
 
 /** How long a topology is cached, so that many simultaneous requests cause no more work than one. */
-const freshMs = 500
+const cacheMs = 500
 
 /**
  * Starts the nym-api server.
@@ -30,8 +30,8 @@ const freshMs = 500
  * @throws HttpPortError
  */
 export async function serveNymApi(
-  place: ServedPlace,
-  look: () => NetworkView,
+  address: ListenAddress,
+  getTopology: () => NetworkView,
 ): Promise<NymApiServer> {
   const app = fastify({
     logger: false,
@@ -41,7 +41,7 @@ export async function serveNymApi(
     // Nym's programs send a double slash if the base URL ends with a slash.
     routerOptions: { ignoreDuplicateSlashes: true },
   })
-  const view = remembered(freshMs, look)
+  const view = cachedFor(cacheMs, getTopology)
   /** Caches the serialised documents of each topology, since most clients ask for the same ones. */
   const texts = new WeakMap<NetworkView, Map<string, string>>()
   function textOf({ path, answer }: NymApiDocument, page: number): string {
@@ -60,7 +60,7 @@ export async function serveNymApi(
   // Nym's programs declare a JSON body even when they send none.
   app.removeAllContentTypeParsers()
   app.addContentTypeParser('*', { parseAs: 'string' }, (_, body, done) =>
-    done(null, parsed(`${body}`)),
+    done(null, tryParseJson(`${body}`)),
   )
   for (const document of nymApiDocuments) {
     const { method, path, answer } = document
@@ -82,15 +82,15 @@ export async function serveNymApi(
     reply.code(404).send({ message })
   })
   try {
-    await app.listen({ host: place.host, port: place.port })
+    await app.listen({ host: address.host, port: address.port })
   } catch (cause) {
-    throw portError(cause, '--serve-nym-api', place)
+    throw toHttpPortError(cause, '--serve-nym-api', address)
   }
   const { port } = app.server.address() as AddressInfo
-  return { url: `${urlOf({ host: place.host, port })}api`, close: () => app.close() }
+  return { url: `${localServerUrl({ host: address.host, port })}api`, close: () => app.close() }
 }
 
-function parsed(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {

@@ -17,13 +17,13 @@ import { foundText, nonceText, type Reply, type ReplyContext } from '../../proto
 import { isFalsy, type JsonObject, type JsonValue } from '../../proto/nymchat/json.js'
 import { pointOfPem } from '../../proto/nymchat/public-key.js'
 import { isSignedText, signatureOfHex } from '../../proto/nymchat/signature.js'
-import { type Holders, ownerMayLogIn } from './holders.js'
-import { createPending } from './pending.js'
-import type { NymchatParts } from './ports.js'
-import { createRegistering, type Draft } from './registering.js'
+import { type NameDirectory, ownerMayLogIn } from './holders.js'
+import { createPendingChallenges } from './pending.js'
+import type { NymchatDeps } from './ports.js'
+import { createRegistrar, type RegistrationDraft } from './registering.js'
 
 /** The result of handling a frame. */
-export interface Answer {
+export interface NymchatResult {
   readonly reply: Reply
   /**
    * Set after a successful registration or login: the name whose messages are delivered to this sender tag from then
@@ -33,94 +33,94 @@ export interface Answer {
 }
 
 /** Handles the frames of one action. Anything that it throws is a fault of this node. */
-export type AnswerFrame = (fields: JsonObject, senderTag: SenderTag) => Answer | Promise<Answer>
+export type ActionHandler = (fields: JsonObject, senderTag: SenderTag) => NymchatResult | Promise<NymchatResult>
 
-type Accounts = Readonly<
-  Record<'register' | 'registrationResponse' | 'login' | 'loginResponse' | 'query', AnswerFrame>
+type AccountHandlers = Readonly<
+  Record<'register' | 'registrationResponse' | 'login' | 'loginResponse' | 'query', ActionHandler>
 >
 
 const loginNonceBytes = 16
 
-export function createAccounts(parts: NymchatParts, holders: Holders): Accounts {
-  const { timers, settings, signatures } = parts
-  const registering = createRegistering(parts)
-  const drafts = createPending<Draft>(settings)
-  const logins = createPending<{ readonly name: string; readonly nonce: string }>(settings)
+export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory): AccountHandlers {
+  const { timers, settings, signatures } = deps
+  const registrar = createRegistrar(deps)
+  const drafts = createPendingChallenges<RegistrationDraft>(settings)
+  const logins = createPendingChallenges<{ readonly name: string; readonly nonce: string }>(settings)
 
   /**
    * Starts a registration. Only P-256 keys are accepted. The original server accepts others, but clients cannot write
    * to them.
    */
-  function register(fields: JsonObject, senderTag: SenderTag): Answer {
+  function register(fields: JsonObject, senderTag: SenderTag): NymchatResult {
     const [name, pem] = [fields.get('usernym'), fields.get('publicKey')]
-    if (isFalsy(name) || isFalsy(pem)) return registered(registrationErrors.missing)
-    if (typeof name !== 'string' || !registering.isName(name)) {
-      return registered(registrationErrors.invalidName)
+    if (isFalsy(name) || isFalsy(pem)) return registrationReply(registrationErrors.missing)
+    if (typeof name !== 'string' || !registrar.isName(name)) {
+      return registrationReply(registrationErrors.invalidName)
     }
-    if (holders.isTaken(name)) return registered(registrationErrors.taken)
+    if (holders.isTaken(name)) return registrationReply(registrationErrors.taken)
     // nymCHAT's clients cannot present an invitation code.
-    if (parts.federation.current.policy.isByInvitation)
-      return registered(registrationErrors.uninvited)
-    const ownerKey = ownerKeyOf(pem, parts)
-    if (ownerKey === undefined) return registered(registrationErrors.badSignature)
-    const draft = registering.draft(name, ownerKey)
+    if (deps.federation.current.policy.isByInvitation)
+      return registrationReply(registrationErrors.uninvited)
+    const ownerKey = ownerKeyOf(pem, deps)
+    if (ownerKey === undefined) return registrationReply(registrationErrors.badSignature)
+    const draft = registrar.draft(name, ownerKey)
     drafts.set(senderTag, draft, timers.now())
-    return challenge('registration', draft.nonce)
+    return challengeReply('registration', draft.nonce)
   }
 
   /**
    * Completes a registration. Like the original server, it discards the draft after a bad signature, but keeps it after
    * a failure.
    */
-  async function registrationResponse(fields: JsonObject, senderTag: SenderTag): Promise<Answer> {
+  async function registrationResponse(fields: JsonObject, senderTag: SenderTag): Promise<NymchatResult> {
     const draft = drafts.get(senderTag, timers.now())
-    if (draft === undefined) return registered(registrationErrors.nothingPending)
+    if (draft === undefined) return registrationReply(registrationErrors.nothingPending)
     const { ownerKey } = draft.content
     const signature = fields.get('signature')
     if (!isSignedText(signatures, ownerKey, draft.nonce, signature)) {
       drafts.delete(senderTag)
-      return registered(registrationErrors.badSignature)
+      return registrationReply(registrationErrors.badSignature)
     }
-    const decision = await registering.decide(draft, signatureOfHex(signature), senderTag)
-    if (decision !== 'certified') return registered(registrationErrors[decision])
+    const decision = await registrar.decide(draft, signatureOfHex(signature), senderTag)
+    if (decision !== 'certified') return registrationReply(registrationErrors[decision])
     drafts.delete(senderTag)
-    return { ...registered(success), reached: draft.content }
+    return { ...registrationReply(success), reached: draft.content }
   }
 
-  function login(fields: JsonObject, senderTag: SenderTag): Answer {
+  function login(fields: JsonObject, senderTag: SenderTag): NymchatResult {
     const name = fields.get('usernym')
-    if (isFalsy(name)) return loggedIn(loginErrors.missing)
-    const holder = holders.of(name)
-    if (holder === undefined || !ownerMayLogIn(holder)) return loggedIn(loginErrors.unknown)
-    const nonce = bytesToHex(parts.random(loginNonceBytes))
-    logins.set(senderTag, { name: holder.name, nonce }, timers.now())
-    return challenge('login', nonce)
+    if (isFalsy(name)) return loginReply(loginErrors.missing)
+    const registration = holders.of(name)
+    if (registration === undefined || !ownerMayLogIn(registration)) return loginReply(loginErrors.unknown)
+    const nonce = bytesToHex(deps.random(loginNonceBytes))
+    logins.set(senderTag, { name: registration.name, nonce }, timers.now())
+    return challengeReply('login', nonce)
   }
 
   /**
    * Completes a login, checking the signature against the name's current key. A nonce is valid for one response only.
    */
-  function loginResponse(fields: JsonObject, senderTag: SenderTag): Answer {
-    const asked = logins.get(senderTag, timers.now())
-    if (asked === undefined) return loggedIn(loginErrors.nothingPending)
+  function loginResponse(fields: JsonObject, senderTag: SenderTag): NymchatResult {
+    const pendingLogin = logins.get(senderTag, timers.now())
+    if (pendingLogin === undefined) return loginReply(loginErrors.nothingPending)
     logins.delete(senderTag)
-    const holder = holders.of(asked.name)
+    const registration = holders.of(pendingLogin.name)
     if (
-      holder === undefined ||
-      !ownerMayLogIn(holder) ||
-      !isSignedText(signatures, holder.ownerKey, asked.nonce, fields.get('signature'))
+      registration === undefined ||
+      !ownerMayLogIn(registration) ||
+      !isSignedText(signatures, registration.ownerKey, pendingLogin.nonce, fields.get('signature'))
     ) {
-      return loggedIn(loginErrors.badSignature)
+      return loginReply(loginErrors.badSignature)
     }
-    return { ...loggedIn(success), reached: holder }
+    return { ...loginReply(success), reached: registration }
   }
 
-  function query(fields: JsonObject): Answer {
+  function query(fields: JsonObject): NymchatResult {
     const name = fields.get('username')
-    if (isFalsy(name)) return queried(queryErrors.missing)
-    const holder = holders.of(name)
-    if (holder === undefined) return queried(noUserFound)
-    return queried(foundText(holder.name, holders.pemOf(holder)))
+    if (isFalsy(name)) return queryReply(queryErrors.missing)
+    const registration = holders.of(name)
+    if (registration === undefined) return queryReply(noUserFound)
+    return queryReply(foundText(registration.name, holders.pemOf(registration)))
   }
 
   return { register, registrationResponse, login, loginResponse, query }
@@ -128,7 +128,7 @@ export function createAccounts(parts: NymchatParts, holders: Holders): Accounts 
 
 function ownerKeyOf(
   pem: JsonValue | undefined,
-  { keyOfPoint }: Pick<NymchatParts, 'keyOfPoint'>,
+  { keyOfPoint }: Pick<NymchatDeps, 'keyOfPoint'>,
 ): Uint8Array | undefined {
   if (typeof pem !== 'string') return undefined
   try {
@@ -139,18 +139,18 @@ function ownerKeyOf(
   }
 }
 
-function challenge(context: ReplyContext, nonce: string): Answer {
+function challengeReply(context: ReplyContext, nonce: string): NymchatResult {
   return { reply: { action: 'challenge', context, content: nonceText(nonce) } }
 }
 
-function registered(content: string): Answer {
+function registrationReply(content: string): NymchatResult {
   return { reply: { action: 'challengeResponse', context: 'registration', content } }
 }
 
-function loggedIn(content: string): Answer {
+function loginReply(content: string): NymchatResult {
   return { reply: { action: 'challengeResponse', context: 'login', content } }
 }
 
-function queried(content: string): Answer {
+function queryReply(content: string): NymchatResult {
   return { reply: { action: 'queryResponse', context: 'query', content } }
 }

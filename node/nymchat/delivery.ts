@@ -18,14 +18,14 @@ import {
 } from '../../proto/nymchat/message.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import type { NymchatParts, WaitingMessage } from './ports.js'
-import { NymchatRoutes, type Route } from './routes.js'
+import type { NymchatDeps, WaitingMessage } from './ports.js'
+import { NymchatRoutes, type NymchatRoute } from './routes.js'
 
 /** The number of directly pushed messages that are remembered to recognise repeats. They are in no mailbox here. */
-const passedMax = 8_192
+const directPushesMax = 8_192
 
 type Parts = Pick<
-  NymchatParts,
+  NymchatDeps,
   'federation' | 'signatures' | 'timers' | 'mailbox' | 'settings' | 'replyBlocksEndMs'
 > & {
   /** Returns the current registration of a name, or undefined if the name is not in use. */
@@ -34,26 +34,26 @@ type Parts = Pick<
   readonly push: (senderTag: SenderTag, content: string) => Promise<boolean>
 }
 
-interface Run {
+interface DeliveryRun {
   again: boolean
   done: Promise<void>
 }
 
-export class Delivery {
-  readonly #parts: Parts
+export class NymchatDelivery {
+  readonly #deps: Parts
   readonly #routes: NymchatRoutes
-  readonly #runs = new Map<string, Run>()
-  readonly #passed = new RecentEntries<string, true>(passedMax)
+  readonly #runs = new Map<string, DeliveryRun>()
+  readonly #pushedDirectly = new RecentEntries<string, true>(directPushesMax)
   #isStopped = false
 
-  constructor(parts: Parts) {
-    this.#parts = parts
-    this.#routes = new NymchatRoutes(parts.settings.routesMax, parts.replyBlocksEndMs)
+  constructor(deps: Parts) {
+    this.#deps = deps
+    this.#routes = new NymchatRoutes(deps.settings.routesMax, deps.replyBlocksEndMs)
   }
 
   /** Records a frame from a sender tag. Messages pushed to that tag at least `confirmMs` ago count as delivered. */
   async noteFrame(senderTag: SenderTag): Promise<void> {
-    const { timers, settings } = this.#parts
+    const { timers, settings } = this.#deps
     const nowMs = timers.now()
     for (const { route, isBack } of this.#routes.noteFrame(senderTag, nowMs)) {
       const isArrived = ({ atMs }: { readonly atMs: number }) => nowMs - atMs >= settings.confirmMs
@@ -68,7 +68,7 @@ export class Delivery {
 
   /** Routes a name's messages to a sender tag from now on. It does not deliver anything yet. */
   reach(name: string, ownerKey: Uint8Array, senderTag: SenderTag): void {
-    this.#routes.set(name, ownerKey, senderTag, this.#parts.timers.now())
+    this.#routes.set(name, ownerKey, senderTag, this.#deps.timers.now())
   }
 
   /** Pushes all messages that wait in a name's mailbox, if the name can be reached. */
@@ -78,7 +78,7 @@ export class Delivery {
       known.again = true
       return known.done
     }
-    const one: Run = { again: false, done: Promise.resolve() }
+    const one: DeliveryRun = { again: false, done: Promise.resolve() }
     this.#runs.set(name, one)
     one.done = this.#run(name, one)
     return one.done
@@ -93,10 +93,10 @@ export class Delivery {
     const route = this.#routeTo(name)
     const key = bytesToHex(messageId)
     if (route === undefined) return false
-    if (this.#passed.get(key)) return true
-    const isTaken = await this.#parts.push(route.senderTag, content)
-    if (isTaken) this.#passed.set(key, true)
-    return isTaken
+    if (this.#pushedDirectly.get(key)) return true
+    const isAccepted = await this.#deps.push(route.senderTag, content)
+    if (isAccepted) this.#pushedDirectly.set(key, true)
+    return isAccepted
   }
 
   /** Stops reading and pushing messages from mailboxes. */
@@ -111,23 +111,23 @@ export class Delivery {
   }
 
   /** Returns the route to a name, as long as the name still has the owner that set the route. */
-  #routeTo(name: string): Route | undefined {
-    const route = this.#routes.of(name, this.#parts.timers.now())
+  #routeTo(name: string): NymchatRoute | undefined {
+    const route = this.#routes.of(name, this.#deps.timers.now())
     if (route === undefined) return undefined
-    const holder = this.#parts.holderOf(name)
+    const holder = this.#deps.holderOf(name)
     if (holder !== undefined && equalBytes(holder.ownerKey, route.ownerKey)) return route
     this.#routes.end(name)
     return undefined
   }
 
-  async #acknowledge(route: Route, messageIds: readonly Uint8Array[]): Promise<void> {
+  async #acknowledge(route: NymchatRoute, messageIds: readonly Uint8Array[]): Promise<void> {
     for (let i = 0; i < messageIds.length; i += acknowledgedMax) {
-      const some = messageIds.slice(i, i + acknowledgedMax)
-      await this.#parts.mailbox.acknowledge(route.name, route.ownerKey, some)
+      const batch = messageIds.slice(i, i + acknowledgedMax)
+      await this.#deps.mailbox.acknowledge(route.name, route.ownerKey, batch)
     }
   }
 
-  async #run(name: string, one: Run): Promise<void> {
+  async #run(name: string, one: DeliveryRun): Promise<void> {
     try {
       do {
         one.again = false
@@ -139,7 +139,7 @@ export class Delivery {
   }
 
   async #deliverAll(name: string): Promise<void> {
-    const { mailbox, settings } = this.#parts
+    const { mailbox, settings } = this.#deps
     while (!this.#isStopped) {
       const route = this.#routeTo(name)
       if (route === undefined || !this.#isHomeOf(name)) return
@@ -155,18 +155,18 @@ export class Delivery {
   }
 
   #isHomeOf(name: string): boolean {
-    const { federation, holderOf } = this.#parts
+    const { federation, holderOf } = this.#deps
     const own = federation.nodeKey.publicKey
     return holderOf(name)?.homeNodes.some((key) => equalBytes(key, own)) ?? false
   }
 
   /** Pushes one message. Returns false if the transport accepts no more for this route. */
-  async #deliverOne(route: Route, message: WaitingMessage): Promise<boolean> {
-    const { push, timers } = this.#parts
+  async #deliverOne(route: NymchatRoute, message: WaitingMessage): Promise<boolean> {
+    const { push, timers } = this.#deps
     const { place, messageId, envelope } = message
     // Envelopes in Rookery's own format are skipped: they wait for a Rookery client.
     if (isStoredMessage(envelope)) {
-      const content = contentOf(this.#parts, route.name, message)
+      const content = verifiedContentOf(this.#deps, route.name, message)
       if (content === undefined) await this.#acknowledge(route, [messageId])
       else if (await push(route.senderTag, content)) {
         route.pushed.push({ messageId, atMs: timers.now() })
@@ -181,7 +181,7 @@ export class Delivery {
  * Verifies a stored message again, because anyone can put an envelope into a mailbox. Returns the content to push, or
  * undefined if the envelope is not a valid message for this recipient.
  */
-function contentOf(
+function verifiedContentOf(
   { holderOf, signatures }: Pick<Parts, 'holderOf' | 'signatures'>,
   recipient: string,
   { messageId, envelope }: WaitingMessage,
@@ -193,8 +193,8 @@ function contentOf(
     const { content, signature, fields } = message
     if (!isSignedText(signatures, sender.ownerKey, content, signature)) return undefined
     // Under any other id, the message is a replay by a third party that has seen it.
-    const isFirst = equalBytes(storedMessageId(content, signature), messageId)
-    return isFirst ? forwardedText(fields) : undefined
+    const isOriginal = equalBytes(storedMessageId(content, signature), messageId)
+    return isOriginal ? forwardedText(fields) : undefined
   } catch (error) {
     if (error instanceof RefusedError) return undefined
     throw error

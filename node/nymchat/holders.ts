@@ -1,18 +1,18 @@
 /** Looks up the owners of names for nymCHAT's clients. */
 import { ECDH } from 'node:crypto'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import { expectNormalName } from '../../proto/names/names.js'
 import { loginKeys, type Registration } from '../../proto/names/registration.js'
 import type { JsonValue } from '../../proto/nymchat/json.js'
 import { pemOfPoint } from '../../proto/nymchat/public-key.js'
 import { byteKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import type { NymchatParts } from './ports.js'
+import type { NymchatDeps } from './ports.js'
 
 const pemsMax = 16_384
 
-export interface Holders {
+export interface NameDirectory {
   /**
    * Returns the newest registration of a name in use. Undefined for any other value, including one that is not a valid
    * name.
@@ -24,11 +24,11 @@ export interface Holders {
   pemOf(registration: Registration): string
 }
 
-export function createHolders(names: NymchatParts['names']): Holders {
+export function createNameDirectory(names: NymchatDeps['names']): NameDirectory {
   const pems = new RecentEntries<string, string>(pemsMax)
   return {
     of(name) {
-      if (typeof name !== 'string' || refusedBy(() => expectNormalName(name))) return undefined
+      if (typeof name !== 'string' || catchRefusal(() => expectNormalName(name))) return undefined
       const registration = names.newest(name)?.certificate.registration
       return registration?.action === 'retire' ? undefined : registration
     },
@@ -37,7 +37,7 @@ export function createHolders(names: NymchatParts['names']): Holders {
       const key = byteKey(ownerKey)
       const known = pems.get(key)
       if (known !== undefined) return known
-      const pem = pemOfPoint(uncompressed(ownerKey))
+      const pem = pemOfPoint(decompressKey(ownerKey))
       pems.set(key, pem)
       return pem
     },
@@ -56,6 +56,6 @@ export function ownerMayLogIn(registration: Registration): boolean {
  * Decompresses a P-256 key with OpenSSL, which is ten times as fast as JavaScript. A certified key is always on the
  * curve.
  */
-function uncompressed(key: Uint8Array): Uint8Array {
+function decompressKey(key: Uint8Array): Uint8Array {
   return ECDH.convertKey(key, 'prime256v1', undefined, undefined, 'uncompressed') as Buffer
 }

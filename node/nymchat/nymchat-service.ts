@@ -3,16 +3,16 @@ import { randomBytes } from 'node:crypto'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { nodeSignatures, takeP256Point } from '../keys/signatures.js'
+import { nodeSignatures, cacheP256Point } from '../keys/signatures.js'
 import type { Loggers } from '../loggers.js'
 import type { Federation } from '../membership/federation.js'
 import type { MessageService } from '../messages/message-service.js'
-import type { ReplyBlocksEnd } from '../mixnet/reply-blocks.js'
+import type { ReplyBlockExpiry } from '../mixnet/reply-blocks.js'
 import { defaultNymchatSettings, type NymchatMailbox } from './ports.js'
 import { createNymchatServer, type NymchatServer } from './server.js'
-import { createWork } from './work.js'
+import { createProofOfWorkSolver } from './work.js'
 
-export interface NymchatServiceParts {
+export interface NymchatServiceDeps {
   readonly federation: Federation
   readonly names: { newest(name: string): StoredCertificate | undefined }
   readonly driver: Pick<Driver, 'submit'>
@@ -21,7 +21,7 @@ export interface NymchatServiceParts {
   readonly messages: MessageService
   /** Hands a reply to the transport. Returns whether the transport accepted it. */
   readonly reply: (senderTag: SenderTag, bytes: Uint8Array) => Promise<boolean>
-  readonly replyBlocksEndMs: ReplyBlocksEnd
+  readonly replyBlocksEndMs: ReplyBlockExpiry
   readonly log: Loggers['node']
   readonly onFault: (fault: unknown) => void
 }
@@ -34,10 +34,10 @@ export interface NymchatService extends NymchatServer {
   close(): Promise<void>
 }
 
-export function createNymchatService(parts: NymchatServiceParts): NymchatService {
-  const { federation, names, driver, timers, replyKey, messages, reply, log, onFault } = parts
-  const work = createWork({ log })
-  const text = new TextEncoder()
+export function createNymchatService(deps: NymchatServiceDeps): NymchatService {
+  const { federation, names, driver, timers, replyKey, messages, reply, log, onFault } = deps
+  const work = createProofOfWorkSolver({ log })
+  const encoder = new TextEncoder()
   const server = createNymchatServer({
     federation,
     names,
@@ -47,11 +47,11 @@ export function createNymchatService(parts: NymchatServiceParts): NymchatService
     work,
     onFault,
     signatures: nodeSignatures,
-    keyOfPoint: takeP256Point,
-    mailbox: mailboxOf(messages),
+    keyOfPoint: cacheP256Point,
+    mailbox: createMailboxAdapter(messages),
     random: (length) => new Uint8Array(randomBytes(length)),
-    reply: (senderTag, answer) => reply(senderTag, text.encode(answer)),
-    replyBlocksEndMs: parts.replyBlocksEndMs,
+    reply: (senderTag, answer) => reply(senderTag, encoder.encode(answer)),
+    replyBlocksEndMs: deps.replyBlocksEndMs,
     settings: defaultNymchatSettings,
   })
   messages.onStored((name) => void server.arrived(name))
@@ -66,10 +66,10 @@ export function createNymchatService(parts: NymchatServiceParts): NymchatService
   }
 }
 
-function mailboxOf({ mailboxes, take, now }: MessageService): NymchatMailbox {
+function createMailboxAdapter({ mailboxes, take, now }: MessageService): NymchatMailbox {
   return {
-    async store(letter) {
-      const { outcome } = await take({ ...letter, sentAtMs: now() })
+    async store(message) {
+      const { outcome } = await take({ ...message, sentAtMs: now() })
       // Only a commit can conflict, and nymCHAT messages never ask for a commit slot.
       if (outcome === 'conflict') throw new Error('A conflict without an order')
       return outcome

@@ -6,16 +6,16 @@ import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import type { NymchatSettings } from './ports.js'
 
-export interface Pending<Value> {
+export interface PendingChallenges<Value> {
   set(senderTag: SenderTag, value: Value, nowMs: number): void
   get(senderTag: SenderTag, nowMs: number): Value | undefined
   delete(senderTag: SenderTag): void
 }
 
-export function createPending<Value>({
+export function createPendingChallenges<Value>({
   pendingMax,
   challengeMs,
-}: Pick<NymchatSettings, 'pendingMax' | 'challengeMs'>): Pending<Value> {
+}: Pick<NymchatSettings, 'pendingMax' | 'challengeMs'>): PendingChallenges<Value> {
   const entries = new RecentEntries<SenderTag, { readonly value: Value; readonly atMs: number }>(
     pendingMax,
   )

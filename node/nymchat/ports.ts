@@ -2,13 +2,13 @@
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { nymchatConfirmMs } from '../../proto/limits.js'
-import type { Worked } from '../../proto/names/proof-of-work.js'
+import type { ProofOfWorkInput } from '../../proto/names/proof-of-work.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { Federation } from '../membership/federation.js'
-import type { ReplyBlocksEnd } from '../mixnet/reply-blocks.js'
+import type { ReplyBlockExpiry } from '../mixnet/reply-blocks.js'
 
 /** A message to be stored in a mailbox here or relayed to a home node. */
-export interface NymchatLetter {
+export interface NymchatEnvelope {
   readonly recipient: string
   /** The 16-byte id, which is derived from the message, so that a repeat has the same one. */
   readonly messageId: Uint8Array
@@ -35,7 +35,7 @@ export interface NymchatMailbox {
    * relay. A repeat with the same recipient and id gets the same result, and is stored only once.
    * @throws RefusedError `mailbox-full`, and the other refusals of the mailboxes
    */
-  store(letter: NymchatLetter): Promise<'stored' | 'queued'>
+  store(message: NymchatEnvelope): Promise<'stored' | 'queued'>
   /**
    * Returns a device's waiting messages behind position `after`, in order. It returns at least one if any are waiting.
    */
@@ -50,14 +50,14 @@ export interface NymchatMailbox {
 }
 
 /** Computes proofs of work off the main thread. */
-export interface Work {
+export interface ProofOfWorkSolver {
   /**
    * Finds a proof of work. Each sender may have one job at a time, so no other sender waits for more than one of its
    * jobs.
    * @returns A counter that gives at least `bits` bits of work.
    * @throws RefusedError `busy`
    */
-  find(worked: Worked, bits: number, senderTag: SenderTag): Promise<number>
+  find(worked: ProofOfWorkInput, bits: number, senderTag: SenderTag): Promise<number>
 }
 
 export interface NymchatSettings {
@@ -96,7 +96,7 @@ export const defaultNymchatSettings: NymchatSettings = {
   queuesBytesMax: 64 * 1_048_576,
 }
 
-export interface NymchatParts {
+export interface NymchatDeps {
   readonly federation: Pick<Federation, 'id' | 'chain' | 'current' | 'nodeKey'>
   readonly signatures: Signatures
   /**
@@ -110,14 +110,14 @@ export interface NymchatParts {
   readonly names: { newest(name: string): StoredCertificate | undefined }
   readonly driver: Pick<Driver, 'submit'>
   readonly timers: Pick<Timers, 'now' | 'after'>
-  readonly work: Work
+  readonly work: ProofOfWorkSolver
   readonly mailbox: NymchatMailbox
   /** Returns `length` random bytes. */
   readonly random: (length: number) => Uint8Array
   /** Hands a reply to the transport. Returns whether the transport accepted it, and never throws. */
   readonly reply: (senderTag: SenderTag, text: string) => Promise<boolean>
   /** Computes when reply blocks expire. By default, they are assumed to have the longest possible lifetime. */
-  readonly replyBlocksEndMs?: ReplyBlocksEnd
+  readonly replyBlocksEndMs?: ReplyBlockExpiry
   /** Called with any thrown error that is not a refusal. */
   readonly onFault: (fault: unknown) => void
   readonly settings: NymchatSettings

@@ -3,12 +3,12 @@
  * commits to it. See docs/protocol/nymchat.md, "A node as server".
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
-import { expectLiveEpoch, expectValid } from '../../cluster/rules/validity.js'
+import { expectLiveEpoch, expectValidRegistration } from '../../cluster/rules/validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { nonceBytes } from '../../proto/limits.js'
 import { manifestOf } from '../../proto/members/manifest.js'
-import { nameFault } from '../../proto/names/names.js'
+import { describeNameFault } from '../../proto/names/names.js'
 import {
   encodeRegistration,
   nymchatNonce,
@@ -18,10 +18,10 @@ import {
   registrationId,
 } from '../../proto/names/registration.js'
 import { type Verified, verified } from '../../proto/signatures/signatures.js'
-import type { NymchatParts } from './ports.js'
+import type { NymchatDeps } from './ports.js'
 
 /** A registration that its owner has not signed yet, or whose result the owner has not received yet. */
-export interface Draft {
+export interface RegistrationDraft {
   readonly content: RegistrationContent
   readonly bytes: Uint8Array
   readonly id: Uint8Array
@@ -30,19 +30,19 @@ export interface Draft {
   /** The complete registration. It is set once the draft is signed and its proof of work is found. */
   claim?: Verified<Registration>
   /** The pending result, while the proof of work is computed and the members decide. */
-  deciding?: Promise<Decision> | undefined
+  deciding?: Promise<RegistrationResult> | undefined
 }
 
 /**
  * The result of a registration. `failed` includes a timeout. `busy` means that this node cannot do the proof of work at
  * the moment.
  */
-export type Decision = 'certified' | 'failed' | 'busy'
+export type RegistrationResult = 'certified' | 'failed' | 'busy'
 
-export interface Registering {
+export interface Registrar {
   /** Returns whether a name is valid under both the federation's rules and nymCHAT's own. */
   isName(name: string): boolean
-  draft(name: string, ownerKey: Uint8Array): Draft
+  draft(name: string, ownerKey: Uint8Array): RegistrationDraft
   /**
    * Submits a draft for consensus. Repeated calls share one attempt.
    * @param signature The owner's signature over the nonce, as r || s. The caller has verified it.
@@ -50,21 +50,21 @@ export interface Registering {
    * @returns `certified` if the name is certified for this draft.
    * @throws StoreFault
    */
-  decide(draft: Draft, signature: Uint8Array, senderTag: SenderTag): Promise<Decision>
+  decide(draft: RegistrationDraft, signature: Uint8Array, senderTag: SenderTag): Promise<RegistrationResult>
 }
 
 type Parts = Pick<
-  NymchatParts,
+  NymchatDeps,
   'federation' | 'signatures' | 'names' | 'driver' | 'timers' | 'work' | 'random' | 'settings'
 >
 
 /** nymCHAT's rule for names, without upper case, which Rookery's names do not have. */
 const nymchatName = /^[a-z0-9_-]+$/
 
-export function createRegistering(parts: Parts): Registering {
-  const { federation, names, timers } = parts
+export function createRegistrar(deps: Parts): Registrar {
+  const { federation, names, timers } = deps
 
-  function draft(name: string, ownerKey: Uint8Array): Draft {
+  function draft(name: string, ownerKey: Uint8Array): RegistrationDraft {
     const content: RegistrationContent = {
       federationId: federation.id,
       epoch: federation.current.epoch,
@@ -76,7 +76,7 @@ export function createRegistering(parts: Parts): Registering {
       devices: [],
       homeNodes: [federation.nodeKey.publicKey],
       issuedAtMs: timers.now(),
-      nonce: parts.random(nonceBytes),
+      nonce: deps.random(nonceBytes),
     }
     const bytes = encodeRegistration(content)
     return { content, bytes, id: registrationId(bytes), nonce: nymchatNonce(bytes) }
@@ -86,18 +86,18 @@ export function createRegistering(parts: Parts): Registering {
    * Computes a draft's proof of work, and returns the complete, validated registration.
    * @throws RefusedError
    */
-  async function claimOf(
-    one: Draft,
+  async function completeClaim(
+    pending: RegistrationDraft,
     signature: Uint8Array,
     senderTag: SenderTag,
   ): Promise<Verified<Registration>> {
-    const { content, bytes } = one
+    const { content, bytes } = pending
     expectLiveEpoch(content, federation.current.epoch)
     const manifest = manifestOf(federation.chain, content.epoch)
     const { admissionBits } = manifest.policy
-    const admissionCounter = await parts.work.find(content, admissionBits, senderTag)
+    const admissionCounter = await deps.work.find(content, admissionBits, senderTag)
     const signed = { registration: bytes, signature, admissionCounter }
-    return expectValid(readRegistration(signed), manifest, undefined, parts.signatures)
+    return expectValidRegistration(readRegistration(signed), manifest, undefined, deps.signatures)
   }
 
   /**
@@ -107,7 +107,7 @@ export function createRegistering(parts: Parts): Registering {
   function submit(registration: Verified<Registration>): Promise<boolean> {
     const claim = verified({ kind: 'registration', registration } as const)
     return new Promise((resolve, reject) => {
-      parts.driver.submit(claim, (answer) => {
+      deps.driver.submit(claim, (answer) => {
         if (answer.outcome === 'refused') reject(answer.refusal)
         else if (answer.outcome === 'faulted') reject(answer.fault)
         else resolve(answer.outcome === 'certified')
@@ -115,33 +115,33 @@ export function createRegistering(parts: Parts): Registering {
     })
   }
 
-  async function run(one: Draft, signature: Uint8Array, senderTag: SenderTag): Promise<Decision> {
+  async function run(pending: RegistrationDraft, signature: Uint8Array, senderTag: SenderTag): Promise<RegistrationResult> {
     try {
-      one.claim ??= await claimOf(one, signature, senderTag)
-      return (await submit(one.claim)) ? 'certified' : 'failed'
+      pending.claim ??= await completeClaim(pending, signature, senderTag)
+      return (await submit(pending.claim)) ? 'certified' : 'failed'
     } catch (error) {
       if (error instanceof RefusedError) return error.code === 'busy' ? 'busy' : 'failed'
       throw error
     } finally {
-      one.deciding = undefined
+      pending.deciding = undefined
     }
   }
 
   return {
     isName: (name) =>
-      nymchatName.test(name) && nameFault(name, federation.current.policy.names) === undefined,
+      nymchatName.test(name) && describeNameFault(name, federation.current.policy.names) === undefined,
     draft,
-    async decide(one, signature, senderTag) {
-      const newest = names.newest(one.content.name)?.certificate.registration
-      if (newest !== undefined) return equalBytes(newest.id, one.id) ? 'certified' : 'failed'
-      one.deciding ??= run(one, signature, senderTag)
-      return within(one.deciding, parts)
+    async decide(pending, signature, senderTag) {
+      const newest = names.newest(pending.content.name)?.certificate.registration
+      if (newest !== undefined) return equalBytes(newest.id, pending.id) ? 'certified' : 'failed'
+      pending.deciding ??= run(pending, signature, senderTag)
+      return withTimeout(pending.deciding, deps)
     },
   }
 }
 
 /** Resolves with `failed` after `decideMs`. The work continues, and a repeated request gets its result. */
-function within(work: Promise<Decision>, { timers, settings }: Parts): Promise<Decision> {
+function withTimeout(work: Promise<RegistrationResult>, { timers, settings }: Parts): Promise<RegistrationResult> {
   return new Promise((resolve, reject) => {
     const cancel = timers.after(settings.decideMs, () => resolve('failed'))
     work.then(resolve, reject).finally(cancel)

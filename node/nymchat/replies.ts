@@ -6,26 +6,26 @@ import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { type Reply, replyText } from '../../proto/nymchat/frames.js'
 import { signText } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import type { NymchatParts } from './ports.js'
+import type { NymchatDeps } from './ports.js'
 
 /** The number of cached signatures. They are those of fixed texts, and of the keys that are queried most. */
-const rememberedMax = 4_096
+const cachedSignaturesMax = 4_096
 
 /** Signs and sends a reply. Returns whether the transport accepted it. */
 export type SendReply = (senderTag: SenderTag, reply: Reply) => Promise<boolean>
 
-export function createReplies({
+export function createReplySender({
   replyKey,
   reply,
-}: Pick<NymchatParts, 'replyKey' | 'reply'>): SendReply {
-  const remembered = new RecentEntries<string, string>(rememberedMax)
+}: Pick<NymchatDeps, 'replyKey' | 'reply'>): SendReply {
+  const cache = new RecentEntries<string, string>(cachedSignaturesMax)
 
   function signatureOf({ action, content }: Reply): string {
     if (action === 'challenge' || action === 'incomingMessage') return signText(replyKey, content)
-    const known = remembered.get(content)
+    const known = cache.get(content)
     if (known !== undefined) return known
     const signature = signText(replyKey, content)
-    remembered.set(content, signature)
+    cache.set(content, signature)
     return signature
   }
 

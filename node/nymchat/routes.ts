@@ -6,22 +6,22 @@
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import { type ReplyBlocksEnd, replyBlocksEnd } from '../mixnet/reply-blocks.js'
+import { type ReplyBlockExpiry, replyBlockExpiry } from '../mixnet/reply-blocks.js'
 
 /** The maximum number of names for one sender tag. A user may switch between a few accounts, but not more. */
-const namesOfTagMax = 8
+const namesPerTagMax = 8
 
 export interface PushedMessage {
   readonly messageId: Uint8Array
   readonly atMs: number
 }
 
-export interface Route {
+export interface NymchatRoute {
   readonly name: string
   readonly ownerKey: Uint8Array
   readonly senderTag: SenderTag
   /** The time at which the newest reply blocks expire. */
-  reachedMs: number
+  reachableUntilMs: number
   /** The position in the mailbox up to which every message was pushed, or is not a nymCHAT message. */
   place: number
   /** The messages that were handed to the transport, but are not yet known to have arrived. */
@@ -29,11 +29,11 @@ export interface Route {
 }
 
 export class NymchatRoutes {
-  readonly #byName: RecentEntries<string, Route>
+  readonly #byName: RecentEntries<string, NymchatRoute>
   readonly #byTag: RecentEntries<SenderTag, string[]>
-  readonly #replyBlocksEndMs: ReplyBlocksEnd
+  readonly #replyBlocksEndMs: ReplyBlockExpiry
 
-  constructor(routesMax: number, replyBlocksEndMs: ReplyBlocksEnd = replyBlocksEnd) {
+  constructor(routesMax: number, replyBlocksEndMs: ReplyBlockExpiry = replyBlockExpiry) {
     this.#replyBlocksEndMs = replyBlocksEndMs
     // Twice the size, because `RecentEntries` guarantees to keep only the newer half of its entries.
     this.#byName = new RecentEntries(2 * routesMax)
@@ -41,14 +41,14 @@ export class NymchatRoutes {
   }
 
   /** Sets the route to a name. If name, key and tag are unchanged, the existing route and its state are kept. */
-  set(name: string, ownerKey: Uint8Array, senderTag: SenderTag, nowMs: number): Route {
+  set(name: string, ownerKey: Uint8Array, senderTag: SenderTag, nowMs: number): NymchatRoute {
     const before = this.#byName.get(name)
     if (before?.senderTag === senderTag && equalBytes(before.ownerKey, ownerKey)) return before
-    const reachedMs = this.#replyBlocksEndMs(nowMs)
-    const route: Route = { name, ownerKey, senderTag, reachedMs, place: 0, pushed: [] }
+    const reachableUntilMs = this.#replyBlocksEndMs(nowMs)
+    const route: NymchatRoute = { name, ownerKey, senderTag, reachableUntilMs, place: 0, pushed: [] }
     this.#byName.set(name, route)
     const others = (this.#byTag.get(senderTag) ?? []).filter((one) => one !== name)
-    for (const one of others.splice(0, others.length + 1 - namesOfTagMax)) {
+    for (const one of others.splice(0, others.length + 1 - namesPerTagMax)) {
       // The name may have been routed to another tag since.
       if (this.#byName.get(one)?.senderTag === senderTag) this.end(one)
     }
@@ -60,9 +60,9 @@ export class NymchatRoutes {
    * Returns the route to a name. Undefined also while its reply blocks are expired; the client's next frame brings new
    * ones.
    */
-  of(name: string, nowMs: number): Route | undefined {
+  of(name: string, nowMs: number): NymchatRoute | undefined {
     const route = this.#byName.get(name)
-    return route !== undefined && nowMs < route.reachedMs ? route : undefined
+    return route !== undefined && nowMs < route.reachableUntilMs ? route : undefined
   }
 
   /**
@@ -72,12 +72,12 @@ export class NymchatRoutes {
   noteFrame(
     senderTag: SenderTag,
     nowMs: number,
-  ): { readonly route: Route; readonly isBack: boolean }[] {
+  ): { readonly route: NymchatRoute; readonly isBack: boolean }[] {
     return (this.#byTag.get(senderTag) ?? []).flatMap((name) => {
       const route = this.#byName.get(name)
       if (route?.senderTag !== senderTag) return []
-      const isBack = nowMs >= route.reachedMs
-      route.reachedMs = this.#replyBlocksEndMs(nowMs)
+      const isBack = nowMs >= route.reachableUntilMs
+      route.reachableUntilMs = this.#replyBlocksEndMs(nowMs)
       return { route, isBack }
     })
   }

@@ -29,7 +29,7 @@ export function createSenderQueues(
   const queues = new Map<SenderTag, Queue>()
   let allBytes = 0
 
-  function hasRoom(queue: Queue, bytes: number): boolean {
+  function hasSpace(queue: Queue, bytes: number): boolean {
     if (allBytes + bytes > settings.queuesBytesMax) return false
     return queue.frames < settings.queueFramesMax && queue.bytes + bytes <= settings.queueBytesMax
   }
@@ -40,7 +40,7 @@ export function createSenderQueues(
     },
     enter(senderTag, bytes, work) {
       const queue = queues.get(senderTag) ?? { frames: 0, bytes: 0, last: Promise.resolve() }
-      if (!hasRoom(queue, bytes)) return undefined
+      if (!hasSpace(queue, bytes)) return undefined
       queues.set(senderTag, queue)
       queue.frames += 1
       queue.bytes += bytes

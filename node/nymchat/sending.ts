@@ -5,15 +5,15 @@ import { isFalsy, isJsonObject, type JsonValue, parseJson } from '../../proto/ny
 import { encodeStoredMessage, forwardedText, storedMessageId } from '../../proto/nymchat/message.js'
 import { hexOfSignature, isSignedText, signatureOfHex } from '../../proto/nymchat/signature.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
-import type { Answer, AnswerFrame } from './accounts.js'
-import type { Delivery } from './delivery.js'
-import { type Holders, ownerMayLogIn } from './holders.js'
-import type { NymchatLetter, NymchatParts } from './ports.js'
+import type { NymchatResult, ActionHandler } from './accounts.js'
+import type { NymchatDelivery } from './delivery.js'
+import { type NameDirectory, ownerMayLogIn } from './holders.js'
+import type { NymchatEnvelope, NymchatDeps } from './ports.js'
 
-type Parts = Pick<NymchatParts, 'signatures' | 'mailbox'>
+type Parts = Pick<NymchatDeps, 'signatures' | 'mailbox'>
 
 /** A message whose sender and recipient are registered, and whose signature is valid. */
-interface Message {
+interface VerifiedMessage {
   readonly recipient: string
   /** The exact text that the sender signed. */
   readonly content: string
@@ -29,18 +29,18 @@ interface Message {
  * and no route changes. The handler answers `success` once the message is durable here, and was pushed if the recipient
  * is reachable.
  */
-export function createSending(parts: Parts, holders: Holders, delivery: Delivery): AnswerFrame {
+export function createSendHandler(deps: Parts, holders: NameDirectory, delivery: NymchatDelivery): ActionHandler {
   /** Validates a `send`. Returns the message, or the error text for the sender. */
-  function messageOf(content: JsonValue | undefined, signature: JsonValue | undefined) {
+  function validateSend(content: JsonValue | undefined, signature: JsonValue | undefined) {
     if (isFalsy(content) || isFalsy(signature)) return sendErrors.missing
-    const fields = parsed(content)
+    const fields = tryParseJson(content)
     if (typeof content !== 'string' || fields === undefined) return sendErrors.invalidContent
     if (!isJsonObject(fields)) return sendErrors.missingNames
     const [sender, recipient] = [fields.get('sender'), fields.get('recipient')]
     if (isFalsy(sender) || isFalsy(recipient)) return sendErrors.missingNames
     const from = holders.of(sender)
     if (from === undefined) return sendErrors.unknownSender
-    if (!isSignedText(parts.signatures, from.ownerKey, content, signature)) {
+    if (!isSignedText(deps.signatures, from.ownerKey, content, signature)) {
       return sendErrors.badSignature
     }
     const to = holders.of(recipient)
@@ -55,7 +55,7 @@ export function createSending(parts: Parts, holders: Holders, delivery: Delivery
   }
 
   /** Stores and delivers a message. Returns the text to answer the sender with. */
-  async function take(message: Message): Promise<string> {
+  async function acceptMessage(message: VerifiedMessage): Promise<string> {
     const { recipient, messageId, forwarded } = message
     let envelope: Uint8Array
     try {
@@ -63,24 +63,24 @@ export function createSending(parts: Parts, holders: Holders, delivery: Delivery
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
       // The message is too large for a mailbox, but within the original server's frame size, so push it directly.
-      const isPassed = await delivery.pass(recipient, messageId, forwarded)
-      return isPassed ? success : sendErrors.oversized
+      const isPushed = await delivery.pass(recipient, messageId, forwarded)
+      return isPushed ? success : sendErrors.oversized
     }
     // The envelope's hash serves as receipt hash: no 32-byte receipt key is known for it, and a repeat gets the same
     // one.
     const receiptHash = sha256(envelope)
-    const kept = await store({ recipient, messageId, envelope, receiptHash })
-    if (kept === 'stored') await delivery.deliver(recipient)
+    const result = await store({ recipient, messageId, envelope, receiptHash })
+    if (result === 'stored') await delivery.deliver(recipient)
     // The recipient's home node is elsewhere. If it is logged in here, push the message, so that it need not fetch it
     // there.
-    else if (kept === 'queued') await delivery.pass(recipient, messageId, forwarded)
-    else return kept.code === 'mailbox-full' ? sendErrors.mailboxFull : sendErrors.refused
+    else if (result === 'queued') await delivery.pass(recipient, messageId, forwarded)
+    else return result.code === 'mailbox-full' ? sendErrors.mailboxFull : sendErrors.refused
     return success
   }
 
-  async function store(letter: NymchatLetter): Promise<'stored' | 'queued' | RefusedError> {
+  async function store(message: NymchatEnvelope): Promise<'stored' | 'queued' | RefusedError> {
     try {
-      return await parts.mailbox.store(letter)
+      return await deps.mailbox.store(message)
     } catch (error) {
       if (error instanceof RefusedError) return error
       throw error
@@ -88,12 +88,12 @@ export function createSending(parts: Parts, holders: Holders, delivery: Delivery
   }
 
   return async (fields) => {
-    const message = messageOf(fields.get('content'), fields.get('signature'))
-    return sent(typeof message === 'string' ? message : await take(message))
+    const message = validateSend(fields.get('content'), fields.get('signature'))
+    return sendResponse(typeof message === 'string' ? message : await acceptMessage(message))
   }
 }
 
-function parsed(content: JsonValue | undefined): JsonValue | undefined {
+function tryParseJson(content: JsonValue | undefined): JsonValue | undefined {
   if (typeof content !== 'string') return undefined
   try {
     return parseJson(content)
@@ -103,6 +103,6 @@ function parsed(content: JsonValue | undefined): JsonValue | undefined {
   }
 }
 
-function sent(content: string): Answer {
+function sendResponse(content: string): NymchatResult {
   return { reply: { action: 'sendResponse', context: 'chat', content } }
 }

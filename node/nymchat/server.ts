@@ -7,14 +7,14 @@ import { RefusedError } from '../../proto/errors.js'
 import { nymchatFrameBytesMax } from '../../proto/limits.js'
 import { type JsonObject, parseJsonObject } from '../../proto/nymchat/json.js'
 import { textOf } from '../../proto/nymchat/text.js'
-import { type AnswerFrame, createAccounts } from './accounts.js'
-import { Delivery } from './delivery.js'
-import { createHolders } from './holders.js'
-import type { NymchatParts } from './ports.js'
-import { createReplies } from './replies.js'
+import { type ActionHandler, createAccountHandlers } from './accounts.js'
+import { NymchatDelivery } from './delivery.js'
+import { createNameDirectory } from './holders.js'
+import type { NymchatDeps } from './ports.js'
+import { createReplySender } from './replies.js'
 import { createSenderQueues } from './sender-queues.js'
-import { createSending } from './sending.js'
-import { verifyingOnce } from './verifying-once.js'
+import { createSendHandler } from './sending.js'
+import { withVerificationCache } from './verifying-once.js'
 
 export interface NymchatCounts {
   /** The number of frames that had a sender tag and were processed. */
@@ -45,19 +45,19 @@ export interface NymchatServer {
   settled(): Promise<void>
 }
 
-export function createNymchatServer(given: NymchatParts): NymchatServer {
-  const parts = { ...given, signatures: verifyingOnce(given.signatures) }
-  const sendReply = createReplies(parts)
-  const holders = createHolders(parts.names)
-  const delivery = new Delivery({
+export function createNymchatServer(given: NymchatDeps): NymchatServer {
+  const parts = { ...given, signatures: withVerificationCache(given.signatures) }
+  const sendReply = createReplySender(parts)
+  const holders = createNameDirectory(parts.names)
+  const delivery = new NymchatDelivery({
     ...parts,
     holderOf: (name) => holders.of(name),
     push: (senderTag, content) =>
       sendReply(senderTag, { action: 'incomingMessage', context: 'chat', content }),
   })
-  const handlers = new Map<unknown, AnswerFrame>([
-    ...Object.entries(createAccounts(parts, holders)),
-    ['send', createSending(parts, holders, delivery)],
+  const handlers = new Map<unknown, ActionHandler>([
+    ...Object.entries(createAccountHandlers(parts, holders)),
+    ['send', createSendHandler(parts, holders, delivery)],
   ])
   const queues = createSenderQueues(parts.settings)
   const dropped = { anonymous: 0, oversized: 0, flooding: 0, unreadable: 0 }
@@ -68,7 +68,7 @@ export function createNymchatServer(given: NymchatParts): NymchatServer {
   async function answer(frame: Uint8Array, senderTag: SenderTag): Promise<void> {
     counts.frames += 1
     await delivery.noteFrame(senderTag)
-    const fields = fieldsOf(frame)
+    const fields = parseFrame(frame)
     const handler = handlers.get(fields?.get('action'))
     if (fields === undefined || handler === undefined) {
       dropped.unreadable += 1
@@ -82,7 +82,7 @@ export function createNymchatServer(given: NymchatParts): NymchatServer {
     await delivery.deliver(reached.name)
   }
 
-  async function orFault(work: () => Promise<void>): Promise<void> {
+  async function reportFaults(work: () => Promise<void>): Promise<void> {
     try {
       await work()
     } catch (fault) {
@@ -96,13 +96,13 @@ export function createNymchatServer(given: NymchatParts): NymchatServer {
       if (senderTag === undefined) dropped.anonymous += 1
       else if (frame.length > nymchatFrameBytesMax) dropped.oversized += 1
       else {
-        const work = () => orFault(() => answer(frame, senderTag))
+        const work = () => reportFaults(() => answer(frame, senderTag))
         const answered = stopping ? undefined : queues.enter(senderTag, frame.length, work)
         if (answered === undefined) dropped.flooding += 1
         await answered
       }
     },
-    arrived: (name) => orFault(() => delivery.deliver(name)),
+    arrived: (name) => reportFaults(() => delivery.deliver(name)),
     stopTaking() {
       stopping = true
       delivery.stop()
@@ -114,7 +114,7 @@ export function createNymchatServer(given: NymchatParts): NymchatServer {
   }
 }
 
-function fieldsOf(frame: Uint8Array): JsonObject | undefined {
+function parseFrame(frame: Uint8Array): JsonObject | undefined {
   const text = textOf(frame)
   try {
     return text === undefined ? undefined : parseJsonObject(text)

@@ -9,10 +9,10 @@ import type { Signatures } from '../../proto/signatures/signatures.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 
 /** The number of cached signatures. Each takes about 150 bytes. */
-const rememberedMax = 8_192
+const cachedSignaturesMax = 8_192
 
-export function verifyingOnce(signatures: Signatures): Signatures {
-  const good = new RecentEntries<string, true>(rememberedMax)
+export function withVerificationCache(signatures: Signatures): Signatures {
+  const verified = new RecentEntries<string, true>(cachedSignaturesMax)
   return {
     verifyEd25519: (...checked) => signatures.verifyEd25519(...checked),
     verifyP256(publicKey, message, signature) {
@@ -20,9 +20,9 @@ export function verifyingOnce(signatures: Signatures): Signatures {
       if (publicKey.length !== ownerKeyBytes || signature.length !== signatureBytes) return false
       const hash = createHash('sha256').update(publicKey).update(signature).update(message)
       const key = hash.digest('base64')
-      if (good.get(key)) return true
+      if (verified.get(key)) return true
       if (!signatures.verifyP256(publicKey, message, signature)) return false
-      good.set(key, true)
+      verified.set(key, true)
       return true
     },
   }

@@ -1,13 +1,13 @@
 /** The messages between the main thread and the proof-of-work thread. */
-import type { Worked } from '../../proto/names/proof-of-work.js'
+import type { ProofOfWorkInput } from '../../proto/names/proof-of-work.js'
 
-export interface ToWork {
+export interface ProofOfWorkRequest {
   readonly job: number
-  readonly worked: Worked
+  readonly worked: ProofOfWorkInput
   readonly bits: number
 }
 
-export interface FromWork {
+export interface ProofOfWorkResult {
   readonly job: number
   readonly counter: number
 }

@@ -1,17 +1,17 @@
 /** The worker thread that computes proofs of work, one after the other. */
 import { parentPort } from 'node:worker_threads'
 import { findWork } from '../../proto/names/proof-of-work.js'
-import type { FromWork, ToWork } from './work-messages.js'
+import type { ProofOfWorkResult, ProofOfWorkRequest } from './work-messages.js'
 
 const port = parentPort
 if (port === null) throw new Error('This is a worker')
 
-port.on('message', ({ job, worked, bits }: ToWork) => {
+port.on('message', ({ job, worked, bits }: ProofOfWorkRequest) => {
   const search = findWork(worked, bits)
   for (;;) {
     const { done, value } = search.next()
     if (!done) continue
-    port.postMessage({ job, counter: value } satisfies FromWork)
+    port.postMessage({ job, counter: value } satisfies ProofOfWorkResult)
     return
   }
 })

@@ -6,17 +6,17 @@
 import { Worker } from 'node:worker_threads'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { RefusedError } from '../../proto/errors.js'
-import { type Worked, workBits } from '../../proto/names/proof-of-work.js'
-import type { Work } from './ports.js'
-import type { FromWork, ToWork } from './work-messages.js'
+import { type ProofOfWorkInput, workBits } from '../../proto/names/proof-of-work.js'
+import type { ProofOfWorkSolver } from './ports.js'
+import type { ProofOfWorkResult, ProofOfWorkRequest } from './work-messages.js'
 
-export interface WorkOptions {
+export interface ProofOfWorkSolverOptions {
   readonly log?: { warn(fields: object, text: string): void } | undefined
   /** An alternative script for the worker thread, for tests. */
   readonly program?: URL
 }
 
-export interface ClosableWork extends Work {
+export interface ClosableProofOfWorkSolver extends ProofOfWorkSolver {
   /** Stops the thread. Unfinished jobs are refused with `busy`. */
   close(): Promise<void>
 }
@@ -35,10 +35,10 @@ interface Job {
   reject(refusal: RefusedError): void
 }
 
-export function createWork(options: WorkOptions = {}): ClosableWork {
+export function createProofOfWorkSolver(options: ProofOfWorkSolverOptions = {}): ClosableProofOfWorkSolver {
   const program = options.program ?? new URL('./work-thread.js', import.meta.url)
   const jobs = new Map<number, Job>()
-  const working = new Set<SenderTag>()
+  const sendersWithJob = new Set<SenderTag>()
   let thread: Worker | undefined
   let count = 0
   let closed = false
@@ -46,11 +46,11 @@ export function createWork(options: WorkOptions = {}): ClosableWork {
   function start(): Worker {
     const started = new Worker(program)
     started.unref()
-    started.on('message', ({ job, counter }: FromWork) => {
+    started.on('message', ({ job, counter }: ProofOfWorkResult) => {
       const done = jobs.get(job)
       if (done === undefined) return
       jobs.delete(job)
-      working.delete(done.senderTag)
+      sendersWithJob.delete(done.senderTag)
       if (jobs.size === 0) started.unref()
       done.resolve(counter)
     })
@@ -59,44 +59,44 @@ export function createWork(options: WorkOptions = {}): ClosableWork {
     })
     started.on('exit', () => {
       if (thread === started) thread = undefined
-      giveBack()
+      rejectAllJobs()
     })
     return started
   }
 
-  function giveBack(): void {
+  function rejectAllJobs(): void {
     const waiting = [...jobs.values()]
     jobs.clear()
-    working.clear()
-    for (const job of waiting) job.reject(busy())
+    sendersWithJob.clear()
+    for (const job of waiting) job.reject(busyError())
   }
 
   return {
-    find(worked: Worked, bits: number, senderTag: SenderTag) {
+    find(worked: ProofOfWorkInput, bits: number, senderTag: SenderTag) {
       if (workBits(worked, 0) >= bits) return Promise.resolve(0)
-      if (working.has(senderTag)) return Promise.reject(busy())
-      if (closed || bits > nodeWorkBitsMax || jobs.size >= jobsMax) return Promise.reject(busy())
+      if (sendersWithJob.has(senderTag)) return Promise.reject(busyError())
+      if (closed || bits > nodeWorkBitsMax || jobs.size >= jobsMax) return Promise.reject(busyError())
       return new Promise((resolve, reject) => {
         const job = count++
         jobs.set(job, { senderTag, resolve, reject })
-        working.add(senderTag)
+        sendersWithJob.add(senderTag)
         thread ??= start()
         // The thread keeps the process alive only while a job is pending.
         thread.ref()
         const { federationId, name, sequence, ownerKey, nonce } = worked
         const fields = { federationId, name, sequence, ownerKey, nonce }
-        thread.postMessage({ job, worked: fields, bits } satisfies ToWork)
+        thread.postMessage({ job, worked: fields, bits } satisfies ProofOfWorkRequest)
       })
     },
     async close() {
       closed = true
-      giveBack()
+      rejectAllJobs()
       await thread?.terminate()
     },
   }
 }
 
-function busy(): RefusedError {
+function busyError(): RefusedError {
   return new RefusedError(
     'busy',
     'This node is busy with other registrations. Try again later.',

@@ -17,7 +17,7 @@ export class BusyNodeError extends OperatorError {
 export async function askOperator(
   path: string,
   ask: string,
-  given: object = {},
+  args: object = {},
   silenceMs = silenceMsMax,
 ): Promise<AsyncIterable<Uint8Array> | undefined> {
   const socket = await connectPrivately(path)
@@ -26,7 +26,7 @@ export async function askOperator(
     const seconds = Math.round(silenceMs / 1_000)
     socket.destroy(new BusyNodeError(`The node is running, but has not answered for ${seconds} s.`))
   })
-  socket.write(`${JSON.stringify({ ask, ...given })}\n`)
+  socket.write(`${JSON.stringify({ ask, ...args })}\n`)
   return socket
 }
 
@@ -39,14 +39,14 @@ export async function askOperator(
 export async function askOperatorJson(
   path: string,
   ask: string,
-  given: object = {},
+  args: object = {},
   onProgress: (progress: unknown) => void = () => undefined,
   silenceMs = silenceMsMax,
 ): Promise<Record<string, unknown> | undefined> {
-  const answer = await askOperator(path, ask, given, silenceMs)
+  const answer = await askOperator(path, ask, args, silenceMs)
   if (answer === undefined) return undefined
   let last: Record<string, unknown> | undefined
-  for await (const line of linesOf(answer)) {
+  for await (const line of splitLines(answer)) {
     const message: Record<string, unknown> = JSON.parse(line)
     if (typeof message.error === 'string')
       throw new OperatorError(`The node says: ${message.error}`)
@@ -57,7 +57,7 @@ export async function askOperatorJson(
   return last
 }
 
-async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+async function* splitLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let rest = ''
   const decoder = new TextDecoder()
   for await (const chunk of chunks) {

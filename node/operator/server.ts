@@ -9,48 +9,48 @@ import { listenPrivately } from './private-socket.js'
 import { OperatorError, requestLineBytesMax, usableSocketPath } from './protocol.js'
 
 /** The arguments of an operator's request, parsed from JSON but not validated. */
-export type Given = Readonly<Record<string, unknown>>
+export type OperatorArguments = Readonly<Record<string, unknown>>
 
 /**
  * The handler for one kind of request. If it throws an OperatorError or RefusedError, the message is sent to the
  * operator.
  */
-export type OperatorAnswer =
-  | { readonly kind: 'json'; readonly answer: (given: Given) => object | Promise<object> }
+export type OperatorHandler =
+  | { readonly kind: 'json'; readonly answer: (args: OperatorArguments) => object | Promise<object> }
   /** A streaming handler, which yields progress and finally the result. It is stopped if the operator disconnects. */
-  | { readonly kind: 'lines'; readonly answer: (given: Given) => AsyncIterable<object> }
-  | { readonly kind: 'bytes'; readonly answer: (given: Given) => Iterable<Uint8Array> }
+  | { readonly kind: 'lines'; readonly answer: (args: OperatorArguments) => AsyncIterable<object> }
+  | { readonly kind: 'bytes'; readonly answer: (args: OperatorArguments) => Iterable<Uint8Array> }
 
-export interface OperatorServerParts {
+export interface OperatorServerDeps {
   /**
    * The path of the socket. The caller holds the data directory's lock, so an existing socket file belongs to a dead
    * node.
    */
   readonly path: string
   /** The handlers, keyed by the request's `ask` field. */
-  readonly answers: ReadonlyMap<string, OperatorAnswer>
+  readonly answers: ReadonlyMap<string, OperatorHandler>
   readonly log: Logger
 }
 
 const connectionsMax = 16
-const silenceMsMax = 30_000
+const idleTimeoutMs = 30_000
 
 /**
  * Listens on the operator socket, and returns a function that closes it.
  * @throws SocketPathError, or a system error
  */
-export async function serveOperator(parts: OperatorServerParts): Promise<() => Promise<void>> {
-  const path = usableSocketPath(parts.path)
+export async function serveOperator(deps: OperatorServerDeps): Promise<() => Promise<void>> {
+  const path = usableSocketPath(deps.path)
   rmSync(path, { force: true })
   const sockets = new Set<Socket>()
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     sockets.add(socket)
     socket.on('close', () => sockets.delete(socket))
-    socket.on('error', (error) => parts.log.debug({ reason: error.message }, 'operator left'))
-    socket.setTimeout(silenceMsMax, () => socket.destroy())
+    socket.on('error', (error) => deps.log.debug({ reason: error.message }, 'operator left'))
+    socket.setTimeout(idleTimeoutMs, () => socket.destroy())
     readLine(socket, (line) => {
-      answer(parts, socket, line).catch((error: Error) => {
-        parts.log.warn({ reason: error.message }, 'the operator could not be answered')
+      handleRequest(deps, socket, line).catch((error: Error) => {
+        deps.log.warn({ reason: error.message }, 'the operator could not be answered')
         socket.destroy()
       })
     })
@@ -77,37 +77,37 @@ function readLine(socket: Socket, onLine: (line: string) => void): void {
   socket.on('data', onData)
 }
 
-async function answer(parts: OperatorServerParts, socket: Socket, line: string): Promise<void> {
-  const given = parsed(line)
-  const ask = typeof given.ask === 'string' ? given.ask : ''
-  const known = parts.answers.get(ask)
-  parts.log.debug({ ask: known === undefined ? 'unknown' : ask }, 'operator')
-  if (known?.kind === 'bytes') {
-    await pipeline(Readable.from(known.answer(given), { objectMode: false }), socket)
+async function handleRequest(deps: OperatorServerDeps, socket: Socket, line: string): Promise<void> {
+  const args = parseRequest(line)
+  const ask = typeof args.ask === 'string' ? args.ask : ''
+  const handler = deps.answers.get(ask)
+  deps.log.debug({ ask: handler === undefined ? 'unknown' : ask }, 'operator')
+  if (handler?.kind === 'bytes') {
+    await pipeline(Readable.from(handler.answer(args), { objectMode: false }), socket)
     return
   }
-  await pipeline(Readable.from(linesOf(known, given), { objectMode: false }), socket)
+  await pipeline(Readable.from(responseLines(handler, args), { objectMode: false }), socket)
 }
 
-async function* linesOf(known: OperatorAnswer | undefined, given: Given): AsyncGenerator<string> {
+async function* responseLines(handler: OperatorHandler | undefined, args: OperatorArguments): AsyncGenerator<string> {
   try {
-    if (known === undefined)
+    if (handler === undefined)
       throw new OperatorError(
         'unknown request. Restart the node with the same version as this command.',
       )
-    if (known.kind === 'json') yield `${JSON.stringify(await known.answer(given))}\n`
-    if (known.kind !== 'lines') return
-    for await (const one of known.answer(given)) yield `${JSON.stringify(one)}\n`
+    if (handler.kind === 'json') yield `${JSON.stringify(await handler.answer(args))}\n`
+    if (handler.kind !== 'lines') return
+    for await (const one of handler.answer(args)) yield `${JSON.stringify(one)}\n`
   } catch (error) {
     if (!(error instanceof OperatorError || error instanceof RefusedError)) throw error
     yield `${JSON.stringify({ error: error.message })}\n`
   }
 }
 
-function parsed(line: string): Given {
+function parseRequest(line: string): OperatorArguments {
   try {
-    const given: unknown = JSON.parse(line)
-    return typeof given === 'object' && given !== null ? (given as Given) : {}
+    const args: unknown = JSON.parse(line)
+    return typeof args === 'object' && args !== null ? (args as OperatorArguments) : {}
   } catch {
     return {}
   }

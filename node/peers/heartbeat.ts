@@ -4,9 +4,9 @@ import type { Presence } from '../../proto/members/presence.js'
 import type { OwnPresence } from './own-presence.js'
 
 /** The interval at which the presence is checked for changes. */
-const lookMs = 500
+const checkIntervalMs = 500
 
-export interface HeartbeatParts {
+export interface HeartbeatDeps {
   readonly presence: OwnPresence
   readonly overlay: Overlay
   readonly onFault: (fault: unknown) => void
@@ -20,16 +20,16 @@ export interface Heartbeat {
   stop(): void
 }
 
-export function startHeartbeat({ presence, overlay, onFault }: HeartbeatParts): Heartbeat {
+export function startHeartbeat({ presence, overlay, onFault }: HeartbeatDeps): Heartbeat {
   let published: Presence | undefined
 
   /**
    * Calls `send` with the current presence. Building it counts names in the store, which may fail. That fault goes to
    * `onFault`, not to the caller.
    */
-  function withPresence(tell: (now: Presence) => void): void {
+  function withPresence(send: (current: Presence) => void): void {
     try {
-      tell(presence())
+      send(presence())
     } catch (fault) {
       stop()
       onFault(fault)
@@ -37,24 +37,24 @@ export function startHeartbeat({ presence, overlay, onFault }: HeartbeatParts): 
   }
 
   function publish(): void {
-    withPresence((now) => {
-      if (now === published) return
-      published = now
-      overlay.broadcast({ kind: 'presence', presence: now })
+    withPresence((current) => {
+      if (current === published) return
+      published = current
+      overlay.broadcast({ kind: 'presence', presence: current })
     })
   }
 
   function stop(): void {
-    clearInterval(looking)
+    clearInterval(timer)
   }
 
-  const looking = setInterval(publish, lookMs)
-  looking.unref()
+  const timer = setInterval(publish, checkIntervalMs)
+  timer.unref()
   return {
     publish,
     stop,
     greet(peer) {
-      withPresence((now) => overlay.send(peer, { kind: 'presence', presence: now }))
+      withPresence((current) => overlay.send(peer, { kind: 'presence', presence: current }))
     },
   }
 }

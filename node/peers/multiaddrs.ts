@@ -9,16 +9,16 @@ export class MultiaddrError extends Error {
 }
 
 /** The multiaddr protocols that may give the host of a TCP address. */
-const transports = ['ip4', 'ip6', 'dns', 'dns4', 'dns6', 'dnsaddr']
+const hostProtocols = ['ip4', 'ip6', 'dns', 'dns4', 'dns6', 'dnsaddr']
 
 /**
  * Checks that `text` is a TCP multiaddr that can be listened on or announced, and returns it.
  * @throws MultiaddrError
  */
 export function expectTcpMultiaddr(text: string): string {
-  const components = componentsOf(text)
+  const components = parseMultiaddr(text)
   const [host, tcp] = components
-  if (host === undefined || !transports.includes(host.name) || tcp?.name !== 'tcp') {
+  if (host === undefined || !hostProtocols.includes(host.name) || tcp?.name !== 'tcp') {
     throw new MultiaddrError(`${text} is not a TCP address such as /ip4/127.0.0.1/tcp/7470.`)
   }
   return text
@@ -28,7 +28,7 @@ export function expectTcpMultiaddr(text: string): string {
  * Parses a multiaddr into its components.
  * @throws MultiaddrError
  */
-export function componentsOf(text: string) {
+export function parseMultiaddr(text: string) {
   if (text.length > multiaddrLengthMax) {
     throw new MultiaddrError(`An address can have at most ${multiaddrLengthMax} characters.`)
   }
@@ -40,13 +40,13 @@ export function componentsOf(text: string) {
 }
 
 /** Merges the addresses of entries with the same node key, so that each node has one entry. */
-export function joinKnown(nodes: Iterable<KnownNode>): KnownNode[] {
+export function mergeKnownNodes(nodes: Iterable<KnownNode>): KnownNode[] {
   const byKey = new Map<string, { nodeKey: Uint8Array; multiaddrs: Set<string> }>()
   for (const { nodeKey, multiaddrs } of nodes) {
     const key = bytesToHex(nodeKey)
-    const one = byKey.get(key) ?? { nodeKey, multiaddrs: new Set() }
-    for (const address of multiaddrs) one.multiaddrs.add(address)
-    byKey.set(key, one)
+    const entry = byKey.get(key) ?? { nodeKey, multiaddrs: new Set() }
+    for (const address of multiaddrs) entry.multiaddrs.add(address)
+    byKey.set(key, entry)
   }
   return [...byKey.values()].map(({ nodeKey, multiaddrs }) => ({
     nodeKey,

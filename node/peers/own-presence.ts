@@ -11,9 +11,9 @@ import type { LoopProbeCounts } from '../mixnet/loop-probes.js'
 import { programVersion } from '../version.js'
 
 /** The interval at which a new presence is signed, as a heartbeat. In between, the same one is reused. */
-export const presenceMs = 5_000
+export const presenceIntervalMs = 5_000
 
-export interface OwnPresenceParts {
+export interface OwnPresenceDeps {
   readonly federation: Federation
   readonly names: {
     counts(): { readonly certificates: number }
@@ -32,7 +32,7 @@ export interface OwnPresenceParts {
 }
 
 /** The fields of a presence whose change must be announced at once. */
-interface PresenceFacts {
+interface UrgentFields {
   readonly role: Role
   readonly state: NodeState
   readonly epoch: number
@@ -47,50 +47,50 @@ interface PresenceFacts {
  */
 export type OwnPresence = () => Presence
 
-export function createOwnPresence(parts: OwnPresenceParts): OwnPresence {
+export function createOwnPresence(deps: OwnPresenceDeps): OwnPresence {
   let last: Presence | undefined
   return () => {
-    const nowMs = parts.clock()
+    const nowMs = deps.clock()
     const ageMs = last === undefined ? Number.POSITIVE_INFINITY : nowMs - last.issuedAtMs
-    const isFresh = ageMs >= 0 && ageMs < presenceMs
-    if (last === undefined || !isFresh || !isSame(last, factsOf(parts))) last = sign(parts, nowMs)
+    const isFresh = ageMs >= 0 && ageMs < presenceIntervalMs
+    if (last === undefined || !isFresh || !isSame(last, urgentFieldsOf(deps))) last = sign(deps, nowMs)
     return last
   }
 }
 
-function factsOf(parts: OwnPresenceParts): PresenceFacts {
+function urgentFieldsOf(deps: OwnPresenceDeps): UrgentFields {
   return {
-    role: parts.role(),
-    state: parts.state(),
-    epoch: parts.federation.current.epoch,
-    mixnetAddress: parts.mixnetAddress(),
-    multiaddrs: parts
+    role: deps.role(),
+    state: deps.state(),
+    epoch: deps.federation.current.epoch,
+    mixnetAddress: deps.mixnetAddress(),
+    multiaddrs: deps
       .multiaddrs()
       .filter((one) => one.length <= multiaddrLengthMax)
       .slice(0, multiaddrsMax),
-    nextVotingKey: parts.nextVotingKey(),
+    nextVotingKey: deps.nextVotingKey(),
   }
 }
 
-function isSame(last: Presence, now: PresenceFacts): boolean {
+function isSame(last: Presence, current: UrgentFields): boolean {
   return (
-    last.role === now.role &&
-    last.state === now.state &&
-    last.epoch === now.epoch &&
-    last.mixnetAddress === now.mixnetAddress &&
-    last.multiaddrs.join() === now.multiaddrs.join() &&
+    last.role === current.role &&
+    last.state === current.state &&
+    last.epoch === current.epoch &&
+    last.mixnetAddress === current.mixnetAddress &&
+    last.multiaddrs.join() === current.multiaddrs.join() &&
     // Comparing by identity is enough: key files are opened once, so the same key is the same array.
-    last.nextVotingKey === now.nextVotingKey
+    last.nextVotingKey === current.nextVotingKey
   )
 }
 
-function sign(parts: OwnPresenceParts, nowMs: number): Presence {
-  const { federation, names } = parts
-  const { sent, received } = parts.packets(nowMs)
-  const probes = parts.loopProbes()
+function sign(deps: OwnPresenceDeps, nowMs: number): Presence {
+  const { federation, names } = deps
+  const { sent, received } = deps.packets(nowMs)
+  const probes = deps.loopProbes()
   return signPresence(
     {
-      ...factsOf(parts),
+      ...urgentFieldsOf(deps),
       federationId: federation.id,
       nodeKey: federation.nodeKey.publicKey,
       issuedAtMs: nowMs,

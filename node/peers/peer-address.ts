@@ -1,14 +1,14 @@
 /** Reads the peer id of a multiaddr. This is separate from multiaddrs.ts, because libp2p's key code is slow to load. */
 import { peerIdFromString } from '@libp2p/peer-id'
 import type { KnownNode } from '../../cluster/overlay/options.js'
-import { componentsOf, expectTcpMultiaddr, MultiaddrError } from './multiaddrs.js'
+import { parseMultiaddr, expectTcpMultiaddr, MultiaddrError } from './multiaddrs.js'
 
 /**
  * Returns the node that a multiaddr names. The address must end with `/p2p/` and a peer id.
  * @throws MultiaddrError
  */
 export function nodeOfMultiaddr(text: string): KnownNode {
-  const p2p = componentsOf(expectTcpMultiaddr(text)).at(-1)
+  const p2p = parseMultiaddr(expectTcpMultiaddr(text)).at(-1)
   if (p2p?.name !== 'p2p' || p2p.value === undefined) {
     throw new MultiaddrError(`${text} has no peer id. It must end with /p2p/ID.`)
   }

@@ -20,11 +20,11 @@ import type { QualityTable, Verdict } from '../quality/quality-table.js'
 import type { Relay } from '../relay/relay.js'
 import { defaultListen } from '../settings.js'
 import type { Heartbeat } from './heartbeat.js'
-import { joinKnown } from './multiaddrs.js'
+import { mergeKnownNodes } from './multiaddrs.js'
 import type { Presences } from './presences.js'
 
 /** The operator's configuration of how this node connects to other nodes. */
-export interface OverlayChoice {
+export interface OverlayConfig {
   readonly open: (options: OverlayOptions) => Promise<OpenOverlay>
   /**
    * The multiaddrs to listen on. With an empty list, the node only dials. If undefined, the default for its federation
@@ -39,14 +39,14 @@ export interface OverlayChoice {
   readonly faultInjection?: boolean | undefined
 }
 
-const lastPresenceMs = 50
+const closeDelayMs = 50
 
 /**
  * Returns whether the node needs an overlay: its federation has other members, or it was given peers or a listen
  * address.
  */
-export function isAmongOthers(
-  { listen, peers = [] }: OverlayChoice,
+export function needsOverlay(
+  { listen, peers = [] }: OverlayConfig,
   { members }: Manifest,
   nodeKey: Uint8Array,
 ): boolean {
@@ -58,7 +58,7 @@ export function isAmongOthers(
  * An overlay that delegates to the real one while that is open, and does nothing before and after. The driver gets this
  * one.
  */
-export class LateOverlay implements Overlay {
+export class DeferredOverlay implements Overlay {
   #overlay: OpenOverlay | undefined
 
   open(overlay: OpenOverlay): void {
@@ -78,7 +78,7 @@ export class LateOverlay implements Overlay {
     const overlay = this.#overlay
     this.#overlay = undefined
     if (overlay === undefined) return
-    await new Promise((resolve) => setTimeout(resolve, lastPresenceMs))
+    await new Promise((resolve) => setTimeout(resolve, closeDelayMs))
     await overlay.close()
   }
 
@@ -107,15 +107,15 @@ export class LateOverlay implements Overlay {
    * Asks a node to send a push notification for a push token. Returns false if that node cannot be reached at the
    * moment.
    */
-  async ring(to: NodeId, number: Uint8Array): Promise<boolean> {
-    return (await this.#overlay?.ring(to, number)) ?? false
+  async ring(to: NodeId, token: Uint8Array): Promise<boolean> {
+    return (await this.#overlay?.ring(to, token)) ?? false
   }
 }
 
-export interface PeeringParts {
-  readonly choice: OverlayChoice
+export interface PeeringDeps {
+  readonly choice: OverlayConfig
   /** The placeholder overlay, into which `openPeering` puts the real one. */
-  readonly late: LateOverlay
+  readonly late: DeferredOverlay
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
   readonly nodeSeed: Uint8Array
@@ -139,26 +139,26 @@ export class ListenError extends Error {
  * Opens the overlay and connects it to the handlers.
  * @throws ListenError
  */
-export async function openPeering(parts: PeeringParts): Promise<void> {
-  const { choice, late, federationId, nodeSeed, driver, heartbeat, relay } = parts
+export async function openPeering(deps: PeeringDeps): Promise<void> {
+  const { choice, late, federationId, nodeSeed, driver, heartbeat, relay } = deps
   const listen = choice.listen ?? [defaultListen]
   const opening = choice.open({
     federationId,
     nodeSeed,
     announce: choice.announce,
-    log: parts.log,
+    log: deps.log,
     listen,
-    known: () => knownNodes(parts),
-    isMember: membersOf(driver),
+    known: () => knownNodes(deps),
+    isMember: createMembershipTest(driver),
     receive: (from, message) => {
-      if (message.kind === 'presence') return takePresence(parts, from, message.presence)
-      if (message.kind === 'quality') return verdictOf(parts.quality.take(message.report))
-      if (message.kind === 'nym-nodes') return verdictOf(parts.ownMixnet.take(message.list))
+      if (message.kind === 'presence') return handlePresence(deps, from, message.presence)
+      if (message.kind === 'quality') return verdictOf(deps.quality.take(message.report))
+      if (message.kind === 'nym-nodes') return verdictOf(deps.ownMixnet.take(message.list))
       return driver.receive(from, message)
     },
     connected: greet,
     relay: { take: relay.takeFromNode },
-    ring: parts.rings.ring,
+    ring: deps.rings.ring,
     faultInjection: choice.faultInjection,
   })
   const overlay = await opening.catch((cause: Error) => {
@@ -172,7 +172,7 @@ export async function openPeering(parts: PeeringParts): Promise<void> {
     heartbeat.greet(peer)
     driver.connected(peer)
     relay.connected(peer)
-    parts.ownMixnet.connected()
+    deps.ownMixnet.connected()
   }
 }
 
@@ -180,14 +180,14 @@ export async function openPeering(parts: PeeringParts): Promise<void> {
 function listenErrorOf(cause: Error, listen: readonly string[]): Error {
   const reason = /\blisten E[A-Z]+: ([^\n]+)/.exec(cause.message)?.[1]
   if (reason === undefined) return cause
-  const sentence = `Cannot listen on ${listen.join(', ')}: ${reason}. Choose another address with --listen.`
-  return new ListenError(sentence, { cause })
+  const message = `Cannot listen on ${listen.join(', ')}: ${reason}. Choose another address with --listen.`
+  return new ListenError(message, { cause })
 }
 
 /** Converts a verdict to the overlay's convention, in which undefined means accepted. */
 const verdictOf = (verdict: Verdict) => (verdict === 'accept' ? undefined : verdict)
 
-function takePresence({ presences, late }: PeeringParts, from: NodeId, presence: Presence) {
+function handlePresence({ presences, late }: PeeringDeps, from: NodeId, presence: Presence) {
   const before = presences.of(presence.nodeKey)?.presence.multiaddrs
   const verdict = presences.take(presence, from)
   if (verdict !== 'accept') return verdict
@@ -196,7 +196,7 @@ function takePresence({ presences, late }: PeeringParts, from: NodeId, presence:
 }
 
 /** Returns the last two manifests. Members of the previous one keep serving until the newest epoch works. */
-function recent(chain: ManifestChain): Manifest[] {
+function recentManifests(chain: ManifestChain): Manifest[] {
   return chain.slice(-2).map(({ manifest }) => manifest)
 }
 
@@ -204,13 +204,13 @@ function recent(chain: ManifestChain): Manifest[] {
  * Returns a test for membership. It runs for every incoming message, so the set of members is computed once for each
  * chain.
  */
-function membersOf(driver: Pick<Driver, 'chain'>): (node: NodeId) => boolean {
+function createMembershipTest(driver: Pick<Driver, 'chain'>): (node: NodeId) => boolean {
   let chain: ManifestChain | undefined
   let ids: ReadonlySet<NodeId> = new Set()
   return (node) => {
     if (chain !== driver.chain) {
       chain = driver.chain
-      const members = recent(chain).flatMap((manifest) => manifest.members)
+      const members = recentManifests(chain).flatMap((manifest) => manifest.members)
       ids = new Set(members.map(({ nodeKey }) => bytesToHex(nodeKey)))
     }
     return ids.has(node)
@@ -221,9 +221,9 @@ function membersOf(driver: Pick<Driver, 'chain'>): (node: NodeId) => boolean {
  * Returns the nodes to dial: the configured peers, and the members at the addresses in the manifest and in their
  * presence. Other nodes must dial in, because this node never dials an address that a non-member announces.
  */
-function knownNodes({ choice, driver, nodeKey, presences }: PeeringParts): KnownNode[] {
-  const members = recent(driver.chain).flatMap((manifest) => manifest.members)
+function knownNodes({ choice, driver, nodeKey, presences }: PeeringDeps): KnownNode[] {
+  const members = recentManifests(driver.chain).flatMap((manifest) => manifest.members)
   const present = members.flatMap((member) => presences.of(member.nodeKey)?.presence ?? [])
-  const known = joinKnown([...present, ...members, ...(choice.peers ?? [])])
+  const known = mergeKnownNodes([...present, ...members, ...(choice.peers ?? [])])
   return known.filter((one) => one.multiaddrs.length > 0 && !equalBytes(one.nodeKey, nodeKey))
 }

@@ -5,14 +5,14 @@
 
 import type { NodeId } from '../../cluster/ports.js'
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import { type Presence, verifyPresence } from '../../proto/members/presence.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { createTokenBucket, type TokenBucket } from '../limits/token-buckets.js'
 
 /** How long a node counts as present after its last presence arrived: twelve heartbeats. */
-export const presentMs = 60_000
+export const presenceTimeoutMs = 60_000
 /**
  * How far a presence may be ahead of this node's clock. One from a broken clock would block all later presences of that
  * node.
@@ -24,11 +24,11 @@ const ageMsMax = 10 * 60_000
  * The rate at which one node's presences are verified. It allows heartbeats, and a burst of changes while the node
  * starts.
  */
-const heartbeats = { perSecond: 1, burst: 8 }
+const presenceRateLimit = { perSecond: 1, burst: 8 }
 /** The maximum number of non-members tracked. They are mirrors, and nodes that want to become members. */
-const strangersMax = 256
+const nonMembersMax = 256
 
-export interface PresencesParts {
+export interface PresencesDeps {
   readonly federationId: Uint8Array
   /** This node's key. Its own presence is not kept here. */
   readonly nodeKey: Uint8Array
@@ -46,12 +46,12 @@ export interface ReceivedPresence {
 export type Verdict = 'accept' | 'ignore' | 'reject'
 
 export class Presences {
-  readonly #parts: PresencesParts
+  readonly #deps: PresencesDeps
   readonly #received = new Map<string, ReceivedPresence & { readonly bucket: TokenBucket }>()
   #memberHeardAtMs: number | undefined
 
-  constructor(parts: PresencesParts) {
-    this.#parts = parts
+  constructor(deps: PresencesDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -60,7 +60,7 @@ export class Presences {
    * @returns The gossip verdict. Only what an honest node never sends is rejected.
    */
   take(presence: Presence, from?: NodeId): Verdict {
-    const { federationId, nodeKey, signatures, clock } = this.#parts
+    const { federationId, nodeKey, signatures, clock } = this.#deps
     if (!equalBytes(presence.federationId, federationId)) return 'reject'
     if (equalBytes(presence.nodeKey, nodeKey)) return 'ignore'
     const nowMs = clock()
@@ -72,13 +72,13 @@ export class Presences {
     if (before !== undefined && isReplay(before, presence, from === key, nowMs)) return 'ignore'
     if (before !== undefined && before.bucket.take(nowMs) > 0) return 'ignore'
     if (this.#isFalseMember(presence)) return 'ignore'
-    if (before === undefined && !this.#hasRoomFor(presence, nowMs)) return 'ignore'
-    if (refusedBy(() => verifyPresence(presence, signatures)) !== undefined) {
+    if (before === undefined && !this.#hasSpaceFor(presence, nowMs)) return 'ignore'
+    if (catchRefusal(() => verifyPresence(presence, signatures)) !== undefined) {
       // A forged presence counts against the peer that sent it, not against the rate of the node that it names.
-      before?.bucket.giveBack()
+      before?.bucket.refund()
       return 'reject'
     }
-    const bucket = before?.bucket ?? createTokenBucket(heartbeats)
+    const bucket = before?.bucket ?? createTokenBucket(presenceRateLimit)
     this.#received.set(key, { presence, heardAtMs: nowMs, bucket })
     if (this.#isMember(presence.nodeKey)) this.#memberHeardAtMs = nowMs
     return 'accept'
@@ -93,48 +93,48 @@ export class Presences {
 
   /** Returns the nodes that are currently present, sorted by node key. */
   all(): readonly ReceivedPresence[] {
-    const nowMs = this.#parts.clock()
-    this.#forget(nowMs)
+    const nowMs = this.#deps.clock()
+    this.#pruneAbsent(nowMs)
     return [...this.#received.values()]
-      .filter((heard) => isPresent(heard, nowMs))
+      .filter((received) => isPresent(received, nowMs))
       .sort((a, b) => compareBytes(a.presence.nodeKey, b.presence.nodeKey))
   }
 
   of(nodeKey: Uint8Array): ReceivedPresence | undefined {
-    const heard = this.#received.get(bytesToHex(nodeKey))
-    return heard !== undefined && isPresent(heard, this.#parts.clock()) ? heard : undefined
+    const received = this.#received.get(bytesToHex(nodeKey))
+    return received !== undefined && isPresent(received, this.#deps.clock()) ? received : undefined
   }
 
   /** Returns whether a node claims to be a member of an epoch whose manifest does not list it. */
   #isFalseMember({ role, epoch, nodeKey }: Presence): boolean {
-    const manifest = this.#parts.chain()[epoch]?.manifest
+    const manifest = this.#deps.chain()[epoch]?.manifest
     if (role !== 'member' || manifest === undefined) return false
     return !manifest.members.some((member) => equalBytes(member.nodeKey, nodeKey))
   }
 
   #isMember(nodeKey: Uint8Array): boolean {
-    return this.#parts
+    return this.#deps
       .chain()
       .slice(-2)
       .some(({ manifest }) => manifest.members.some((one) => equalBytes(one.nodeKey, nodeKey)))
   }
 
-  #hasRoomFor({ nodeKey }: Presence, nowMs: number): boolean {
+  #hasSpaceFor({ nodeKey }: Presence, nowMs: number): boolean {
     if (this.#isMember(nodeKey)) return true
-    this.#forget(nowMs)
-    let strangers = 0
+    this.#pruneAbsent(nowMs)
+    let nonMembers = 0
     for (const { presence } of this.#received.values()) {
-      if (!this.#isMember(presence.nodeKey)) strangers += 1
+      if (!this.#isMember(presence.nodeKey)) nonMembers += 1
     }
-    return strangers < strangersMax
+    return nonMembers < nonMembersMax
   }
 
   /** Removes nodes that are no longer present. A member's last presence is kept for as long as it could be replayed. */
-  #forget(nowMs: number): void {
-    for (const [key, heard] of this.#received) {
-      const { nodeKey, issuedAtMs } = heard.presence
-      const isGuarded = this.#isMember(nodeKey) && issuedAtMs >= nowMs - ageMsMax
-      if (!isPresent(heard, nowMs) && !isGuarded) this.#received.delete(key)
+  #pruneAbsent(nowMs: number): void {
+    for (const [key, received] of this.#received) {
+      const { nodeKey, issuedAtMs } = received.presence
+      const isReplayable = this.#isMember(nodeKey) && issuedAtMs >= nowMs - ageMsMax
+      if (!isPresent(received, nowMs) && !isReplayable) this.#received.delete(key)
     }
   }
 }
@@ -155,5 +155,5 @@ function isReplay(
 }
 
 function isPresent({ heardAtMs }: ReceivedPresence, nowMs: number): boolean {
-  return Math.abs(nowMs - heardAtMs) < presentMs
+  return Math.abs(nowMs - heardAtMs) < presenceTimeoutMs
 }

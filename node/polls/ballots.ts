@@ -4,31 +4,31 @@
  */
 
 import { plainBytes } from '../../proto/basics/bytes.js'
-import { dayText } from '../../proto/basics/days.js'
+import { formatDay } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
   type Ballot,
   ballotId,
   decodeBallot,
   encodeBallot,
-  heldSigningBytes,
+  ballotListSigningBytes,
   receiptSigningBytes,
 } from '../../proto/polls/ballot.js'
-import { type CheckSigners, isBallotOf } from '../../proto/polls/poll-checks.js'
-import { endOf, type PollFile } from '../../proto/polls/poll-file.js'
+import { type CheckSigners, isValidBallot } from '../../proto/polls/poll-checks.js'
+import { pollEndMs, type PollFile } from '../../proto/polls/poll-file.js'
 import type { BallotPage, CastBallotBody, ReadBallotsBody } from '../../proto/requests/polls.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
-import type { LateTables } from '../store/late-tables.js'
-import { type KnownPolls, noBallot, pollOver } from './known-polls.js'
+import type { LazyDatabase } from '../store/late-tables.js'
+import { type KnownPolls, noBallotError, pollOverError } from './known-polls.js'
 
 /**
  * The most ballots kept for one ticket key. Two are enough to prove a vote for several choices, in which case none
  * counts.
  */
-const ballotsOfKeyMax = 2
+const ballotsPerKeyMax = 2
 
-export interface BallotsParts {
-  readonly tables: LateTables
+export interface BallotsDeps {
+  readonly tables: LazyDatabase
   readonly polls: KnownPolls
   readonly nodeKey: Signer
   readonly signatures: Signatures
@@ -37,10 +37,10 @@ export interface BallotsParts {
 }
 
 export class Ballots {
-  readonly #parts: BallotsParts
+  readonly #deps: BallotsDeps
 
-  constructor(parts: BallotsParts) {
-    this.#parts = parts
+  constructor(deps: BallotsDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -49,18 +49,18 @@ export class Ballots {
    * @throws RefusedError `no-ballot`, `poll-over`, `bad-signature`
    */
   cast({ fileHash, ballot }: CastBallotBody, nowMs: number): Uint8Array {
-    const { tables, polls, nodeKey } = this.#parts
-    const { file, held } = polls.expectFile(fileHash)
+    const { tables, polls, nodeKey } = this.#deps
+    const { file, held } = polls.requireFile(fileHash)
     const { head } = file
     const id = ballotId(ballot)
-    const isHeld =
+    const isStored =
       tables.count('SELECT count(*) AS count FROM ballots WHERE poll = ? AND id = ?', head.id, id) >
       0
-    if (!isHeld) {
-      if (held !== undefined || nowMs >= endOf(head)) {
-        throw pollOver(head)
+    if (!isStored) {
+      if (held !== undefined || nowMs >= pollEndMs(head)) {
+        throw pollOverError(head)
       }
-      this.#expectGood(file, ballot)
+      this.#assertValidBallot(file, ballot)
       tables.run(
         'INSERT INTO ballots VALUES (?, ?, ?, ?)',
         head.id,
@@ -76,21 +76,21 @@ export class Ballots {
    * Checks that a new ballot is valid for the poll.
    * @throws RefusedError `no-ballot`, `bad-signature`
    */
-  #expectGood(file: PollFile, ballot: Ballot): void {
-    const { tables, signatures, checkSigners, quorumOf } = this.#parts
+  #assertValidBallot(file: PollFile, ballot: Ballot): void {
+    const { tables, signatures, checkSigners, quorumOf } = this.#deps
     if (file.head.kind === 'pass') {
-      throw noBallot('This is a pass, not a vote. Show it to the service that it is for.')
+      throw noBallotError('This is a pass, not a vote. Show it to the service that it is for.')
     }
     const others = tables.count(
       'SELECT count(*) AS count FROM ballots WHERE poll = ? AND ticket_key = ?',
       file.head.id,
       ballot.ticket.key,
     )
-    if (others >= ballotsOfKeyMax) {
-      throw noBallot('This ballot was used for several choices and does not count.')
+    if (others >= ballotsPerKeyMax) {
+      throw noBallotError('This ballot was used for several choices and does not count.')
     }
     const quorum = quorumOf(file.head.epoch)
-    if (isBallotOf(file, ballot, quorum, signatures, checkSigners())) return
+    if (isValidBallot(file, ballot, quorum, signatures, checkSigners())) return
     throw new RefusedError('bad-signature', 'This ballot is not signed by the members.')
   }
 
@@ -99,16 +99,16 @@ export class Ballots {
    * @throws RefusedError `no-ballot` before the poll has ended
    */
   page({ fileHash, after, count, isIdsOnly }: ReadBallotsBody, nowMs: number): BallotPage {
-    const { tables, polls } = this.#parts
-    const { file, held } = polls.expectFile(fileHash)
+    const { tables, polls } = this.#deps
+    const { file, held } = polls.requireFile(fileHash)
     const { head } = file
-    if (head.kind === 'pass') throw noBallot('Passes are not counted: there are no votes here.')
-    if (held === undefined && nowMs < endOf(head)) {
-      throw noBallot(
-        `People can vote until the end of ${dayText(head.lastDay)} (UTC). The votes can be counted after that.`,
+    if (head.kind === 'pass') throw noBallotError('Passes are not counted: there are no votes here.')
+    if (held === undefined && nowMs < pollEndMs(head)) {
+      throw noBallotError(
+        `People can vote until the end of ${formatDay(head.lastDay)} (UTC). The votes can be counted after that.`,
       )
     }
-    const signature = held ?? this.#signHeld(file)
+    const signature = held ?? this.#signBallotList(file)
     const rows = tables.all<{ id: Uint8Array; ballot: Uint8Array | null }>(
       `SELECT id, ${isIdsOnly ? 'NULL' : 'ballot'} AS ballot FROM ballots
          WHERE poll = ? AND id > ? ORDER BY id LIMIT ?`,
@@ -130,15 +130,15 @@ export class Ballots {
    * Signs the list of all ballots, and stores the signature. No ballot is accepted afterwards, even if the clock is set
    * back.
    */
-  #signHeld(file: PollFile): Uint8Array {
-    const { tables, nodeKey } = this.#parts
+  #signBallotList(file: PollFile): Uint8Array {
+    const { tables, nodeKey } = this.#deps
     const { id } = file.head
     const rows = tables.all<{ id: Uint8Array }>(
       'SELECT id FROM ballots WHERE poll = ? ORDER BY id',
       id,
     )
     const ids = rows.map((row) => row.id)
-    const signature = nodeKey.sign(heldSigningBytes(file, ids))
+    const signature = nodeKey.sign(ballotListSigningBytes(file, ids))
     tables.run('UPDATE polls SET held = ? WHERE id = ?', signature, id)
     return signature
   }

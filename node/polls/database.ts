@@ -1,5 +1,5 @@
 /** The database of polls and passes. It is separate from those of names and messages. */
-import { type LateSchema, openLateDatabase } from '../store/late-tables.js'
+import { type LazyDatabaseSchema, openLazyDatabase } from '../store/late-tables.js'
 
 /**
  * Released migrations are never edited; new ones are appended. The tables:
@@ -50,7 +50,7 @@ const migrations: readonly string[] = [
 ]
 
 /** The schema of the database. Its application id is "Rpol" in ASCII. */
-export const pollSchema: LateSchema = {
+export const pollSchema: LazyDatabaseSchema = {
   what: 'Polls',
   applicationId: 0x52706f6c,
   migrations,
@@ -64,8 +64,8 @@ export const pollAheadDaysMax = 1
  * which names, or even in which polls, it has acknowledged tickets since the backup.
  * @param today The day of the restore.
  */
-export function forgoOpenPolls(path: string, today: number): void {
-  const database = openLateDatabase(path, pollSchema)
+export function excludePollsBeforeRestore(path: string, today: number): void {
+  const database = openLazyDatabase(path, pollSchema)
   try {
     const first = today + pollAheadDaysMax + 1
     database.prepare(`INSERT OR REPLACE INTO settings VALUES ('first_day', ?)`).run(first)

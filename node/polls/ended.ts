@@ -4,18 +4,18 @@
  */
 import { dayOf } from '../../proto/basics/days.js'
 import { decodePollHead } from '../../proto/polls/poll-file.js'
-import type { LateTables } from '../store/late-tables.js'
+import type { LazyDatabase } from '../store/late-tables.js'
 import { daysOver } from './known-polls.js'
 
 /** The number of days after its end during which a poll can still be counted. */
-export const keptDays = 60
+export const pollRetentionDays = 60
 /** The most rows deleted in one step. */
-const rowsAtOnce = 1_000
+const rowsPerStep = 1_000
 /**
  * The pause after a rewrite of the database, as a multiple of its duration. Rewrites get slower with more ballots, and
  * this keeps them to about 1% of the time.
  */
-const restParts = 100
+const pauseFactor = 100
 
 interface OpenRow {
   readonly id: Uint8Array
@@ -23,17 +23,17 @@ interface OpenRow {
   readonly days_over: number
 }
 
-export class Ended {
-  readonly #tables: LateTables
+export class PollSweeper {
+  readonly #tables: LazyDatabase
   /**
    * SQLite's change count at the last rewrite. Undefined at first, which forces a rewrite: the last run may have
    * crashed.
    */
-  #changesThen: number | undefined
+  #changesAtLastRewrite: number | undefined
   #isLogEmpty = false
-  #restsUntilMs = Number.NEGATIVE_INFINITY
+  #nextRewriteMs = Number.NEGATIVE_INFINITY
 
-  constructor(tables: LateTables) {
+  constructor(tables: LazyDatabase) {
     this.#tables = tables
   }
 
@@ -43,23 +43,23 @@ export class Ended {
    * @returns Whether there is more to do.
    */
   sweep(dateMs: number): boolean {
-    if (!this.#tables.areThere) return false
-    if (this.#forgetNames(dateMs) || this.#forgetPolls(dateMs)) return true
-    if (performance.now() >= this.#restsUntilMs) this.forgetOrder()
+    if (!this.#tables.exists) return false
+    if (this.#deletePastTickets(dateMs) || this.#deleteExpiredPolls(dateMs)) return true
+    if (performance.now() >= this.#nextRewriteMs) this.eraseArrivalOrder()
     return false
   }
 
-  forgetOrder(): void {
+  eraseArrivalOrder(): void {
     const tables = this.#tables
-    if (!tables.areThere) return
+    if (!tables.exists) return
     const changes = tables.count('SELECT total_changes() AS count')
-    if (changes !== this.#changesThen) {
+    if (changes !== this.#changesAtLastRewrite) {
       const startMs = performance.now()
-      const isWritten = tables.writeInOrder()
+      const isWritten = tables.rewriteInKeyOrder()
       const endMs = performance.now()
-      this.#restsUntilMs = endMs + restParts * (endMs - startMs)
+      this.#nextRewriteMs = endMs + pauseFactor * (endMs - startMs)
       if (!isWritten) return
-      this.#changesThen = changes
+      this.#changesAtLastRewrite = changes
       this.#isLogEmpty = false
     }
     // If another connection is reading the log, this fails, and the next call tries again.
@@ -67,7 +67,7 @@ export class Ended {
   }
 
   /** Deletes the records of which names obtained tickets for past days. Returns whether there may be more. */
-  #forgetNames(dateMs: number): boolean {
+  #deletePastTickets(dateMs: number): boolean {
     const tables = this.#tables
     const rows = tables.all<OpenRow>('SELECT id, head, days_over FROM polls')
     for (const { id, head, days_over: before } of rows) {
@@ -78,26 +78,26 @@ export class Ended {
     const removed = tables.run(
       `DELETE FROM tickets WHERE (poll, day, name) IN (
          SELECT poll, day, name FROM tickets JOIN polls ON id = poll AND day < days_over LIMIT ?)`,
-      rowsAtOnce,
+      rowsPerStep,
     )
-    return removed === rowsAtOnce
+    return removed === rowsPerStep
   }
 
-  #forgetPolls(dateMs: number): boolean {
+  #deleteExpiredPolls(dateMs: number): boolean {
     const tables = this.#tables
     const [ended] = tables.all<{ id: Uint8Array }>(
       'SELECT id FROM polls WHERE last_day + ? < ? LIMIT 1',
-      keptDays,
+      pollRetentionDays,
       dayOf(dateMs),
     )
     if (ended === undefined) return false
     const removed = tables.run(
       'DELETE FROM ballots WHERE (poll, id) IN (SELECT poll, id FROM ballots WHERE poll = ? LIMIT ?)',
       ended.id,
-      rowsAtOnce,
+      rowsPerStep,
     )
     // Delete the poll last, because its ballots could not be found without it.
-    if (removed < rowsAtOnce) tables.run('DELETE FROM polls WHERE id = ?', ended.id)
+    if (removed < rowsPerStep) tables.run('DELETE FROM polls WHERE id = ?', ended.id)
     return true
   }
 }

@@ -1,23 +1,23 @@
 /** Reads and stores the polls in which this member takes part, and their poll files. */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayOf, dayText } from '../../proto/basics/days.js'
+import { dayOf, formatDay } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
   decodePollFile,
   decodePollHead,
-  keysOf,
+  keysPerMember,
   type PollFile,
   type PollHead,
   type PollKey,
 } from '../../proto/polls/poll-file.js'
 import { byteKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import type { LateTables } from '../store/late-tables.js'
+import type { LazyDatabase } from '../store/late-tables.js'
 import { splitKeys } from './own-keys.js'
 
 /** The number of decoded poll files that are cached. The file of a pass has up to 64 KB. */
-const filesRead = 16
+const cachedFilesMax = 16
 
 export interface KnownPoll {
   readonly head: PollHead
@@ -29,7 +29,7 @@ export interface KnownPoll {
   readonly fileHash: Uint8Array | undefined
 }
 
-export interface KeptPoll {
+export interface StoredPollFile {
   readonly file: PollFile
   /** This member's signature over all ballots that it holds. Once it exists, no further ballot is accepted. */
   readonly held: Uint8Array | undefined
@@ -43,15 +43,15 @@ interface PollRow {
 }
 
 export class KnownPolls {
-  readonly #tables: LateTables
-  readonly #files = new RecentEntries<string, PollFile>(filesRead)
+  readonly #tables: LazyDatabase
+  readonly #files = new RecentEntries<string, PollFile>(cachedFilesMax)
 
-  constructor(tables: LateTables) {
+  constructor(tables: LazyDatabase) {
     this.#tables = tables
   }
 
   byId(id: Uint8Array): KnownPoll | undefined {
-    if (!this.#tables.areThere) return undefined
+    if (!this.#tables.exists) return undefined
     const columns = 'head, keys, days_over, file_hash'
     const [row] = this.#tables.all<PollRow>(`SELECT ${columns} FROM polls WHERE id = ?`, id)
     return (
@@ -68,15 +68,15 @@ export class KnownPolls {
    * Returns the poll file with this hash.
    * @throws RefusedError `no-ballot` if this node does not have it
    */
-  expectFile(fileHash: Uint8Array): KeptPoll {
-    const [row] = this.#tables.areThere
+  requireFile(fileHash: Uint8Array): StoredPollFile {
+    const [row] = this.#tables.exists
       ? this.#tables.all<{ held: Uint8Array | null }>(
           'SELECT held FROM polls WHERE file_hash = ?',
           fileHash,
         )
       : []
     if (row === undefined) {
-      throw noBallot('This node does not have this poll.')
+      throw noBallotError('This node does not have this poll.')
     }
     return { file: this.#readFile(fileHash), held: row.held ?? undefined }
   }
@@ -94,7 +94,7 @@ export class KnownPolls {
   }
 
   /** Stores a poll's file unless it has one already. Returns whether the stored file is this one. */
-  keepFile({ head, hash, bytes }: PollFile): boolean {
+  storeFile({ head, hash, bytes }: PollFile): boolean {
     this.#tables.run(
       'UPDATE polls SET file_hash = ?, file = ? WHERE id = ? AND file_hash IS NULL',
       hash,
@@ -106,19 +106,19 @@ export class KnownPolls {
   }
 }
 
-export function noBallot(sentence: string): RefusedError {
-  return new RefusedError('no-ballot', sentence)
+export function noBallotError(reason: string): RefusedError {
+  return new RefusedError('no-ballot', reason)
 }
 
-export function pollOver({ lastDay }: Pick<PollHead, 'lastDay'>): RefusedError {
-  return new RefusedError('poll-over', `This poll is over. Its last day was ${dayText(lastDay)}.`)
+export function pollOverError({ lastDay }: Pick<PollHead, 'lastDay'>): RefusedError {
+  return new RefusedError('poll-over', `This poll is over. Its last day was ${formatDay(lastDay)}.`)
 }
 
 // ---------------------------------------------------------------- days
 
 /** Returns how many of a poll's keys belong to days that are over. */
 export function daysOver(head: PollHead, nowMs: number): number {
-  const keys = keysOf(head)
+  const keys = keysPerMember(head)
   // A vote has a single key, which is valid until its last day.
   const firstOver = head.lastDay - keys + 1
   return Math.min(keys, Math.max(0, dayOf(nowMs) - firstOver))

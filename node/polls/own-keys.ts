@@ -12,7 +12,7 @@ import {
   proveKey,
   scalarSeedBytes,
 } from '../../proto/polls/blind-signatures.js'
-import type { NotingMembers } from '../../proto/polls/drawing.js'
+import type { AcknowledgingMembers } from '../../proto/polls/drawing.js'
 import {
   keyContext,
   type PollHead,
@@ -25,52 +25,52 @@ import { byteKey } from '../limits/byte-key.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 
 /** The number of cached signers. All voters of a poll ask for the same few. */
-const signersKept = 64
+const cachedSignersMax = 64
 const keyBytes = blsKeyBytes + keyProofBytes + signatureBytes
 
-export interface OwnKeysParts {
+export interface PollKeysParts {
   /** The secret seed of the node key. */
   readonly nodeSeed: Uint8Array
   readonly nodeKey: Signer
   readonly federationId: Uint8Array
-  readonly membersOf: (epoch: number) => NotingMembers
+  readonly membersOf: (epoch: number) => AcknowledgingMembers
 }
 
-type OfPoll = Pick<PollHead, 'id' | 'epoch'>
+type PollIdentity = Pick<PollHead, 'id' | 'epoch'>
 
-export class OwnKeys {
-  readonly #parts: OwnKeysParts
-  readonly #signers = new RecentEntries<string, BlindSigner>(signersKept)
+export class PollKeys {
+  readonly #deps: PollKeysParts
+  readonly #signers = new RecentEntries<string, BlindSigner>(cachedSignersMax)
   readonly #pairSecrets = new RecentEntries<string, Uint8Array>(2 * membersMax)
   readonly #nameSecret: Uint8Array
 
-  constructor(parts: OwnKeysParts) {
-    this.#parts = parts
-    this.#nameSecret = this.#derive(parts.nodeSeed, 'name', 32)
+  constructor(deps: PollKeysParts) {
+    this.#deps = deps
+    this.#nameSecret = this.#derive(deps.nodeSeed, 'name', 32)
   }
 
   /**
    * Returns the signer of a key that this member has published.
    * @param day For a pass, the number of days since its first day. For a vote, 0.
    */
-  signer(poll: OfPoll, day: number, { key }: PollKey): BlindSigner {
+  signer(poll: PollIdentity, day: number, { key }: PollKey): BlindSigner {
     const known = this.#signers.get(byteKey(key))
     if (known !== undefined) return known
     const shared = this.#newSigner(poll, day)
     // Older versions made keys without shares, and their polls may still be open.
-    const made = equalBytes(shared.publicKey, key) ? shared : this.#unsharedSigner(poll, day)
-    this.#signers.set(byteKey(key), made)
-    return made
+    const signer = equalBytes(shared.publicKey, key) ? shared : this.#unsharedSigner(poll, day)
+    this.#signers.set(byteKey(key), signer)
+    return signer
   }
 
   /** Returns the signer of this member's share of another member's key. */
-  share(poll: OfPoll, day: number, owner: Uint8Array): BlindSigner {
+  share(poll: PollIdentity, day: number, owner: Uint8Array): BlindSigner {
     return blindSigner(this.#shareSeed(poll, day, { owner, peer: owner }))
   }
 
   /** Returns this member's public key for a poll and day, with its proof and signature. The result is deterministic. */
-  publicKey(poll: OfPoll, day: number): PollKey {
-    const { nodeSeed, nodeKey } = this.#parts
+  publicKey(poll: PollIdentity, day: number): PollKey {
+    const { nodeSeed, nodeKey } = this.#deps
     const signer = this.#newSigner(poll, day)
     const key = signer.publicKey
     const seed = this.#derive(nodeSeed, 'proof', scalarSeedBytes, poll.id, uint32Bytes(day), key)
@@ -83,9 +83,9 @@ export class OwnKeys {
    * Derives a key whose secret is the sum of one share for each other member, so that together they can sign while this
    * member is offline.
    */
-  #newSigner(poll: OfPoll, day: number): BlindSigner {
-    const { members, quorum } = this.#parts.membersOf(poll.epoch)
-    const owner = this.#parts.nodeKey.publicKey
+  #newSigner(poll: PollIdentity, day: number): BlindSigner {
+    const { members, quorum } = this.#deps.membersOf(poll.epoch)
+    const owner = this.#deps.nodeKey.publicKey
     const [first, ...further] = members
       .filter(({ nodeKey }) => !equalBytes(nodeKey, owner))
       .map(({ nodeKey: peer }) => this.#shareSeed(poll, day, { owner, peer }))
@@ -94,8 +94,8 @@ export class OwnKeys {
     return blindSigner(first, ...further)
   }
 
-  #unsharedSigner({ id }: OfPoll, day: number): BlindSigner {
-    const { nodeSeed } = this.#parts
+  #unsharedSigner({ id }: PollIdentity, day: number): BlindSigner {
+    const { nodeSeed } = this.#deps
     return blindSigner(this.#derive(nodeSeed, 'secret', scalarSeedBytes, id, uint32Bytes(day)))
   }
 
@@ -104,11 +104,11 @@ export class OwnKeys {
    * the share belongs to.
    */
   #shareSeed(
-    { id }: OfPoll,
+    { id }: PollIdentity,
     day: number,
     { owner, peer }: { readonly owner: Uint8Array; readonly peer: Uint8Array },
   ): Uint8Array {
-    const secret = this.#pairSecrets.get(byteKey(peer)) ?? pairSecret(this.#parts.nodeSeed, peer)
+    const secret = this.#pairSecrets.get(byteKey(peer)) ?? pairSecret(this.#deps.nodeSeed, peer)
     this.#pairSecrets.set(byteKey(peer), secret)
     return this.#derive(secret, 'share', scalarSeedBytes, id, uint32Bytes(day), owner)
   }
@@ -117,7 +117,7 @@ export class OwnKeys {
    * Returns the 32-byte hash that replaces a name on disk. It includes a secret, because names could otherwise be
    * guessed.
    */
-  nameKey({ id }: OfPoll, name: string): Uint8Array {
+  nameKey({ id }: PollIdentity, name: string): Uint8Array {
     return sha256OfParts(this.#nameSecret, id, asciiBytes(name))
   }
 
@@ -127,7 +127,7 @@ export class OwnKeys {
     length: number,
     ...about: readonly Uint8Array[]
   ): Uint8Array {
-    const { federationId } = this.#parts
+    const { federationId } = this.#deps
     const parts = [asciiBytes(`rookery poll ${use}`), federationId, ...about]
     const info = concatBytes(...parts.flatMap((part) => [uint32Bytes(part.length), part]))
     return new Uint8Array(hkdfSync('sha256', secret, new Uint8Array(), info, length))

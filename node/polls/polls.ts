@@ -4,16 +4,16 @@
  */
 
 import { setImmediate as othersFirst } from 'node:timers/promises'
-import { loadSignerCheck } from '../../client/platform/native/signer-check.js'
+import { loadBlsVerifier } from '../../client/platform/native/signer-check.js'
 import type { Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayMs, dayOf, dayText } from '../../proto/basics/days.js'
+import { dayMs, dayOf, formatDay } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { loginKeys } from '../../proto/names/registration.js'
-import { type CheckSigners, verifyingPollFile } from '../../proto/polls/poll-checks.js'
+import { type CheckSigners, verifyPollFileInSteps } from '../../proto/polls/poll-checks.js'
 import {
-  keysOf,
+  keysPerMember,
   type PollFile,
   type PollHead,
   type PollKey,
@@ -22,7 +22,7 @@ import {
 import type {
   BallotPage,
   CastBallotBody,
-  DrawBallotBody,
+  RequestTicketBody,
   OpenPollBody,
   ReadBallotsBody,
   SignTicketBody,
@@ -32,24 +32,24 @@ import { monthOf } from '../limits/months.js'
 import type { Loggers } from '../loggers.js'
 import type { Federation } from '../membership/federation.js'
 import type { CertifiedNames, NameAges } from '../names/name-ages.js'
-import { LateTables } from '../store/late-tables.js'
+import { LazyDatabase } from '../store/late-tables.js'
 import { startSweeping } from '../sweeping.js'
 import { Ballots } from './ballots.js'
 import { pollAheadDaysMax, pollSchema } from './database.js'
-import { Ended, keptDays } from './ended.js'
-import { KnownPolls, noBallot, pollOver } from './known-polls.js'
-import { areSameKeys, joinKeys, OwnKeys } from './own-keys.js'
-import { firstDayHere, Tickets } from './tickets.js'
+import { PollSweeper, pollRetentionDays } from './ended.js'
+import { KnownPolls, noBallotError, pollOverError } from './known-polls.js'
+import { areSameKeys, joinKeys, PollKeys } from './own-keys.js'
+import { firstAllowedPollDay, Tickets } from './tickets.js'
 
 /**
  * The most polls that a name may create in a month. Each poll costs every member keys, plus a signature and a row per
  * voter.
  */
-const pollsOfMonthMax = 2
+const pollsPerMonthMax = 2
 /** The most polls stored for all names, including finished ones. Each poll file takes up to 64 KB. */
 const pollsMax = 2_000
 
-export interface PollsParts {
+export interface PollsDeps {
   /** The path of the database, which is created with the first poll. */
   readonly path: string
   readonly federation: Federation
@@ -77,24 +77,24 @@ export interface PollCounts {
 }
 
 export class Polls {
-  readonly #parts: PollsParts
-  readonly #tables: LateTables
+  readonly #deps: PollsDeps
+  readonly #tables: LazyDatabase
   readonly #known: KnownPolls
-  readonly #keys: OwnKeys
+  readonly #keys: PollKeys
   readonly #tickets: Tickets
   readonly #ballots: Ballots
-  readonly #ended: Ended
+  readonly #sweeper: PollSweeper
   readonly #stopSweeping: () => Promise<void>
   #checkSigners: CheckSigners | undefined
 
-  constructor(parts: PollsParts) {
-    const { federation, nodeSeed, names, signatures, timers, date, sweepMs, onFault } = parts
+  constructor(deps: PollsDeps) {
+    const { federation, nodeSeed, names, signatures, timers, date, sweepMs, onFault } = deps
     const { id: federationId, nodeKey } = federation
-    const tables = new LateTables(parts.path, pollSchema)
+    const tables = new LazyDatabase(deps.path, pollSchema)
     const polls = new KnownPolls(tables)
     const membersOf = (epoch: number) => this.#manifestOf(epoch)
-    const keys = new OwnKeys({ federationId, nodeKey, nodeSeed, membersOf })
-    this.#parts = parts
+    const keys = new PollKeys({ federationId, nodeKey, nodeSeed, membersOf })
+    this.#deps = deps
     this.#tables = tables
     this.#known = polls
     this.#keys = keys
@@ -104,7 +104,7 @@ export class Polls {
       keys,
       nodeKey,
       names,
-      ages: parts.ages,
+      ages: deps.ages,
       signatures,
       membersOf,
     })
@@ -116,11 +116,11 @@ export class Polls {
       checkSigners: () => this.#signerCheck(),
       quorumOf: (epoch) => this.#manifestOf(epoch).quorum,
     })
-    this.#ended = new Ended(tables)
+    this.#sweeper = new PollSweeper(tables)
     this.#stopSweeping = startSweeping({
       timers,
       sweepMs,
-      sweep: async () => this.#ended.sweep(date()),
+      sweep: async () => this.#sweeper.sweep(date()),
       onFault,
     })
   }
@@ -134,35 +134,35 @@ export class Polls {
    *   `unknown-epoch`, `malformed`
    */
   async open({ head, signature, day }: OpenPollBody, nowMs: number): Promise<readonly PollKey[]> {
-    if (day >= keysOf(head)) throw new RefusedError('malformed', 'This date does not exist.')
+    if (day >= keysPerMember(head)) throw new RefusedError('malformed', 'This date does not exist.')
     const earlier = this.#known.byId(head.id)
-    if (earlier?.keys.length === 0) throw anotherFile()
+    if (earlier?.keys.length === 0) throw conflictingFileError()
     if (earlier !== undefined) return earlier.keys.slice(day)
-    this.#expectMember(head)
-    if (head.epoch < this.#parts.federation.current.epoch - 1) {
+    this.#requireMemberIndex(head)
+    if (head.epoch < this.#deps.federation.current.epoch - 1) {
       throw new RefusedError(
         'old-epoch',
         'The members have changed since this poll was created. Create it again.',
       )
     }
-    this.#expectOrganiser(head)
-    verifyPollHead({ head, signature }, this.#parts.signatures)
-    this.#expectNew(head, nowMs)
+    this.#assertOrganiserListed(head)
+    verifyPollHead({ head, signature }, this.#deps.signatures)
+    this.#assertCanOpen(head, nowMs)
     const keys: PollKey[] = []
-    for (let one = 0; one < keysOf(head); one++) {
+    for (let one = 0; one < keysPerMember(head); one++) {
       keys.push(this.#keys.publicKey(head, one))
       await othersFirst()
     }
     // Check again: while the loop yielded, this request may have been repeated, or another poll opened.
     if (this.#known.byId(head.id) !== undefined) return keys.slice(day)
-    this.#expectFewPolls(head, nowMs)
+    this.#assertWithinPollLimits(head, nowMs)
     this.#insert(head, keys, nowMs)
     return keys.slice(day)
   }
 
   /** Returns this node's index in the poll's epoch. @throws RefusedError `wrong-federation`, `unknown-epoch`, `no-ballot` */
-  #expectMember({ federationId, epoch }: PollHead): number {
-    const { federation } = this.#parts
+  #requireMemberIndex({ federationId, epoch }: PollHead): number {
+    const { federation } = this.#deps
     if (!equalBytes(federationId, federation.id)) {
       throw new RefusedError('wrong-federation', 'This poll belongs to another community.')
     }
@@ -173,20 +173,20 @@ export class Polls {
         `This poll is for epoch ${epoch}, but this node is in epoch ${current}.`,
       )
     }
-    const place = this.#placeIn(this.#manifestOf(epoch))
-    if (place !== undefined) return place
-    throw noBallot('This node is not a member and does not support polls.')
+    const memberIndex = this.#memberIndexIn(this.#manifestOf(epoch))
+    if (memberIndex !== undefined) return memberIndex
+    throw noBallotError('This node is not a member and does not support polls.')
   }
 
   /**
    * Checks that the organiser's name is in use, and lists the device that signed the poll.
    * @throws RefusedError `no-ballot`
    */
-  #expectOrganiser({ organiser, device }: PollHead): void {
-    const newest = this.#parts.names.newest(organiser)?.certificate.registration
+  #assertOrganiserListed({ organiser, device }: PollHead): void {
+    const newest = this.#deps.names.newest(organiser)?.certificate.registration
     const isInUse = newest !== undefined && newest.action !== 'retire'
     if (isInUse && loginKeys(newest).some((one) => equalBytes(one, device))) return
-    throw noBallot(
+    throw noBallotError(
       'You need a name to take part in polls. Register one, or add this device to your name.',
     )
   }
@@ -195,28 +195,28 @@ export class Polls {
    * Checks that a new poll starts about today, and is within the limits.
    * @throws RefusedError `no-ballot`, `too-many-polls`
    */
-  #expectNew(head: PollHead, nowMs: number): void {
+  #assertCanOpen(head: PollHead, nowMs: number): void {
     const { firstDay, lastDay } = head
     const today = dayOf(nowMs)
     if (Math.abs(firstDay - today) > pollAheadDaysMax || lastDay < today) {
-      throw noBallot(
-        `This poll starts on ${dayText(firstDay)}, but today is ${dayText(today)}. Check your clock.`,
+      throw noBallotError(
+        `This poll starts on ${formatDay(firstDay)}, but today is ${formatDay(today)}. Check your clock.`,
       )
     }
-    if (!this.#tables.areThere) return
-    this.#expectFewPolls(head, nowMs)
-    this.#expectNotRestored(head)
+    if (!this.#tables.exists) return
+    this.#assertWithinPollLimits(head, nowMs)
+    this.#assertNotBeforeRestore(head)
   }
 
   /**
    * Checks that a poll cannot have been opened before this node was restored from a backup.
    * @throws RefusedError `no-ballot`
    */
-  #expectNotRestored({ firstDay }: PollHead): void {
-    const first = firstDayHere(this.#tables)
+  #assertNotBeforeRestore({ firstDay }: PollHead): void {
+    const first = firstAllowedPollDay(this.#tables)
     if (firstDay >= first) return
-    throw noBallot(
-      `This node was restored from a backup. It only supports polls that start on ${dayText(first)} or later.`,
+    throw noBallotError(
+      `This node was restored from a backup. It only supports polls that start on ${formatDay(first)} or later.`,
     )
   }
 
@@ -224,28 +224,28 @@ export class Polls {
    * Checks the organiser's monthly limit and the node's limit on polls.
    * @throws RefusedError `no-ballot`, `too-many-polls`
    */
-  #expectFewPolls({ organiser }: PollHead, nowMs: number): void {
+  #assertWithinPollLimits({ organiser }: PollHead, nowMs: number): void {
     const made = this.#tables.count(
       'SELECT count(*) AS count FROM polls WHERE organiser = ? AND month = ?',
       organiser,
       monthOf(nowMs),
     )
-    if (made >= pollsOfMonthMax) {
+    if (made >= pollsPerMonthMax) {
       throw new RefusedError(
         'too-many-polls',
-        `You have reached the limit of ${pollsOfMonthMax} polls and passes a month. Wait for next month, or ask somebody else to create it.`,
+        `You have reached the limit of ${pollsPerMonthMax} polls and passes a month. Wait for next month, or ask somebody else to create it.`,
       )
     }
-    this.#expectSpace()
+    this.#assertSpace()
   }
 
   /**
    * Checks that the node has space for another poll.
    * @throws RefusedError `no-ballot`
    */
-  #expectSpace(): void {
+  #assertSpace(): void {
     if (this.#tables.count('SELECT count(*) AS count FROM polls') < pollsMax) return
-    throw noBallot('This node has no space for more polls. Try again when some of them are over.')
+    throw noBallotError('This node has no space for more polls. Try again when some of them are over.')
   }
 
   #insert(head: PollHead, keys: readonly PollKey[], createdAtMs: number): void {
@@ -270,22 +270,22 @@ export class Polls {
     const poll = this.#known.byId(head.id)
     if (poll?.fileHash !== undefined) {
       if (equalBytes(poll.fileHash, file.hash)) return
-      throw anotherFile()
+      throw conflictingFileError()
     }
-    if (dayOf(nowMs) > head.lastDay + keptDays) throw pollOver(head)
-    const place = this.#expectMember(head)
-    const own = members.find(({ member }) => member === place)
+    if (dayOf(nowMs) > head.lastDay + pollRetentionDays) throw pollOverError(head)
+    const memberIndex = this.#requireMemberIndex(head)
+    const own = members.find(({ member }) => member === memberIndex)
     if (own !== undefined && !areSameKeys(own.keys, poll?.keys ?? [])) {
-      throw noBallot('This node does not take part in this poll.')
+      throw noBallotError('This node does not take part in this poll.')
     }
-    if (poll === undefined && this.#tables.areThere) {
-      this.#expectNotRestored(head)
-      this.#expectSpace()
+    if (poll === undefined && this.#tables.exists) {
+      this.#assertNotBeforeRestore(head)
+      this.#assertSpace()
     }
-    const steps = verifyingPollFile(file, this.#manifestOf(head.epoch), this.#parts.signatures)
+    const steps = verifyPollFileInSteps(file, this.#manifestOf(head.epoch), this.#deps.signatures)
     while (!steps.next().done) await othersFirst()
     if (this.#known.byId(head.id) === undefined) this.#insert(head, [], head.firstDay * dayMs)
-    if (!this.#known.keepFile(file)) throw anotherFile()
+    if (!this.#known.storeFile(file)) throw conflictingFileError()
   }
 
   /**
@@ -293,7 +293,7 @@ export class Polls {
    * @throws RefusedError `no-ballot`
    */
   read(fileHash: Uint8Array): PollFile {
-    return this.#known.expectFile(fileHash).file
+    return this.#known.requireFile(fileHash).file
   }
 
   // ---------------------------------------------------------------- tickets and ballots
@@ -302,7 +302,7 @@ export class Polls {
    * Acknowledges a name's blinded ticket.
    * @throws RefusedError as `Tickets.draw` does
    */
-  draw(body: DrawBallotBody, nowMs: number): Uint8Array {
+  draw(body: RequestTicketBody, nowMs: number): Uint8Array {
     return this.#tickets.draw(body, nowMs)
   }
 
@@ -335,7 +335,7 @@ export class Polls {
   /** Returns the counts for the node's status, or undefined if this node has never had a poll. */
   counts(nowMs: number): PollCounts | undefined {
     const tables = this.#tables
-    if (!tables.areThere) return undefined
+    if (!tables.exists) return undefined
     return {
       open: tables.count('SELECT count(*) AS count FROM polls WHERE last_day >= ?', dayOf(nowMs)),
       ballots: tables.count('SELECT count(*) AS count FROM ballots'),
@@ -344,36 +344,36 @@ export class Polls {
 
   async close(): Promise<void> {
     await this.#stopSweeping()
-    this.#ended.forgetOrder()
+    this.#sweeper.eraseArrivalOrder()
     this.#tables.close()
   }
 
   #manifestOf(epoch: number): Manifest {
-    const manifest = this.#parts.federation.chain[epoch]?.manifest
+    const manifest = this.#deps.federation.chain[epoch]?.manifest
     if (manifest === undefined) throw new RangeError(`There is no epoch ${epoch}`)
     return manifest
   }
 
   /** Returns this node's index in a manifest, or undefined if it is not a member. */
-  #placeIn({ members }: Manifest): number | undefined {
-    const { publicKey } = this.#parts.federation.nodeKey
-    const place = members.findIndex(({ nodeKey }) => equalBytes(nodeKey, publicKey))
-    return place === -1 ? undefined : place
+  #memberIndexIn({ members }: Manifest): number | undefined {
+    const { publicKey } = this.#deps.federation.nodeKey
+    const memberIndex = members.findIndex(({ nodeKey }) => equalBytes(nodeKey, publicKey))
+    return memberIndex === -1 ? undefined : memberIndex
   }
 
   /** Returns the function that verifies the signers of a ticket. It is loaded with the first ballot. */
   #signerCheck(): CheckSigners {
     if (this.#checkSigners !== undefined) return this.#checkSigners
-    const { check, fault } = loadSignerCheck()
+    const { check, fault } = loadBlsVerifier()
     if (fault !== undefined) {
       const reason = fault instanceof Error ? fault.message : String(fault)
-      this.#parts.log.warn({ reason }, 'no native code for checking ballots: this will be slow')
+      this.#deps.log.warn({ reason }, 'no native code for checking ballots: this will be slow')
     }
     this.#checkSigners = check
     return check
   }
 }
 
-function anotherFile(): RefusedError {
-  return noBallot('This poll already exists with another content. Share its link instead.')
+function conflictingFileError(): RefusedError {
+  return noBallotError('This poll already exists with another content. Share its link instead.')
 }

@@ -5,37 +5,37 @@
  */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { dayText } from '../../proto/basics/days.js'
+import { formatDay } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
 import { loginKeys, type Registration } from '../../proto/names/registration.js'
 import { type BlindSigner, expectBlinded, signBlinded } from '../../proto/polls/blind-signatures.js'
 import {
-  type Draw,
-  isNoted,
-  type NotingMembers,
-  noteSigningBytes,
+  type TicketRequest,
+  isAcknowledgedByQuorum,
+  type AcknowledgingMembers,
+  ticketAckSigningBytes,
 } from '../../proto/polls/drawing.js'
-import { endOf, keysOf, lastEligibleDay, type PollHead } from '../../proto/polls/poll-file.js'
+import { pollEndMs, keysPerMember, lastEligibleDay, type PollHead } from '../../proto/polls/poll-file.js'
 import {
-  type DrawBallotBody,
-  drawSigningBytes,
+  type RequestTicketBody,
+  ticketRequestSigningBytes,
   type SignTicketBody,
 } from '../../proto/requests/polls.js'
 import type { Signatures, Signer } from '../../proto/signatures/signatures.js'
 import type { CertifiedNames, NameAges } from '../names/name-ages.js'
-import type { LateTables } from '../store/late-tables.js'
-import { daysOver, type KnownPoll, type KnownPolls, noBallot, pollOver } from './known-polls.js'
-import type { OwnKeys } from './own-keys.js'
+import type { LazyDatabase } from '../store/late-tables.js'
+import { daysOver, type KnownPoll, type KnownPolls, noBallotError, pollOverError } from './known-polls.js'
+import type { PollKeys } from './own-keys.js'
 
-export interface TicketsParts {
-  readonly tables: LateTables
+export interface TicketsDeps {
+  readonly tables: LazyDatabase
   readonly polls: KnownPolls
-  readonly keys: OwnKeys
+  readonly keys: PollKeys
   readonly nodeKey: Signer
   readonly names: CertifiedNames
   readonly ages: NameAges
   readonly signatures: Signatures
-  readonly membersOf: (epoch: number) => NotingMembers
+  readonly membersOf: (epoch: number) => AcknowledgingMembers
 }
 
 interface TicketRow {
@@ -43,10 +43,10 @@ interface TicketRow {
 }
 
 export class Tickets {
-  readonly #parts: TicketsParts
+  readonly #deps: TicketsDeps
 
-  constructor(parts: TicketsParts) {
-    this.#parts = parts
+  constructor(deps: TicketsDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -55,19 +55,19 @@ export class Tickets {
    * @throws RefusedError `no-ballot`, `poll-over`, `unknown-name`, `other-device`, `too-young`, `not-ready`,
    *   `has-ballot`, `bad-signature`, `malformed`
    */
-  draw(body: DrawBallotBody, nowMs: number): Uint8Array {
-    const { tables, keys, nodeKey, signatures } = this.#parts
+  draw(body: RequestTicketBody, nowMs: number): Uint8Array {
+    const { tables, keys, nodeKey, signatures } = this.#deps
     const { pollId, day, name, blinded } = body
-    const { head } = this.#expectOpen(body, nowMs)
-    this.#expectFirstDevice(body)
-    if (!signatures.verifyP256(body.device, drawSigningBytes(body), body.signature)) {
+    const { head } = this.#requireOpenPoll(body, nowMs)
+    this.#assertFirstDevice(body)
+    if (!signatures.verifyP256(body.device, ticketRequestSigningBytes(body), body.signature)) {
       throw new RefusedError('bad-signature', 'The device has not signed this request.')
     }
-    this.#expectOldEnough(head, body, nowMs)
-    const place = [pollId, day, keys.nameKey(head, name)] as const
+    this.#assertOldEnough(head, body, nowMs)
+    const rowKey = [pollId, day, keys.nameKey(head, name)] as const
     const [earlier] = tables.all<TicketRow>(
       'SELECT blinded FROM tickets WHERE poll = ? AND day = ? AND name = ?',
-      ...place,
+      ...rowKey,
     )
     if (earlier !== undefined && !equalBytes(earlier.blinded, blinded)) {
       throw new RefusedError(
@@ -77,11 +77,11 @@ export class Tickets {
       )
     }
     if (earlier === undefined) {
-      this.#expectNoOther(head)
+      this.#assertNotBeforeRestore(head)
       expectBlinded(blinded)
-      tables.run('INSERT INTO tickets VALUES (?, ?, ?, ?)', ...place, blinded)
+      tables.run('INSERT INTO tickets VALUES (?, ?, ?, ?)', ...rowKey, blinded)
     }
-    return nodeKey.sign(noteSigningBytes(body))
+    return nodeKey.sign(ticketAckSigningBytes(body))
   }
 
   /**
@@ -90,9 +90,9 @@ export class Tickets {
    * @throws RefusedError `no-ballot`, `poll-over`, `bad-signature`, `malformed`
    */
   sign(body: SignTicketBody, nowMs: number): Uint8Array {
-    const { signatures, membersOf } = this.#parts
-    const poll = this.#expectOpen(body, nowMs)
-    if (!isNoted(body, body.notes, membersOf(poll.head.epoch), signatures)) {
+    const { signatures, membersOf } = this.#deps
+    const poll = this.#requireOpenPoll(body, nowMs)
+    if (!isAcknowledgedByQuorum(body, body.notes, membersOf(poll.head.epoch), signatures)) {
       throw new RefusedError('bad-signature', 'Too few members have noted this ballot.')
     }
     return signBlinded(this.#signerFor(poll, body), body.blinded)
@@ -100,10 +100,10 @@ export class Tickets {
 
   /** Returns this member's key, or its share of an absent member's. @throws RefusedError `no-ballot`, `malformed` */
   #signerFor({ head, keys: own }: KnownPoll, { day, absentMember }: SignTicketBody): BlindSigner {
-    const { keys, nodeKey, membersOf } = this.#parts
+    const { keys, nodeKey, membersOf } = this.#deps
     if (absentMember === undefined) {
       const key = own[day]
-      if (key === undefined) throw noBallot('This node has no key for this poll.')
+      if (key === undefined) throw noBallotError('This node has no key for this poll.')
       return keys.signer(head, day, key)
     }
     const owner = membersOf(head.epoch).members[absentMember]?.nodeKey
@@ -117,16 +117,16 @@ export class Tickets {
    * Returns the poll, if it still issues tickets for the requested day.
    * @throws RefusedError `no-ballot`, `poll-over`, `malformed`
    */
-  #expectOpen({ pollId, day }: Draw, nowMs: number): KnownPoll {
-    const poll = this.#parts.polls.byId(pollId)
+  #requireOpenPoll({ pollId, day }: TicketRequest, nowMs: number): KnownPoll {
+    const poll = this.#deps.polls.byId(pollId)
     if (poll === undefined) {
-      throw noBallot('This node does not take part in this poll.')
+      throw noBallotError('This node does not take part in this poll.')
     }
     const { head } = poll
-    if (day >= keysOf(head)) throw new RefusedError('malformed', 'This date does not exist.')
+    if (day >= keysPerMember(head)) throw new RefusedError('malformed', 'This date does not exist.')
     if (day < Math.max(poll.daysOver, daysOver(head, nowMs))) {
-      if (head.kind === 'vote') throw pollOver(head)
-      const date = dayText(head.firstDay + day)
+      if (head.kind === 'vote') throw pollOverError(head)
+      const date = formatDay(head.firstDay + day)
       throw new RefusedError('poll-over', `Passes for ${date} are no longer available.`)
     }
     return poll
@@ -136,8 +136,8 @@ export class Tickets {
    * Checks that the request comes from the first device that the name lists.
    * @throws RefusedError `unknown-name`, `other-device`
    */
-  #expectFirstDevice({ name, device }: DrawBallotBody): void {
-    const newest = this.#parts.names.newest(name)?.certificate.registration
+  #assertFirstDevice({ name, device }: RequestTicketBody): void {
+    const newest = this.#deps.names.newest(name)?.certificate.registration
     if (newest === undefined || newest.action === 'retire') {
       throw new RefusedError(
         'unknown-name',
@@ -157,14 +157,14 @@ export class Tickets {
    * cannot vote.
    * @throws RefusedError `too-young`, `not-ready`
    */
-  #expectOldEnough(head: PollHead, { day, name }: Draw, nowMs: number): void {
+  #assertOldEnough(head: PollHead, { day, name }: TicketRequest, nowMs: number): void {
     if (head.ageDays === 0) return
     const lastDay = lastEligibleDay(head, day)
-    if (this.#parts.ages.isOwnedSince(name, endOf({ lastDay }) - 1, nowMs)) return
+    if (this.#deps.ages.isOwnedSince(name, pollEndMs({ lastDay }) - 1, nowMs)) return
     const [what, can] = head.kind === 'vote' ? ['poll', 'vote'] : ['pass', 'get it']
     throw new RefusedError(
       'too-young',
-      `This name is too new for this ${what}. Only names registered on ${dayText(lastDay)} or earlier can ${can}.`,
+      `This name is too new for this ${what}. Only names registered on ${formatDay(lastDay)} or earlier can ${can}.`,
     )
   }
 
@@ -172,16 +172,16 @@ export class Tickets {
    * Checks that this member cannot have acknowledged another ticket of the name before it was restored from a backup.
    * @throws RefusedError `no-ballot`
    */
-  #expectNoOther({ firstDay }: PollHead): void {
-    if (firstDay >= firstDayHere(this.#parts.tables)) return
-    throw noBallot('This node was restored from a backup and cannot give ballots for this poll.')
+  #assertNotBeforeRestore({ firstDay }: PollHead): void {
+    if (firstDay >= firstAllowedPollDay(this.#deps.tables)) return
+    throw noBallotError('This node was restored from a backup and cannot give ballots for this poll.')
   }
 }
 
 /**
  * Returns the first day on which a poll may begin at this node. It is 0 unless the database was restored from a backup.
  */
-export function firstDayHere(tables: LateTables): number {
+export function firstAllowedPollDay(tables: LazyDatabase): number {
   return tables.count(`SELECT value AS count FROM settings WHERE key = 'first_day'`)
 }
 

@@ -3,7 +3,7 @@
  * again.
  */
 import { type MailboxDatabase, openDatabase } from '../mailboxes/database.js'
-import { faulting } from '../store/fault.js'
+import { withStoreFault } from '../store/fault.js'
 import { migrate } from '../store/migrations.js'
 
 /** "Rrng" in ASCII. It keeps the node's other databases from being mistaken for this one. */
@@ -43,8 +43,8 @@ const migrations: readonly string[] = [
  * Opens the database for push notifications, and migrates it if necessary.
  * @throws StoreFault if the database belongs to another program or a newer version, or is damaged
  */
-export function openRingDatabase(path: string): MailboxDatabase {
-  return faulting('The addresses for notifications cannot be opened', () =>
+export function openPushDatabase(path: string): MailboxDatabase {
+  return withStoreFault('The addresses for notifications cannot be opened', () =>
     openDatabase(path, (sql) => migrate(sql, migrations, applicationId)),
   )
 }

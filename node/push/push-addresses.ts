@@ -5,10 +5,10 @@
 import type Database from 'better-sqlite3'
 import { RefusedError } from '../../proto/errors.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
-import { toWholeDays } from '../mailboxes/message-traces.js'
-import { faulting } from '../store/fault.js'
-import { numberKey, openAddress, sealAddress } from './sealed-addresses.js'
-import type { RingSettings } from './settings.js'
+import { roundUpToDay } from '../mailboxes/message-traces.js'
+import { withStoreFault } from '../store/fault.js'
+import { tokenKey, openAddress, sealAddress } from './sealed-addresses.js'
+import type { PushSettings } from './settings.js'
 
 /** The retry delay when the store is full. Space is freed only when addresses expire or turn out to be invalid. */
 const fullRetryMs = 3_600_000
@@ -16,11 +16,11 @@ const fullRetryMs = 3_600_000
 /** The stored push addresses. Every method may throw or reject with a StoreFault. */
 export class PushAddresses {
   readonly #database: MailboxDatabase
-  readonly #settings: Pick<RingSettings, 'addressesMax' | 'keepMs'>
+  readonly #settings: Pick<PushSettings, 'addressesMax' | 'keepMs'>
   readonly #statements: ReturnType<typeof prepare>
   #count: number
 
-  constructor(database: MailboxDatabase, settings: Pick<RingSettings, 'addressesMax' | 'keepMs'>) {
+  constructor(database: MailboxDatabase, settings: Pick<PushSettings, 'addressesMax' | 'keepMs'>) {
     this.#database = database
     this.#settings = settings
     this.#statements = prepare(database.sql)
@@ -36,18 +36,18 @@ export class PushAddresses {
    * @returns The time until which it is kept. The address is on disk by then.
    * @throws RefusedError `busy`
    */
-  async keep(number: Uint8Array, address: string, nowMs: number): Promise<number> {
-    this.#database.expectRoom()
-    const key = numberKey(number)
-    const untilMs = toWholeDays(nowMs + this.#settings.keepMs)
+  async keep(token: Uint8Array, address: string, nowMs: number): Promise<number> {
+    this.#database.assertQueueHasSpace()
+    const key = tokenKey(token)
+    const untilMs = roundUpToDay(nowMs + this.#settings.keepMs)
     await this.#database.write(() => {
       const { find, replace, insert } = this.#statements
-      const sealed = sealAddress(number, address)
+      const sealed = sealAddress(token, address)
       if (find.get(key) !== undefined) {
         replace.run(sealed, untilMs, key)
         return
       }
-      this.#makeRoom()
+      this.#evictIfFull()
       insert.run(key, sealed, untilMs)
       this.#count += 1
     })
@@ -55,29 +55,29 @@ export class PushAddresses {
   }
 
   /** Returns the push address of a token, or undefined if the token is unknown or has expired. */
-  find(number: Uint8Array, nowMs: number): string | undefined {
-    return faulting('Push addresses cannot be read', () => {
-      const row = this.#statements.find.get(numberKey(number))
-      return row && row.untilMs > nowMs ? openAddress(number, row.sealed) : undefined
+  find(token: Uint8Array, nowMs: number): string | undefined {
+    return withStoreFault('Push addresses cannot be read', () => {
+      const row = this.#statements.find.get(tokenKey(token))
+      return row && row.untilMs > nowMs ? openAddress(token, row.sealed) : undefined
     })
   }
 
   /** Records that the push service has accepted a notification for this token's address. */
-  async prove(number: Uint8Array): Promise<void> {
-    const key = numberKey(number)
-    if (faulting('Push addresses cannot be read', () => this.#statements.isProven.get(key)) !== 0)
+  async prove(token: Uint8Array): Promise<void> {
+    const key = tokenKey(token)
+    if (withStoreFault('Push addresses cannot be read', () => this.#statements.isProven.get(key)) !== 0)
       return
     await this.#database.write(() => this.#statements.prove.run(key))
   }
 
-  async forget(number: Uint8Array): Promise<void> {
+  async forget(token: Uint8Array): Promise<void> {
     await this.#database.write(() => {
-      this.#count -= this.#statements.remove.run(numberKey(number)).changes
+      this.#count -= this.#statements.remove.run(tokenKey(token)).changes
     })
   }
 
   hasExpired(nowMs: number): boolean {
-    return faulting('Push addresses cannot be read', () => {
+    return withStoreFault('Push addresses cannot be read', () => {
       return this.#statements.expired.get(nowMs) !== undefined
     })
   }
@@ -91,7 +91,7 @@ export class PushAddresses {
    * If the store is full, evicts the oldest address that never accepted a notification, because anyone can register a
    * fake one. Real clients register again whenever they are opened. Must run inside a transaction.
    */
-  #makeRoom(): void {
+  #evictIfFull(): void {
     if (this.#count < this.#settings.addressesMax) return
     const { changes } = this.#statements.removeUnproven.run()
     this.#count -= changes

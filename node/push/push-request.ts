@@ -5,10 +5,10 @@
 import { request as requestByHttp } from 'node:http'
 import { request as requestByHttps } from 'node:https'
 import type { PushKey } from './push-key.js'
-import { publicLookup, pushServiceOf } from './push-services.js'
+import { createPublicLookup, classifyPushAddress } from './push-services.js'
 
 /** The operator's configuration for sending push notifications. */
-export interface PushChoice {
+export interface PushConfig {
   /** The contact address that push services are given for this node: a `mailto:` or https URL. */
   readonly contact: string
   /** The origins of additional push services. They may be at any address, including a private one. */
@@ -24,9 +24,9 @@ export interface PushChoice {
 export type PushOutcome = 'taken' | 'gone' | 'failed'
 
 /** The timeout of a whole push request, from the DNS lookup to the response. */
-const answerMsMax = 15_000
+const requestTimeoutMs = 15_000
 /** How long the push service keeps a notification. A phone that is off for longer is opened before it would matter. */
-const keptSeconds = 24 * 3_600
+const ttlSeconds = 24 * 3_600
 /** All notifications share one topic, so that a new one replaces an undelivered one. */
 const topic = 'news'
 
@@ -34,54 +34,54 @@ const topic = 'news'
  * Sends an empty push notification to an address.
  * @param closing Aborts the request, which then counts as `failed`.
  */
-export async function pushTo(
+export async function sendPush(
   address: string,
   key: PushKey,
-  choice: PushChoice,
+  config: PushConfig,
   closing: AbortSignal,
 ): Promise<PushOutcome> {
-  const service = pushServiceOf(address, choice.services)
+  const service = classifyPushAddress(address, config.services)
   // The address was accepted while the operator had configured a push service that is no longer allowed.
   if (service === undefined) return 'gone'
   // Imported on demand, because most nodes never need it.
   const { generateRequestDetails } = await import('web-push')
   const { headers } = generateRequestDetails({ endpoint: address }, null, {
     vapidDetails: {
-      subject: choice.contact,
+      subject: config.contact,
       publicKey: Buffer.from(key.publicKey).toString('base64url'),
       privateKey: Buffer.from(key.privateKey).toString('base64url'),
     },
-    TTL: keptSeconds,
+    TTL: ttlSeconds,
     urgency: 'high',
     topic,
   })
   return new Promise((resolve) => {
     if (closing.aborted) return resolve('failed')
     const send = new URL(address).protocol === 'https:' ? requestByHttps : requestByHttp
-    const asked = send(address, {
+    const request = send(address, {
       method: 'POST',
       headers,
       // Keep no connection open. Redirects are not followed, and count like any other status.
       agent: false,
-      ...(service === 'public' && { lookup: publicLookup() }),
+      ...(service === 'public' && { lookup: createPublicLookup() }),
     })
-    asked.on('response', ({ statusCode = 0 }) => {
+    request.on('response', ({ statusCode = 0 }) => {
       resolve(outcomeOf(statusCode))
       // The body of the response is not read.
-      asked.destroy()
+      request.destroy()
     })
-    asked.on('error', () => resolve('failed'))
-    const giveUp = () => asked.destroy()
-    const late = setTimeout(giveUp, answerMsMax)
+    request.on('error', () => resolve('failed'))
+    const abort = () => request.destroy()
+    const timeout = setTimeout(abort, requestTimeoutMs)
     // Not `AbortSignal.any`: a signal that lives as long as the node would retain memory for every request.
-    closing.addEventListener('abort', giveUp)
+    closing.addEventListener('abort', abort)
     // If a service switches protocols, neither `response` nor `error` is emitted.
-    asked.on('close', () => {
-      clearTimeout(late)
-      closing.removeEventListener('abort', giveUp)
+    request.on('close', () => {
+      clearTimeout(timeout)
+      closing.removeEventListener('abort', abort)
       resolve('failed')
     })
-    asked.end()
+    request.end()
   })
 }
 

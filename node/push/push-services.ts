@@ -7,7 +7,7 @@ import { type LookupAddress, lookup } from 'node:dns'
 import { BlockList, isIPv4, type LookupFunction } from 'node:net'
 
 /** The hosts of the push services of Chrome and other Chromium browsers, Firefox, Safari, and Edge. */
-const makers: readonly RegExp[] = [
+const browserPushHosts: readonly RegExp[] = [
   /^fcm\.googleapis\.com$/,
   /^jmt\d{1,3}\.google\.com$/,
   /\.push\.services\.mozilla\.com$/,
@@ -15,7 +15,7 @@ const makers: readonly RegExp[] = [
   /\.notify\.windows\.com$/,
 ]
 
-export type PushService =
+export type PushServiceKind =
   /** A browser's push service. It is reached over https only, and never at a local or private address. */
   | 'public'
   /** A push service that the operator has configured. It may be at any address. */
@@ -26,19 +26,19 @@ export type PushService =
  * @param configured The origins that the operator has configured.
  * @returns Undefined if no request may be sent to the address.
  */
-export function pushServiceOf(address: string, named: readonly string[]): PushService | undefined {
+export function classifyPushAddress(address: string, configured: readonly string[]): PushServiceKind | undefined {
   if (!URL.canParse(address)) return undefined
   const { protocol, hostname, port, username, password, origin } = new URL(address)
   if (username !== '' || password !== '') return undefined
   // A `blob:` URL has the origin of the page that created it, but no request can be sent to it.
   if (protocol !== 'https:' && protocol !== 'http:') return undefined
-  if (named.includes(origin)) return 'named'
-  const isOfMaker = makers.some((one) => one.test(hostname))
-  return isOfMaker && protocol === 'https:' && port === '' ? 'public' : undefined
+  if (configured.includes(origin)) return 'named'
+  const isBrowserService = browserPushHosts.some((one) => one.test(hostname))
+  return isBrowserService && protocol === 'https:' && port === '' ? 'public' : undefined
 }
 
 /** The IPv4 ranges that are not public: this machine, private networks, and reserved addresses. */
-const elsewhere = new BlockList()
+const nonPublicIpv4 = new BlockList()
 for (const [net, prefix] of [
   ...([
     ['0.0.0.0', 8],
@@ -63,22 +63,22 @@ for (const [net, prefix] of [
     ['224.0.0.0', 3],
   ] as const),
 ] as const) {
-  elsewhere.addSubnet(net, prefix, 'ipv4')
+  nonPublicIpv4.addSubnet(net, prefix, 'ipv4')
 }
 /**
  * The global unicast range of IPv6. The next list excludes its documentation range and the ranges that lead to IPv4
  * addresses.
  */
-const given = new BlockList()
-given.addSubnet('2000::', 3, 'ipv6')
-const leadingElsewhere = new BlockList()
-leadingElsewhere.addSubnet('2001::', 23, 'ipv6')
-leadingElsewhere.addSubnet('2001:db8::', 32, 'ipv6')
-leadingElsewhere.addSubnet('2002::', 16, 'ipv6')
+const globalIpv6 = new BlockList()
+globalIpv6.addSubnet('2000::', 3, 'ipv6')
+const nonPublicIpv6 = new BlockList()
+nonPublicIpv6.addSubnet('2001::', 23, 'ipv6')
+nonPublicIpv6.addSubnet('2001:db8::', 32, 'ipv6')
+nonPublicIpv6.addSubnet('2002::', 16, 'ipv6')
 
 export function isPublicAddress(address: string): boolean {
-  if (isIPv4(address)) return !elsewhere.check(address, 'ipv4')
-  return given.check(address, 'ipv6') && !leadingElsewhere.check(address, 'ipv6')
+  if (isIPv4(address)) return !nonPublicIpv4.check(address, 'ipv4')
+  return globalIpv6.check(address, 'ipv6') && !nonPublicIpv6.check(address, 'ipv6')
 }
 
 type Resolve = (
@@ -91,7 +91,7 @@ type Resolve = (
  * Returns a DNS lookup that yields only public addresses. The connection uses the checked address, so DNS rebinding has
  * no effect.
  */
-export function publicLookup(resolve: Resolve = lookup): LookupFunction {
+export function createPublicLookup(resolve: Resolve = lookup): LookupFunction {
   return (host, { all = false, family }, done) => {
     resolve(host, { all: true }, (error, found) => {
       if (error !== null) return done(error, [])

@@ -2,18 +2,18 @@
 import type Database from 'better-sqlite3'
 import type { RingPlace } from '../../proto/requests/rings.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
-import { lists } from '../mailboxes/key-packages.js'
-import { toWholeDays } from '../mailboxes/message-traces.js'
-import { faulting } from '../store/fault.js'
+import { includesDevice } from '../mailboxes/key-packages.js'
+import { roundUpToDay } from '../mailboxes/message-traces.js'
+import { withStoreFault } from '../store/fault.js'
 
 /** A device of a name that can be sent push notifications. */
-export interface RungDevice {
+export interface PushDevice {
   readonly name: string
   readonly device: Uint8Array
 }
 
 /** The stored push tokens. Every method may throw or reject with a StoreFault. */
-export class RingNumbers {
+export class PushTokens {
   readonly #database: MailboxDatabase
   readonly #keepMs: number
   readonly #statements: ReturnType<typeof prepare>
@@ -34,19 +34,19 @@ export class RingNumbers {
    * @throws RefusedError `busy`
    */
   async leave(
-    { name, device }: RungDevice,
-    place: RingPlace | undefined,
+    { name, device }: PushDevice,
+    target: RingPlace | undefined,
     nowMs: number,
   ): Promise<void> {
-    this.#database.expectRoom()
-    const untilMs = toWholeDays(nowMs + this.#keepMs)
+    this.#database.assertQueueHasSpace()
+    const untilMs = roundUpToDay(nowMs + this.#keepMs)
     await this.#database.write(() => {
-      if (place === undefined) this.#statements.remove.run(name, device)
-      else this.#statements.put.run(name, device, place.node, place.number, untilMs)
+      if (target === undefined) this.#statements.remove.run(name, device)
+      else this.#statements.put.run(name, device, target.node, target.number, untilMs)
     })
   }
 
-  of({ name, device }: RungDevice): RingPlace | undefined {
+  of({ name, device }: PushDevice): RingPlace | undefined {
     return this.#read(({ find }) => find.get(name, device))
   }
 
@@ -56,24 +56,24 @@ export class RingNumbers {
   }
 
   async setDue(
-    { name, device }: RungDevice,
+    { name, device }: PushDevice,
     { isDue }: { readonly isDue: boolean },
   ): Promise<void> {
     await this.#database.write(() => this.#statements.setDue.run(Number(isDue), name, device))
   }
 
   /** Returns the devices for which a notification is due, such as those left over when the node stopped. */
-  due(): readonly RungDevice[] {
+  due(): readonly PushDevice[] {
     return this.#read(({ due }) => due.all())
   }
 
   /** Deletes the push tokens of all of a name's devices except `devices`. */
-  async keepOnly(name: string, devices: readonly Uint8Array[]): Promise<void> {
+  async retainDevices(name: string, devices: readonly Uint8Array[]): Promise<void> {
     const known = this.#read(({ devicesOf }) => devicesOf.all(name))
-    const gone = known.filter((device) => !lists(devices, device))
-    if (gone.length === 0) return
+    const unlisted = known.filter((device) => !includesDevice(devices, device))
+    if (unlisted.length === 0) return
     await this.#database.write(() => {
-      for (const device of gone) this.#statements.remove.run(name, device)
+      for (const device of unlisted) this.#statements.remove.run(name, device)
     })
   }
 
@@ -87,7 +87,7 @@ export class RingNumbers {
   }
 
   #read<Result>(read: (statements: ReturnType<typeof prepare>) => Result): Result {
-    return faulting('Numbers of devices cannot be read', () => read(this.#statements))
+    return withStoreFault('Numbers of devices cannot be read', () => read(this.#statements))
   }
 }
 
@@ -101,7 +101,7 @@ function prepare(sql: Database.Database) {
     devicesOf: sql
       .prepare<[string], Uint8Array>('SELECT device FROM ring_numbers WHERE name = ?')
       .pluck(),
-    due: sql.prepare<[], RungDevice>('SELECT name, device FROM ring_numbers WHERE is_due = 1'),
+    due: sql.prepare<[], PushDevice>('SELECT name, device FROM ring_numbers WHERE is_due = 1'),
     put: sql.prepare<[string, Uint8Array, Uint8Array, Uint8Array, number]>(
       `INSERT INTO ring_numbers VALUES (?, ?, ?, ?, 0, ?)
        ON CONFLICT (name, device) DO UPDATE

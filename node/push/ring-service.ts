@@ -13,26 +13,26 @@ import type { MessageService } from '../messages/message-service.js'
 import { startSweeping } from '../sweeping.js'
 import { PushAddresses } from './push-addresses.js'
 import type { PushKey } from './push-key.js'
-import type { PushChoice } from './push-request.js'
-import { RingNumbers, type RungDevice } from './ring-numbers.js'
-import { createRinger } from './ringer.js'
-import type { RingSettings } from './settings.js'
-import { createWaker } from './waker.js'
+import type { PushConfig } from './push-request.js'
+import { PushTokens, type PushDevice } from './ring-numbers.js'
+import { createPushRelay } from './ringer.js'
+import type { PushSettings } from './settings.js'
+import { createPushScheduler } from './waker.js'
 
-export interface RingServiceParts {
+export interface PushNotificationServiceParts {
   readonly database: MailboxDatabase
-  readonly settings: RingSettings
+  readonly settings: PushSettings
   /**
    * The key and configuration for acting as a push relay. Undefined if this node sends no push notifications itself.
    */
-  readonly push: { readonly key: PushKey; readonly choice: PushChoice } | undefined
+  readonly push: { readonly key: PushKey; readonly choice: PushConfig } | undefined
   readonly messages: Pick<MessageService, 'now' | 'lead' | 'mailboxes' | 'home'>
   readonly names: { newest(name: string): StoredCertificate | undefined }
   /**
    * Asks another node to send a notification for a push token. Returns false if that node cannot be reached at the
    * moment.
    */
-  readonly ringAt: (node: NodeId, number: Uint8Array) => Promise<boolean>
+  readonly ringAt: (node: NodeId, token: Uint8Array) => Promise<boolean>
   readonly timers: Pick<Timers, 'after'>
   readonly onFault: (fault: unknown) => void
 }
@@ -49,7 +49,7 @@ export interface RingCounts {
   readonly failed: number
 }
 
-export interface RingService {
+export interface PushNotificationService {
   /** The VAPID key by which push services identify this node. Undefined if it is not a push relay. */
   readonly publicKey: Uint8Array | undefined
   /**
@@ -63,9 +63,9 @@ export interface RingService {
    * Sets a device's push relay and token, or removes them if `target` is undefined.
    * @throws RefusedError `busy`
    */
-  keepNumber(device: RungDevice, place: RingPlace | undefined): Promise<void>
+  keepNumber(device: PushDevice, target: RingPlace | undefined): Promise<void>
   /** Handles another node's request to send a notification for a push token. */
-  ring(from: NodeId, number: Uint8Array): void
+  ring(from: NodeId, token: Uint8Array): void
   arrived(name: string, arrivals: readonly Arrival[]): void
   /** Deletes the push tokens of devices that a name no longer lists, or all of them if the name has moved away. */
   onCertified(certificate: Certificate): void
@@ -76,14 +76,14 @@ export interface RingService {
 /** The most rows of each table that are deleted in one transaction. */
 const removedMax = 256
 
-export function createRingService(parts: RingServiceParts): RingService {
-  const { database, settings, push, messages, names, ringAt, timers, onFault } = parts
+export function createPushNotificationService(deps: PushNotificationServiceParts): PushNotificationService {
+  const { database, settings, push, messages, names, ringAt, timers, onFault } = deps
   const { now, lead, mailboxes, home } = messages
   const addresses = new PushAddresses(database, settings)
-  const numbers = new RingNumbers(database, settings.keepMs)
-  const ringer = push && createRinger({ ...parts, ...push, addresses, now })
-  const waker = createWaker({
-    numbers,
+  const tokens = new PushTokens(database, settings.keepMs)
+  const pushRelay = push && createPushRelay({ ...deps, ...push, addresses, now })
+  const scheduler = createPushScheduler({
+    numbers: tokens,
     settings,
     timers,
     now,
@@ -97,7 +97,7 @@ export function createRingService(parts: RingServiceParts): RingService {
     sweepMs: settings.sweepMs,
     async sweep() {
       const nowMs = now()
-      const due = [addresses, numbers].filter((kept) => kept.hasExpired(nowMs))
+      const due = [addresses, tokens].filter((kept) => kept.hasExpired(nowMs))
       if (due.length === 0) return database.tidy()
       await database.write(() => {
         for (const kept of due) kept.removeExpired(nowMs, removedMax)
@@ -108,34 +108,34 @@ export function createRingService(parts: RingServiceParts): RingService {
   })
 
   return {
-    publicKey: ringer?.publicKey,
+    publicKey: pushRelay?.publicKey,
     async keepAddress(secret, address) {
-      if (ringer === undefined)
+      if (pushRelay === undefined)
         throw new RefusedError('not-home', 'This node does not send notifications.')
-      const untilMs = await ringer.keep(secret, address)
+      const untilMs = await pushRelay.keep(secret, address)
       return untilMs && untilMs + lead()
     },
-    keepNumber: (device, place) => numbers.leave(device, place, now()),
-    ring: (from, number) => ringer?.ring(from, number),
-    arrived: (name, arrivals) => waker.arrived(name, arrivals),
+    keepNumber: (device, target) => tokens.leave(device, target, now()),
+    ring: (from, token) => pushRelay?.ring(from, token),
+    arrived: (name, arrivals) => scheduler.arrived(name, arrivals),
     onCertified({ registration: { name } }) {
-      if (!numbers.has(name)) return
+      if (!tokens.has(name)) return
       // A node that is catching up gets a name's certificates in any order, so use the newest known one.
       const newest = names.newest(name)?.certificate.registration
       if (newest === undefined) return
       const isHere = newest.action !== 'retire' && home.isHomeOf(newest)
-      numbers.keepOnly(name, isHere ? loginKeys(newest) : []).catch(onFault)
+      tokens.retainDevices(name, isHere ? loginKeys(newest) : []).catch(onFault)
     },
     counts: () => ({
       addresses: addresses.count,
-      devices: numbers.count,
-      rung: ringer?.counts.taken ?? 0,
-      failed: (ringer?.counts.failed ?? 0) + (ringer?.counts.gone ?? 0),
+      devices: tokens.count,
+      rung: pushRelay?.counts.taken ?? 0,
+      failed: (pushRelay?.counts.failed ?? 0) + (pushRelay?.counts.gone ?? 0),
     }),
     async close() {
       await stopSweeping()
-      await waker.close()
-      await ringer?.close()
+      await scheduler.close()
+      await pushRelay?.close()
       await database.settled()
     },
   }

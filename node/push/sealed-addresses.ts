@@ -10,22 +10,22 @@ const keyBytes = 16
 const nonceBytes = 12
 const tagBytes = 16
 const cipherName = 'aes-256-gcm'
-const numberLabel = asciiBytes('rookery number of a push address\n')
+const tokenLabel = asciiBytes('rookery number of a push address\n')
 const addressLabel = asciiBytes('rookery push address\n')
 
 /** Derives the push token from the secret with which a browser has registered its address. */
-export function numberOf(secret: Uint8Array): Uint8Array {
+export function pushTokenOf(secret: Uint8Array): Uint8Array {
   return sha256OfParts(secret)
 }
 
 /** Returns the database key of a push token. Tokens are random, so they cannot be guessed from their keys. */
-export function numberKey(number: Uint8Array): Uint8Array {
-  return sha256OfParts(numberLabel, number).slice(0, keyBytes)
+export function tokenKey(token: Uint8Array): Uint8Array {
+  return sha256OfParts(tokenLabel, token).slice(0, keyBytes)
 }
 
-export function sealAddress(number: Uint8Array, address: string): Uint8Array {
+export function sealAddress(token: Uint8Array, address: string): Uint8Array {
   const nonce = randomBytes(nonceBytes)
-  const cipher = createCipheriv(cipherName, sha256OfParts(addressLabel, number), nonce)
+  const cipher = createCipheriv(cipherName, sha256OfParts(addressLabel, token), nonce)
   return Buffer.concat([nonce, cipher.update(address), cipher.final(), cipher.getAuthTag()])
 }
 
@@ -33,9 +33,9 @@ export function sealAddress(number: Uint8Array, address: string): Uint8Array {
  * Decrypts a push address. Returns undefined if it is damaged: the browser registers again, and the node must not stop
  * for that.
  */
-export function openAddress(number: Uint8Array, sealed: Uint8Array): string | undefined {
+export function openAddress(token: Uint8Array, sealed: Uint8Array): string | undefined {
   if (sealed.length < nonceBytes + tagBytes) return undefined
-  const key = sha256OfParts(addressLabel, number)
+  const key = sha256OfParts(addressLabel, token)
   const options = { authTagLength: tagBytes }
   const decipher = createDecipheriv(cipherName, key, sealed.subarray(0, nonceBytes), options)
   decipher.setAuthTag(sealed.subarray(-tagBytes))

@@ -3,7 +3,7 @@ import type { Rate } from '../limits/token-buckets.js'
 
 const minuteMs = 60_000
 
-export interface RingSettings {
+export interface PushSettings {
   /** The maximum number of push addresses that a node stores as a push relay. Each takes up to 2 KB. */
   readonly addressesMax: number
   /** How long push addresses and tokens are kept after a browser last registered them. */
@@ -22,7 +22,7 @@ export interface RingSettings {
   readonly sweepMs: number
 }
 
-export const defaultRingSettings: RingSettings = {
+export const defaultPushSettings: PushSettings = {
   addressesMax: 100_000,
   // The same as for key packages. A user who is away for longer comes back without a notification.
   keepMs: 90 * 24 * 60 * minuteMs,

@@ -6,19 +6,19 @@ import type { Overlay, Timers } from '../../cluster/ports.js'
 import { compareBytes } from '../../proto/basics/bytes.js'
 import { type MeasuredNode, signQualityReport } from '../../proto/members/quality.js'
 import type { Federation } from '../membership/federation.js'
-import { selfIn } from '../membership/federation.js'
-import { createMixnetProbes, type MixnetProbesParts } from './mixnet-probes.js'
-import { QualityTable, type QualityTableParts } from './quality-table.js'
+import { ownMemberEntry } from '../membership/federation.js'
+import { createMixnetProbes, type MixnetProbesDeps } from './mixnet-probes.js'
+import { QualityTable, type QualityTableDeps } from './quality-table.js'
 
-const reportMs = 60_000
+const reportIntervalMs = 60_000
 /** The minimum interval between reports. Other nodes ignore a second report within ten seconds. */
 const reportMsMin = 11_000
 /** The delay before the first report. It is short, so that a new node shows up soon. */
 const firstReportMs = 30_000
 
-export interface QualityServiceParts
-  extends MixnetProbesParts,
-    Pick<QualityTableParts, 'signatures'> {
+export interface QualityServiceDeps
+  extends MixnetProbesDeps,
+    Pick<QualityTableDeps, 'signatures'> {
   readonly federation: Federation
   readonly overlay: Pick<Overlay, 'broadcast'>
   readonly timers: Timers
@@ -37,8 +37,8 @@ export interface QualityService {
   stop(): void
 }
 
-export function createQualityService(parts: QualityServiceParts): QualityService {
-  const { federation, overlay, timers, signatures } = parts
+export function createQualityService(deps: QualityServiceDeps): QualityService {
+  const { federation, overlay, timers, signatures } = deps
   const clock = timers.now
   const table = new QualityTable({
     signatures,
@@ -46,18 +46,18 @@ export function createQualityService(parts: QualityServiceParts): QualityService
     federationId: federation.id,
     manifest: () => federation.current,
   })
-  const probes = createMixnetProbes(parts)
-  let callOff = timers.after(firstReportMs, report)
+  const probes = createMixnetProbes(deps)
+  let cancelReport = timers.after(firstReportMs, report)
   let reportedMs = Number.NEGATIVE_INFINITY
 
   function report(): void {
-    callOff()
-    callOff = timers.after(reportMs, report)
+    cancelReport()
+    cancelReport = timers.after(reportIntervalMs, report)
     const nodes = [...probes.measured()].sort((a, b) => compareBytes(a.nodeKey, b.nodeKey))
-    const nymNodes = parts.nymNodes()
+    const nymNodes = deps.nymNodes()
     const isEmpty = nodes.length + nymNodes.length === 0
-    if (isEmpty || selfIn(federation) === undefined) return
-    reportedMs = parts.elapsedMs()
+    if (isEmpty || ownMemberEntry(federation) === undefined) return
+    reportedMs = deps.elapsedMs()
     const { id: federationId, nodeKey } = federation
     const issuedAtMs = clock()
     const content = { federationId, nodeKey: nodeKey.publicKey, issuedAtMs, nodes, nymNodes }
@@ -70,11 +70,11 @@ export function createQualityService(parts: QualityServiceParts): QualityService
     table,
     takeAnswer: (response) => probes.take(response),
     reportSoon() {
-      callOff()
-      callOff = timers.after(Math.max(0, reportedMs + reportMsMin - parts.elapsedMs()), report)
+      cancelReport()
+      cancelReport = timers.after(Math.max(0, reportedMs + reportMsMin - deps.elapsedMs()), report)
     },
     stop() {
-      callOff()
+      cancelReport()
       probes.stop()
     },
   }

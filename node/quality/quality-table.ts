@@ -3,7 +3,7 @@
  * all reports, so a dishonest minority has little effect.
  */
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { type QualityReport, verifyQualityReport } from '../../proto/members/quality.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
@@ -13,9 +13,9 @@ const ageMsMax = 10 * 60_000
 /** How far a report may be ahead of this node's clock. A clock that is further ahead is broken. */
 const aheadMsMax = 10 * 60_000
 /** The minimum interval between two verified reports of one member. An honest member sends one a minute. */
-const everyMsMin = 10_000
+const reportIntervalMsMin = 10_000
 
-export interface QualityTableParts {
+export interface QualityTableDeps {
   readonly federationId: Uint8Array
   readonly manifest: () => Manifest
   readonly signatures: Signatures
@@ -24,7 +24,7 @@ export interface QualityTableParts {
 }
 
 /** The measured quality of the path from one member to another. */
-export interface MeasuredWay {
+export interface MeasuredPath {
   /** The node keys of the measuring and the measured member, in hex. */
   readonly from: string
   readonly to: string
@@ -47,16 +47,16 @@ export interface NodeQuality {
 export type Verdict = 'accept' | 'ignore' | 'reject'
 
 export class QualityTable {
-  readonly #parts: QualityTableParts
+  readonly #deps: QualityTableDeps
   readonly #reports = new Map<string, { readonly report: QualityReport; readonly cameMs: number }>()
 
-  constructor(parts: QualityTableParts) {
-    this.#parts = parts
+  constructor(deps: QualityTableDeps) {
+    this.#deps = deps
   }
 
   /** Handles an incoming report, and returns the gossip verdict. It rejects only what an honest node never sends. */
   take(report: QualityReport): Verdict {
-    const { federationId, manifest, signatures, clock } = this.#parts
+    const { federationId, manifest, signatures, clock } = this.#deps
     if (!equalBytes(report.federationId, federationId)) return 'reject'
     const nowMs = clock()
     const { issuedAtMs } = report
@@ -67,17 +67,17 @@ export class QualityTable {
     const last = this.#reports.get(key)
     // Use the absolute difference, because the clock may have been set since.
     const before = last && Math.abs(nowMs - last.cameMs) < ageMsMax ? last : undefined
-    const isTooSoon = before !== undefined && Math.abs(nowMs - before.cameMs) < everyMsMin
+    const isTooSoon = before !== undefined && Math.abs(nowMs - before.cameMs) < reportIntervalMsMin
     if (isTooSoon || (before && before.report.issuedAtMs >= issuedAtMs)) return 'ignore'
-    if (refusedBy(() => verifyQualityReport(report, signatures)) !== undefined) return 'reject'
+    if (catchRefusal(() => verifyQualityReport(report, signatures)) !== undefined) return 'reject'
     this.#reports.set(key, { report, cameMs: nowMs })
     return 'accept'
   }
 
   /** All paths between members that were measured recently. */
-  get ways(): readonly MeasuredWay[] {
+  get ways(): readonly MeasuredPath[] {
     const members = this.#members
-    return this.#fresh.flatMap(({ from, report }) => {
+    return this.#recentReports.flatMap(({ from, report }) => {
       return report.nodes.flatMap(({ nodeKey, asked, answered, roundTripMs }) => {
         const to = bytesToHex(nodeKey)
         if (!members.has(to) || asked === 0) return []
@@ -93,7 +93,7 @@ export class QualityTable {
    */
   get nymNodes(): ReadonlyMap<string, number> {
     const losses = new Map<string, number[]>()
-    for (const { report } of this.#fresh) {
+    for (const { report } of this.#recentReports) {
       for (const { nodeKey, asked, answered } of report.nymNodes) {
         const key = bytesToHex(nodeKey)
         if (asked > 0) losses.set(key, [...(losses.get(key) ?? []), 1 - answered / asked])
@@ -103,13 +103,13 @@ export class QualityTable {
   }
 
   get #members(): ReadonlySet<string> {
-    return new Set(this.#parts.manifest().members.map(({ nodeKey }) => bytesToHex(nodeKey)))
+    return new Set(this.#deps.manifest().members.map(({ nodeKey }) => bytesToHex(nodeKey)))
   }
 
   /** The recent reports of current members. */
-  get #fresh(): readonly { readonly from: string; readonly report: QualityReport }[] {
+  get #recentReports(): readonly { readonly from: string; readonly report: QualityReport }[] {
     const members = this.#members
-    const nowMs = this.#parts.clock()
+    const nowMs = this.#deps.clock()
     return [...this.#reports].flatMap(([from, { report, cameMs }]) => {
       const counts = Math.abs(nowMs - cameMs) <= ageMsMax && members.has(from)
       return counts ? [{ from, report }] : []
@@ -121,10 +121,10 @@ export class QualityTable {
  * Combines the measured paths into one result for each node. A node's measurement of itself counts only if there is no
  * other.
  */
-export function qualityOfNodes(ways: readonly MeasuredWay[]): readonly NodeQuality[] {
-  const keys = [...new Set(ways.map(({ to }) => to))].sort()
+export function qualityOfNodes(paths: readonly MeasuredPath[]): readonly NodeQuality[] {
+  const keys = [...new Set(paths.map(({ to }) => to))].sort()
   return keys.map((nodeKey) => {
-    const all = ways.filter(({ to }) => to === nodeKey)
+    const all = paths.filter(({ to }) => to === nodeKey)
     const ofOthers = all.filter(({ from }) => from !== nodeKey)
     const counted = ofOthers.length === 0 ? all : ofOthers
     return {

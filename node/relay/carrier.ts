@@ -5,15 +5,15 @@
 import type { NodeId, Timers } from '../../cluster/ports.js'
 import type { RefusalCode } from '../../proto/errors.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
-import { connected, homesOf, type NextHopParts } from './next-hops.js'
+import { filterConnected, homeNodesOf, type NextHopDeps } from './next-hops.js'
 
 /**
  * The timeout for proxying a message. It is shorter than the time after which the relaying node gives up on a silent
  * peer.
  */
-const carryMs = 20_000
+const proxyTimeoutMs = 20_000
 
-export interface CarrierParts extends Pick<NextHopParts, 'names' | 'peers'> {
+export interface ProxyParts extends Pick<NextHopDeps, 'names' | 'peers'> {
   readonly timers: Timers
   readonly relay: (to: NodeId, message: RelayedMessage) => Promise<RelayOutcome>
 }
@@ -24,44 +24,44 @@ export interface CarrierParts extends Pick<NextHopParts, 'names' | 'peers'> {
  * @returns The outcome of the first home node that accepts the message, or else the last refusal.
  * @throws StoreFault
  */
-export async function carry(
-  parts: CarrierParts,
+export async function proxyToHomeNode(
+  deps: ProxyParts,
   from: NodeId,
   message: RelayedMessage,
 ): Promise<RelayOutcome> {
-  const homes = homesOf(parts, message.recipient)
-  if (homes === undefined) return refused(message, 'unknown-name', 'This name is not registered.')
-  let callOff = () => {}
-  const late = new Promise<RelayOutcome>((resolve) => {
-    callOff = parts.timers.after(carryMs, () =>
-      resolve(refused(message, 'not-ready', 'The home node is slow to answer.')),
+  const homes = homeNodesOf(deps, message.recipient)
+  if (homes === undefined) return refusedOutcome(message, 'unknown-name', 'This name is not registered.')
+  let cancelTimeout = () => {}
+  const timeout = new Promise<RelayOutcome>((resolve) => {
+    cancelTimeout = deps.timers.after(proxyTimeoutMs, () =>
+      resolve(refusedOutcome(message, 'not-ready', 'The home node is slow to answer.')),
     )
   })
-  const nodes = connected(parts, homes).filter((node) => node !== from)
-  return Promise.race([late, carryTo(parts, nodes, message)]).finally(callOff)
+  const nodes = filterConnected(deps, homes).filter((node) => node !== from)
+  return Promise.race([timeout, tryHomeNodes(deps, nodes, message)]).finally(cancelTimeout)
 }
 
-async function carryTo(
-  { relay }: CarrierParts,
+async function tryHomeNodes(
+  { relay }: ProxyParts,
   nodes: readonly NodeId[],
   message: RelayedMessage,
 ): Promise<RelayOutcome> {
-  const carried = { ...message, carried: true }
-  let outcome = refused(
+  const proxied = { ...message, carried: true }
+  let outcome = refusedOutcome(
     message,
     'not-home',
     'This node is not connected to a home node of the name.',
   )
   for (const node of nodes) {
-    outcome = await relay(node, carried).catch(() =>
-      refused(message, 'not-ready', 'The home node did not answer.'),
+    outcome = await relay(node, proxied).catch(() =>
+      refusedOutcome(message, 'not-ready', 'The home node did not answer.'),
     )
     if (outcome.refusal === undefined) return outcome
   }
   return outcome
 }
 
-function refused(
+function refusedOutcome(
   { recipient, messageId }: RelayedMessage,
   code: RefusalCode,
   sentence: string,

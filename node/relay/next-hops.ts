@@ -15,7 +15,7 @@ export type NextHop =
   | { readonly kind: 'here' }
   | { readonly kind: 'home' | 'carried'; readonly home: NodeId }
 
-export interface NextHopParts {
+export interface NextHopDeps {
   readonly names: Pick<MemberStore, 'newest'>
   /** This node's id. */
   readonly self: NodeId
@@ -38,8 +38,8 @@ export interface NextHopParts {
  * Returns the home nodes of a name's newest registration, in the owner's order. Undefined if the name is unknown or
  * retired.
  */
-export function homesOf(
-  { names }: Pick<NextHopParts, 'names'>,
+export function homeNodesOf(
+  { names }: Pick<NextHopDeps, 'names'>,
   name: string,
 ): NodeId[] | undefined {
   const registration = names.newest(name)?.certificate.registration
@@ -51,7 +51,7 @@ export function homesOf(
  * Returns whether a name is retired, so that its messages can never be delivered. An unknown name may still appear
  * later.
  */
-export function isRetired({ names }: Pick<NextHopParts, 'names'>, name: string): boolean {
+export function isRetired({ names }: Pick<NextHopDeps, 'names'>, name: string): boolean {
   return names.newest(name)?.certificate.registration.action === 'retire'
 }
 
@@ -59,31 +59,31 @@ export function isRetired({ names }: Pick<NextHopParts, 'names'>, name: string):
  * Returns the hops that can be tried at the moment, best first.
  * @throws StoreFault
  */
-export function nextHopsTo(parts: NextHopParts, homes: readonly NodeId[]): NextHop[] {
-  const direct: NextHop[] = connected(parts, homes).map((home) => ({ kind: 'home', home }))
-  if (homes.includes(parts.self)) return [{ kind: 'here' }, ...direct]
-  const peers = new Set(parts.peers())
-  const home = homes.find((one) => !peers.has(one) && parts.isPresent(one))
-  if (home === undefined || carriersTo(parts, homes).length === 0) return direct
+export function nextHopsTo(deps: NextHopDeps, homes: readonly NodeId[]): NextHop[] {
+  const direct: NextHop[] = filterConnected(deps, homes).map((home) => ({ kind: 'home', home }))
+  if (homes.includes(deps.self)) return [{ kind: 'here' }, ...direct]
+  const peers = new Set(deps.peers())
+  const home = homes.find((one) => !peers.has(one) && deps.isPresent(one))
+  if (home === undefined || proxiesTo(deps, homes).length === 0) return direct
   return [...direct, { kind: 'carried', home }]
 }
 
 /** Returns a string that identifies a hop, for use as a map key. */
-export function keyOf(hop: NextHop): string {
+export function hopKey(hop: NextHop): string {
   return hop.kind === 'here' ? hop.kind : `${hop.kind} ${hop.home}`
 }
 
 /** Returns the connected members that can proxy a message to one of `homes`. */
-export function carriersTo(
-  parts: Pick<NextHopParts, 'peers' | 'members'>,
+export function proxiesTo(
+  deps: Pick<NextHopDeps, 'peers' | 'members'>,
   homes: readonly NodeId[],
 ): readonly NodeId[] {
-  return connected(parts, parts.members()).filter((node) => !homes.includes(node))
+  return filterConnected(deps, deps.members()).filter((node) => !homes.includes(node))
 }
 
 /** Returns those of `nodes` that are currently connected. */
-export function connected(
-  { peers }: Pick<NextHopParts, 'peers'>,
+export function filterConnected(
+  { peers }: Pick<NextHopDeps, 'peers'>,
   nodes: readonly NodeId[],
 ): readonly NodeId[] {
   const reached = new Set(peers())

@@ -8,9 +8,9 @@ import type { DeliveryState } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
-import { messageKey, toWholeHours } from '../mailboxes/message-traces.js'
-import { leavesRoom } from '../mailboxes/shared-room.js'
-import { faulting } from '../store/fault.js'
+import { messageKey, roundUpToHour } from '../mailboxes/message-traces.js'
+import { isWithinFairShare } from '../mailboxes/shared-room.js'
+import { withStoreFault } from '../store/fault.js'
 import type { RelayCounts } from './relay-port.js'
 
 export interface OutboxLimits {
@@ -49,7 +49,7 @@ export interface QueuedMessage {
   readonly message: RelayedMessage
 }
 
-interface Row {
+interface OutboxRow {
   readonly place: number
   readonly recipient: string
   readonly message_id: Uint8Array
@@ -63,12 +63,12 @@ interface Row {
   readonly was: 'stored' | 'fetched' | null
 }
 
-type Leaving = Pick<
-  Row,
+type FinishingRow = Pick<
+  OutboxRow,
   'place' | 'recipient' | 'message_id' | 'bytes' | 'expires_at_ms' | 'state' | 'was'
 >
 
-interface Share {
+interface RecipientUsage {
   messages: number
   bytes: number
 }
@@ -78,7 +78,7 @@ interface Share {
  * @throws StoreFault, as every method of the outbox may
  */
 export function openOutbox(database: MailboxDatabase, limits: OutboxLimits): Outbox {
-  return faulting('The outbox cannot be read', () => new Outbox(database, limits))
+  return withStoreFault('The outbox cannot be read', () => new Outbox(database, limits))
 }
 
 export class Outbox {
@@ -86,17 +86,17 @@ export class Outbox {
   readonly #limits: OutboxLimits
   readonly #statements: ReturnType<typeof prepare>
   /** The number and size of the queued messages, by recipient. */
-  readonly #shares = new Map<string, Share>()
+  readonly #usageByRecipient = new Map<string, RecipientUsage>()
   readonly #total = { messages: 0, bytes: 0, records: 0, delivered: 0, expired: 0 }
 
   constructor(database: MailboxDatabase, limits: OutboxLimits) {
     this.#database = database
     this.#limits = limits
     this.#statements = prepare(database)
-    for (const { recipient, ...share } of this.#statements.shares.all()) {
-      this.#shares.set(recipient, share)
-      this.#total.messages += share.messages
-      this.#total.bytes += share.bytes
+    for (const { recipient, ...usage } of this.#statements.shares.all()) {
+      this.#usageByRecipient.set(recipient, usage)
+      this.#total.messages += usage.messages
+      this.#total.bytes += usage.bytes
     }
     this.#total.records = this.#statements.records.get()?.count ?? 0
   }
@@ -106,7 +106,7 @@ export class Outbox {
    * @throws RefusedError `malformed` (another message has its id), `stale`, `mailbox-full`, `busy`
    */
   async take(message: RelayedMessage, expiresAtMs: number): Promise<{ readonly untilMs: number }> {
-    this.#database.expectRoom()
+    this.#database.assertQueueHasSpace()
     const untilMs = await this.#database.write(
       () => this.#add(message, expiresAtMs),
       message.envelope.length,
@@ -123,50 +123,50 @@ export class Outbox {
     const { recipient, messageId, receiptHash, envelope } = message
     const { setWas, remove } = this.#statements
     const before = this.#find(recipient, messageId)
-    if (before !== undefined) expectSame(before, receiptHash)
+    if (before !== undefined) assertSameMessage(before, receiptHash)
     const was = before?.was === 'fetched' ? before.was : state
     if (before?.state === 'queued') {
       setWas.run(was, before.place)
       return
     }
-    this.#expectRoom(recipient, envelope.length + rowBytes)
+    this.#assertSpace(recipient, envelope.length + rowBytes)
     if (before !== undefined) this.#total.records -= remove.run(before.place).changes
     this.#insert(message, expiresAtMs, was)
   }
 
   /** Returns a recipient's first unexpired message behind position `after`. */
   next(recipient: string, after: number, nowMs: number): QueuedMessage | undefined {
-    return faulting('The outbox cannot be read', () => {
+    return withStoreFault('The outbox cannot be read', () => {
       const row = this.#statements.next.get(recipient, after, nowMs)
       return row && { place: row.place, message: messageOf(row) }
     })
   }
 
   /** Records that a home node has stored the message at this position. */
-  async stored(place: number): Promise<void> {
+  async stored(position: number): Promise<void> {
     await this.#database.write(() => {
-      const row = this.#statements.at.get(place)
+      const row = this.#statements.at.get(position)
       if (row === undefined || row.state === 'stored') return
       // The new home node does not know that a device has fetched the message before, so keep that trace longer.
       const keptMs = row.was === 'fetched' ? this.#limits.expiredKeptMs : 0
-      this.#end(row, 'stored', row.expires_at_ms + keptMs)
+      this.#replaceWithTrace(row, 'stored', row.expires_at_ms + keptMs)
       this.#database.countWrittenOver(row.bytes)
-      if (row.state === 'queued') this.#leave(row)
+      if (row.state === 'queued') this.#countFinished(row)
       this.#total.delivered += 1
     })
   }
 
   /** Gives up on the message at this position, and marks it as expired. */
-  async giveUpOne(place: number, nowMs: number): Promise<void> {
+  async giveUpOne(position: number, nowMs: number): Promise<void> {
     await this.#database.write(() => {
-      const row = this.#statements.at.get(place)
+      const row = this.#statements.at.get(position)
       if (row?.state === 'queued') this.#expire(row, nowMs)
     })
   }
 
   /** Gives up on all messages for a recipient, and marks them as expired. */
   giveUp(recipient: string, nowMs: number): Promise<void> {
-    return this.#inTurns(() => {
+    return this.#writeInBatches(() => {
       const rows = this.#statements.ofRecipient.all(recipient, sweptMax)
       for (const row of rows) this.#expire(row, nowMs)
       return rows.length
@@ -176,12 +176,12 @@ export class Outbox {
   /** Marks overdue messages as expired, and deletes traces that are too old or too many. */
   async sweep(nowMs: number): Promise<void> {
     const { due, forget, forgetFirst } = this.#statements
-    await this.#inTurns(() => {
+    await this.#writeInBatches(() => {
       const rows = due.all(nowMs, sweptMax)
       for (const row of rows) this.#expire(row, nowMs)
       return rows.length
     })
-    await this.#inTurns(() => {
+    await this.#writeInBatches(() => {
       const excess = this.#total.records - this.#limits.recordsMax
       const tooMany = Math.min(sweptMax, Math.max(0, excess))
       const forgotten = forget.run(nowMs, sweptMax).changes
@@ -192,7 +192,7 @@ export class Outbox {
   }
 
   stateOf(recipient: string, messageId: Uint8Array, receiptKey: Uint8Array): DeliveryState {
-    const row = faulting('The outbox cannot be read', () => this.#find(recipient, messageId))
+    const row = withStoreFault('The outbox cannot be read', () => this.#find(recipient, messageId))
     const isAllowed = row !== undefined && equalBytes(sha256(receiptKey), row.receipt_hash)
     if (!isAllowed) return 'unknown'
     if (row.was === 'fetched') return row.was
@@ -200,15 +200,15 @@ export class Outbox {
   }
 
   waiting(recipient: string): number {
-    return this.#shares.get(recipient)?.messages ?? 0
+    return this.#usageByRecipient.get(recipient)?.messages ?? 0
   }
 
   recipients(): string[] {
-    return [...this.#shares.keys()]
+    return [...this.#usageByRecipient.keys()]
   }
 
   counts(): RelayCounts {
-    const oldest = faulting('The outbox cannot be read', () => this.#statements.oldest.get())
+    const oldest = withStoreFault('The outbox cannot be read', () => this.#statements.oldest.get())
     const { messages: queued, bytes, delivered, expired } = this.#total
     const { messagesMax, bytesMax } = this.#limits
     const percentFull = Math.floor(Math.max(queued / messagesMax, bytes / bytesMax) * 100)
@@ -219,15 +219,15 @@ export class Outbox {
   #add(message: RelayedMessage, expiresAtMs: number): number {
     const { recipient, messageId, envelope, receiptHash } = message
     const before = this.#find(recipient, messageId)
-    if (before !== undefined) expectSame(before, receiptHash)
+    if (before !== undefined) assertSameMessage(before, receiptHash)
     if (before?.state === 'expired') throw new RefusedError('stale', 'It has expired.')
     if (before !== undefined) return before.expires_at_ms
-    this.#expectRoom(recipient, envelope.length + rowBytes)
+    this.#assertSpace(recipient, envelope.length + rowBytes)
     this.#insert(message, expiresAtMs, null)
     return expiresAtMs
   }
 
-  #insert(message: RelayedMessage, expiresAtMs: number, was: Row['was']): void {
+  #insert(message: RelayedMessage, expiresAtMs: number, was: OutboxRow['was']): void {
     const { recipient, messageId, envelope, receiptHash, sentAtMs } = message
     const bytes = envelope.length + rowBytes
     this.#statements.add.run({
@@ -240,17 +240,17 @@ export class Outbox {
       expiresAtMs,
       was,
     })
-    this.#enter(recipient, bytes)
+    this.#countQueued(recipient, bytes)
   }
 
-  #find(recipient: string, messageId: Uint8Array): Row | undefined {
+  #find(recipient: string, messageId: Uint8Array): OutboxRow | undefined {
     const { find } = this.#statements
     return find.get(recipient, messageId) ?? find.get('', messageKey(recipient, messageId))
   }
 
-  #expectRoom(recipient: string, bytes: number): void {
+  #assertSpace(recipient: string, bytes: number): void {
     const total = this.#total
-    const share = this.#shares.get(recipient) ?? { messages: 0, bytes: 0 }
+    const usage = this.#usageByRecipient.get(recipient) ?? { messages: 0, bytes: 0 }
     const { messagesMax, bytesMax, recipientMessagesMax, recipientBytesMax } = this.#limits
     if (total.messages >= messagesMax || total.bytes + bytes > bytesMax) {
       throw new RefusedError(
@@ -260,56 +260,56 @@ export class Outbox {
       )
     }
     const isWithin =
-      share.messages < recipientMessagesMax &&
-      share.bytes + bytes <= recipientBytesMax &&
-      leavesRoom({ max: messagesMax, taken: total.messages, own: share.messages, more: 1 }) &&
-      leavesRoom({ max: bytesMax, taken: total.bytes, own: share.bytes, more: bytes })
+      usage.messages < recipientMessagesMax &&
+      usage.bytes + bytes <= recipientBytesMax &&
+      isWithinFairShare({ max: messagesMax, taken: total.messages, own: usage.messages, more: 1 }) &&
+      isWithinFairShare({ max: bytesMax, taken: total.bytes, own: usage.bytes, more: bytes })
     if (isWithin) return
-    const sentence = `Too many messages are waiting for ${recipient}, whose home nodes cannot be reached.`
-    throw new RefusedError('mailbox-full', sentence, fullRetryMs)
+    const reason = `Too many messages are waiting for ${recipient}, whose home nodes cannot be reached.`
+    throw new RefusedError('mailbox-full', reason, fullRetryMs)
   }
 
-  #enter(recipient: string, bytes: number): void {
-    const share = this.#shares.get(recipient) ?? { messages: 0, bytes: 0 }
-    this.#shares.set(recipient, share)
-    for (const one of [share, this.#total]) {
+  #countQueued(recipient: string, bytes: number): void {
+    const usage = this.#usageByRecipient.get(recipient) ?? { messages: 0, bytes: 0 }
+    this.#usageByRecipient.set(recipient, usage)
+    for (const one of [usage, this.#total]) {
       one.messages += 1
       one.bytes += bytes
     }
   }
 
   /** Updates the counters for a message that is no longer queued. Must run inside a transaction. */
-  #leave(row: Leaving): void {
-    const share = this.#shares.get(row.recipient)
-    for (const one of share === undefined ? [this.#total] : [share, this.#total]) {
+  #countFinished(row: FinishingRow): void {
+    const usage = this.#usageByRecipient.get(row.recipient)
+    for (const one of usage === undefined ? [this.#total] : [usage, this.#total]) {
       one.messages -= 1
       one.bytes -= row.bytes
     }
-    if (share?.messages === 0) this.#shares.delete(row.recipient)
+    if (usage?.messages === 0) this.#usageByRecipient.delete(row.recipient)
     this.#total.records += 1
   }
 
   /** Replaces a message by its trace, for repeats and status requests. Must run inside a transaction. */
-  #end(row: Leaving, state: 'stored' | 'expired', forgetAtMs: number): void {
-    const { place, recipient, message_id: messageId, expires_at_ms: expiresAtMs } = row
+  #replaceWithTrace(row: FinishingRow, state: 'stored' | 'expired', forgetAtMs: number): void {
+    const { place: position, recipient, message_id: messageId, expires_at_ms: expiresAtMs } = row
     this.#statements.end.run({
       state,
-      place,
-      forget: toWholeHours(forgetAtMs),
-      until: toWholeHours(expiresAtMs),
+      place: position,
+      forget: roundUpToHour(forgetAtMs),
+      until: roundUpToHour(expiresAtMs),
       key: row.state === 'queued' ? messageKey(recipient, messageId) : messageId,
     })
   }
 
-  #expire(row: Leaving, nowMs: number): void {
-    this.#end(row, 'expired', nowMs + this.#limits.expiredKeptMs)
-    this.#leave(row)
+  #expire(row: FinishingRow, nowMs: number): void {
+    this.#replaceWithTrace(row, 'expired', nowMs + this.#limits.expiredKeptMs)
+    this.#countFinished(row)
     this.#total.expired += 1
   }
 
   /** Runs `batch` as a write again and again, until it handles fewer than `sweptMax` rows. */
-  async #inTurns(turn: () => number): Promise<void> {
-    while ((await this.#database.write(turn)) >= sweptMax);
+  async #writeInBatches(batch: () => number): Promise<void> {
+    while ((await this.#database.write(batch)) >= sweptMax);
   }
 }
 
@@ -317,12 +317,12 @@ export class Outbox {
  * Checks that a message is a repeat of the stored one with the same id.
  * @throws RefusedError `malformed`
  */
-function expectSame(before: Row, receiptHash: Uint8Array): void {
+function assertSameMessage(before: OutboxRow, receiptHash: Uint8Array): void {
   if (equalBytes(plainBytes(before.receipt_hash), receiptHash)) return
   throw new RefusedError('malformed', 'There is already another message with this id.')
 }
 
-function messageOf(row: Row): RelayedMessage {
+function messageOf(row: OutboxRow): RelayedMessage {
   return {
     recipient: row.recipient,
     messageId: plainBytes(row.message_id),
@@ -335,20 +335,20 @@ function messageOf(row: Row): RelayedMessage {
 function prepare({ sql }: MailboxDatabase) {
   const known = 'place, recipient, message_id, receipt_hash, bytes, expires_at_ms, state, was'
   return {
-    shares: sql.prepare<[], { recipient: string } & Share>(
+    shares: sql.prepare<[], { recipient: string } & RecipientUsage>(
       `SELECT recipient, count(*) AS messages, sum(bytes) AS bytes FROM outbox
        WHERE state = 'queued' GROUP BY recipient`,
     ),
     records: sql.prepare<[], { count: number }>(
       "SELECT count(*) AS count FROM outbox WHERE state <> 'queued'",
     ),
-    oldest: sql.prepare<[], Pick<Row, 'sent_at_ms'>>(
+    oldest: sql.prepare<[], Pick<OutboxRow, 'sent_at_ms'>>(
       `SELECT sent_at_ms FROM outbox WHERE state = 'queued' ORDER BY expires_at_ms LIMIT 1`,
     ),
-    find: sql.prepare<[string, Uint8Array], Row>(
+    find: sql.prepare<[string, Uint8Array], OutboxRow>(
       `SELECT ${known} FROM outbox WHERE recipient = ? AND message_id = ?`,
     ),
-    at: sql.prepare<[number], Row>(`SELECT ${known} FROM outbox WHERE place = ?`),
+    at: sql.prepare<[number], OutboxRow>(`SELECT ${known} FROM outbox WHERE place = ?`),
     add: sql.prepare(
       `INSERT INTO outbox (recipient, message_id, receipt_hash, envelope, bytes, sent_at_ms,
          expires_at_ms, state, was)
@@ -357,14 +357,14 @@ function prepare({ sql }: MailboxDatabase) {
     ),
     setWas: sql.prepare<[string, number]>('UPDATE outbox SET was = ? WHERE place = ?'),
     remove: sql.prepare<[number]>('DELETE FROM outbox WHERE place = ?'),
-    next: sql.prepare<[string, number, number], Row>(
+    next: sql.prepare<[string, number, number], OutboxRow>(
       `SELECT * FROM outbox WHERE state = 'queued' AND recipient = ? AND place > ?
          AND expires_at_ms > ? ORDER BY place LIMIT 1`,
     ),
-    ofRecipient: sql.prepare<[string, number], Row>(
+    ofRecipient: sql.prepare<[string, number], OutboxRow>(
       `SELECT ${known} FROM outbox WHERE state = 'queued' AND recipient = ? LIMIT ?`,
     ),
-    due: sql.prepare<[number, number], Row>(
+    due: sql.prepare<[number, number], OutboxRow>(
       `SELECT ${known} FROM outbox WHERE state = 'queued' AND expires_at_ms <= ? LIMIT ?`,
     ),
     end: sql.prepare(

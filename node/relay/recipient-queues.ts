@@ -16,11 +16,11 @@ export interface RecipientQueue {
   /** The next hops that have refused a message, by `hopKey`. */
   readonly refusals: Map<string, { readonly count: number; readonly untilMs: number }>
   /** The number of consecutive attempts that found no next hop. */
-  stranded: number
+  noHopCount: number
   /** The next hop in whose send window this queue is waiting for its turn. */
   waitingAt: { readonly window: SendWindow<RecipientQueue>; readonly hop: NextHop } | undefined
   /** Cancels the timer for the queue's next attempt. Undefined if the queue is not sleeping. */
-  sleeping: (() => void) | undefined
+  cancelSleep: (() => void) | undefined
 }
 
 export class RecipientQueues {
@@ -36,9 +36,9 @@ export class RecipientQueues {
       cursor: 0,
       underWay: new Set<number>(),
       refusals: new Map(),
-      stranded: 0,
+      noHopCount: 0,
       waitingAt: undefined,
-      sleeping: undefined,
+      cancelSleep: undefined,
     }
     this.#byRecipient.set(recipient, queue)
     return queue
@@ -81,6 +81,6 @@ export class RecipientQueues {
 export function stopWaiting(queue: RecipientQueue): void {
   queue.waitingAt?.window.waiting.delete(queue)
   queue.waitingAt = undefined
-  queue.sleeping?.()
-  queue.sleeping = undefined
+  queue.cancelSleep?.()
+  queue.cancelSleep = undefined
 }

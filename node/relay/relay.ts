@@ -5,17 +5,17 @@ import type { NodeId, Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
-import { carry } from './carrier.js'
-import { homesOf, type NextHopParts } from './next-hops.js'
+import { proxyToHomeNode } from './carrier.js'
+import { homeNodesOf, type NextHopDeps } from './next-hops.js'
 import { defaultOutboxLimits, type OutboxLimits, openOutbox } from './outbox.js'
 import type { RelayPort } from './relay-port.js'
-import { Sender } from './sender.js'
+import { OutboxSender } from './sender.js'
 import type { SentTimes } from './sent-times.js'
 
 /** The interval between sweeps of the outbox. An expired message is never sent, however late it is swept. */
-export const sweepMs = 600_000
+export const outboxSweepMs = 600_000
 
-export interface RelayParts extends NextHopParts {
+export interface RelayDeps extends NextHopDeps {
   readonly database: MailboxDatabase
   /** Sends a message to a connected node. Rejects if the outcome is unknown. */
   readonly relay: (to: NodeId, message: RelayedMessage) => Promise<RelayOutcome>
@@ -50,18 +50,18 @@ export interface Relay extends RelayPort {
  * Creates the relay, and starts sending what is queued in its outbox.
  * @throws StoreFault
  */
-export function createRelay(parts: RelayParts): Relay {
-  const { database, deliverHere, sentTimes, retentionMs, timers, onFault } = parts
-  const outbox = openOutbox(database, parts.limits ?? defaultOutboxLimits)
-  const sender = new Sender({ ...parts, outbox })
+export function createRelay(deps: RelayDeps): Relay {
+  const { database, deliverHere, sentTimes, retentionMs, timers, onFault } = deps
+  const outbox = openOutbox(database, deps.limits ?? defaultOutboxLimits)
+  const sender = new OutboxSender({ ...deps, outbox })
   let isClosed = false
-  let callOffSweep = () => {}
+  let cancelSweep = () => {}
 
-  function sweepLater(): void {
-    callOffSweep = timers.after(sweepMs, () => {
+  function scheduleSweep(): void {
+    cancelSweep = timers.after(outboxSweepMs, () => {
       outbox.sweep(timers.now()).then(
         () => {
-          if (!isClosed) sweepLater()
+          if (!isClosed) scheduleSweep()
         },
         (fault: unknown) => {
           if (!isClosed) onFault(fault)
@@ -69,10 +69,10 @@ export function createRelay(parts: RelayParts): Relay {
       )
     })
   }
-  sweepLater()
+  scheduleSweep()
 
-  function expectHomes(name: string): void {
-    const homes = homesOf(parts, name)
+  function assertHasHomeNodes(name: string): void {
+    const homes = homeNodesOf(deps, name)
     if (homes === undefined) throw new RefusedError('unknown-name', `${name} is not registered.`)
     if (homes.length > 0) return
     throw new RefusedError('not-home', `${name} has no home node and cannot receive messages.`)
@@ -80,7 +80,7 @@ export function createRelay(parts: RelayParts): Relay {
 
   return {
     async take(message) {
-      expectHomes(message.recipient)
+      assertHasHomeNodes(message.recipient)
       const nowMs = timers.now()
       // A send time in the future must not extend the retention of the message.
       const expiresAtMs = Math.min(message.sentAtMs, nowMs) + retentionMs()
@@ -101,7 +101,7 @@ export function createRelay(parts: RelayParts): Relay {
         const sentAtMs = sentTimes.ofDate(message.sentAtMs)
         const outcome = await deliverHere({ ...message, sentAtMs })
         const isElsewhere = outcome.refusal?.code === 'not-home' && message.carried !== true
-        return isElsewhere ? await carry(parts, from, message) : outcome
+        return isElsewhere ? await proxyToHomeNode(deps, from, message) : outcome
       } catch (fault) {
         if (!isClosed) onFault(fault)
         throw fault
@@ -111,7 +111,7 @@ export function createRelay(parts: RelayParts): Relay {
     registered: (name) => sender.changed(name),
     async close() {
       isClosed = true
-      callOffSweep()
+      cancelSweep()
       sender.close()
       await database.settled()
     },

@@ -5,7 +5,7 @@
 import type { Timers } from '../../cluster/ports.js'
 import { backoffMs } from './backoff.js'
 
-export interface Window {
+export interface WindowLimits {
   readonly messages: number
   readonly bytes: number
 }
@@ -13,14 +13,14 @@ export interface Window {
 /**
  * The window to a home node. It is smaller than the overlay's limit for a peer, to leave space for proxied messages.
  */
-export const homeWindow: Window = { messages: 32, bytes: 524_288 }
+export const homeWindow: WindowLimits = { messages: 32, bytes: 524_288 }
 /**
  * The window to a home node through proxies. It is small, because their answers take longer, and messages to other
  * nodes need space meanwhile.
  */
-export const carriedWindow: Window = { messages: 8, bytes: 262_144 }
+export const proxiedWindow: WindowLimits = { messages: 8, bytes: 262_144 }
 /** The window through one proxy, in addition to that for messages to the proxy itself. */
-export const carrierWindow: Window = { messages: 24, bytes: 393_216 }
+export const proxyWindow: WindowLimits = { messages: 24, bytes: 393_216 }
 
 export interface SendWindow<Waiting> {
   /**
@@ -29,7 +29,7 @@ export interface SendWindow<Waiting> {
    */
   readonly isDown: boolean
   /** Whether another message may be sent. After a failure, only one is sent, and the others wait for its answer. */
-  readonly hasRoom: boolean
+  readonly canSend: boolean
   /** Whether no message is in flight. */
   readonly isEmpty: boolean
   /** Whether no message is in flight, no queue is waiting, and the last message was answered. */
@@ -37,7 +37,7 @@ export interface SendWindow<Waiting> {
   /** The queues that wait to send, in the order of arrival. */
   readonly waiting: Set<Waiting>
   left(bytes: number): void
-  cameBack(bytes: number): void
+  release(bytes: number): void
   /** Records that the node has answered, even if with a refusal. */
   answered(): void
   /** Records that the node did not answer, and pauses sending for a while. */
@@ -52,19 +52,19 @@ export interface SendWindow<Waiting> {
  * @param onPauseEnded Called when the pause after a failure is over.
  */
 export function createSendWindow<Waiting>(
-  window: Window,
+  limits: WindowLimits,
   { timers, random }: { readonly timers: Timers; readonly random: () => number },
-  hasRested: () => void,
+  onPauseEnded: () => void,
 ): SendWindow<Waiting> {
   const waiting = new Set<Waiting>()
   let messages = 0
-  let bytesUnderWay = 0
+  let bytesInFlight = 0
   let failures = 0
-  let endRest: (() => void) | undefined
+  let cancelPause: (() => void) | undefined
 
   function wake(): void {
-    endRest?.()
-    endRest = undefined
+    cancelPause?.()
+    cancelPause = undefined
   }
 
   return {
@@ -72,7 +72,7 @@ export function createSendWindow<Waiting>(
     wake,
     close: wake,
     get isDown() {
-      return endRest !== undefined || (failures > 0 && messages > 0)
+      return cancelPause !== undefined || (failures > 0 && messages > 0)
     },
     get isEmpty() {
       return messages === 0
@@ -80,29 +80,29 @@ export function createSendWindow<Waiting>(
     get isIdle() {
       return failures === 0 && messages === 0 && waiting.size === 0
     },
-    get hasRoom() {
-      if (endRest !== undefined) return false
+    get canSend() {
+      if (cancelPause !== undefined) return false
       if (failures > 0) return messages === 0
-      return messages < window.messages && bytesUnderWay < window.bytes
+      return messages < limits.messages && bytesInFlight < limits.bytes
     },
     left(bytes) {
       messages += 1
-      bytesUnderWay += bytes
+      bytesInFlight += bytes
     },
-    cameBack(bytes) {
+    release(bytes) {
       messages -= 1
-      bytesUnderWay -= bytes
+      bytesInFlight -= bytes
     },
     answered() {
       failures = 0
     },
     failed() {
       // Messages that were sent together fail together, which counts as one failure.
-      if (endRest !== undefined) return
+      if (cancelPause !== undefined) return
       failures += 1
-      endRest = timers.after(backoffMs(failures, random()), () => {
-        endRest = undefined
-        hasRested()
+      cancelPause = timers.after(backoffMs(failures, random()), () => {
+        cancelPause = undefined
+        onPauseEnded()
       })
     },
   }

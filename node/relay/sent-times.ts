@@ -2,7 +2,7 @@
  * Converts the send times of relayed messages. Nodes exchange calendar time, from clocks that may be wrong. Each node
  * stores its own steady time, which never jumps (mailboxes/steady-clock.ts).
  */
-import { type SteadyClock, toleratedMs } from '../mailboxes/steady-clock.js'
+import { type SteadyClock, clockToleranceMs } from '../mailboxes/steady-clock.js'
 
 export interface SentTimes {
   /** Converts a stored steady time to the calendar time that is sent to another node. */
@@ -26,8 +26,8 @@ export function createSentTimes(
       const nowMs = clock.now()
       const ageMs = nowMs + clock.lead().byClockMs - dateMs
       // Otherwise one of the two clocks is wrong. Treat the message as new, so that it does not expire early.
-      const isKnown = clock.doubt() === undefined && ageMs < retentionMs() + toleratedMs
-      return isKnown ? nowMs - ageMs : nowMs
+      const isPlausible = clock.doubt() === undefined && ageMs < retentionMs() + clockToleranceMs
+      return isPlausible ? nowMs - ageMs : nowMs
     },
   }
 }

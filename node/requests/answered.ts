@@ -6,7 +6,7 @@
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { byteKey } from '../limits/byte-key.js'
 
-export interface AnsweredLimits {
+export interface ResponseCacheLimits {
   readonly bytesMax: number
   readonly ageMsMax: number
 }
@@ -14,12 +14,12 @@ export interface AnsweredLimits {
 /** The memory overhead of an entry, its key and its promise, beyond the response itself. */
 const entryBytes = 300
 
-type Answer = Promise<Uint8Array> | Uint8Array
+type CachedResponse = Promise<Uint8Array> | Uint8Array
 
 interface Entry {
   readonly atMs: number
   readonly bytes: number
-  readonly answer: Answer
+  readonly answer: CachedResponse
 }
 
 interface Generation {
@@ -32,12 +32,12 @@ interface Generation {
  * The cache has two generations, each with half of the bytes. The older one is dropped whole, which takes constant
  * time.
  */
-export class Answered {
-  readonly #limits: AnsweredLimits
-  #young = generation(Number.NEGATIVE_INFINITY)
-  #old = generation(Number.NEGATIVE_INFINITY)
+export class ResponseCache {
+  readonly #limits: ResponseCacheLimits
+  #young = createGeneration(Number.NEGATIVE_INFINITY)
+  #old = createGeneration(Number.NEGATIVE_INFINITY)
 
-  constructor(limits: AnsweredLimits) {
+  constructor(limits: ResponseCacheLimits) {
     this.#limits = limits
   }
 
@@ -46,7 +46,7 @@ export class Answered {
   }
 
   /** Returns the cached response, or the promise of one that is still being computed. */
-  get(senderTag: SenderTag, requestId: Uint8Array, nowMs: number): Answer | undefined {
+  get(senderTag: SenderTag, requestId: Uint8Array, nowMs: number): CachedResponse | undefined {
     const key = keyOf(senderTag, requestId)
     const entry = this.#young.entries.get(key) ?? this.#old.entries.get(key)
     if (entry === undefined || nowMs - entry.atMs > this.#limits.ageMsMax) return undefined
@@ -54,11 +54,11 @@ export class Answered {
   }
 
   /** Caches a response, or the promise of one. A response that is too large for a generation is not cached. */
-  set(senderTag: SenderTag, requestId: Uint8Array, answer: Answer, nowMs: number): void {
+  set(senderTag: SenderTag, requestId: Uint8Array, answer: CachedResponse, nowMs: number): void {
     const key = keyOf(senderTag, requestId)
     this.#forget(key)
     const bytes = entryBytes + (answer instanceof Uint8Array ? answer.length : 0)
-    this.#turn(bytes, nowMs)
+    this.#rotateIfNeeded(bytes, nowMs)
     if (bytes > this.#limits.bytesMax / 2) return
     this.#young.entries.set(key, { atMs: nowMs, bytes, answer })
     this.#young.bytes += bytes
@@ -70,13 +70,13 @@ export class Answered {
   }
 
   /** Starts a new generation if the young one is too old, or has no space for `bytes` more. */
-  #turn(bytes: number, nowMs: number): void {
+  #rotateIfNeeded(bytes: number, nowMs: number): void {
     const ageMs = nowMs - this.#young.sinceMs
     const { bytesMax, ageMsMax } = this.#limits
     if (ageMs <= ageMsMax && this.#young.bytes + bytes <= bytesMax / 2) return
     // After twice the maximum age, even the newest entry of either generation has expired.
-    this.#old = ageMs <= 2 * ageMsMax ? this.#young : generation(nowMs)
-    this.#young = generation(nowMs)
+    this.#old = ageMs <= 2 * ageMsMax ? this.#young : createGeneration(nowMs)
+    this.#young = createGeneration(nowMs)
   }
 
   #forget(key: string): void {
@@ -89,7 +89,7 @@ export class Answered {
   }
 }
 
-function generation(sinceMs: number): Generation {
+function createGeneration(sinceMs: number): Generation {
   return { sinceMs, entries: new Map(), bytes: 0 }
 }
 

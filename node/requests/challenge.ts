@@ -55,16 +55,16 @@ export function createChallenges(validMs: number): Challenges {
       const head = challenge.subarray(0, stampBytes + randomPartBytes)
       const mac = challenge.subarray(head.length)
       if (mac.length !== macBytes || !timingSafeEqual(mac, macOf(head, senderTag, purpose))) {
-        throw bad('This challenge is unknown.')
+        throw badChallengeError('This challenge is unknown.')
       }
       const view = new DataView(challenge.buffer, challenge.byteOffset)
       const stamp = Number(view.getBigUint64(0))
-      if (nowMs - stamp / stampsPerMs > validMs) throw bad('The challenge has expired.')
+      if (nowMs - stamp / stampsPerMs > validMs) throw badChallengeError('The challenge has expired.')
       return stamp
     },
   }
 }
 
-function bad(sentence: string): RefusedError {
-  return new RefusedError('bad-challenge', `${sentence} Ask for a new one.`)
+function badChallengeError(reason: string): RefusedError {
+  return new RefusedError('bad-challenge', `${reason} Ask for a new one.`)
 }

@@ -4,13 +4,13 @@
  *
  * Refusals: `no-session`, `not-ready`, `not-home`, `busy`.
  */
-import { notHome } from '../mailboxes/home-node.js'
-import { expectSession, type Handler } from './context.js'
+import { notHomeError } from '../mailboxes/home-node.js'
+import { requireSession, type Handler } from './context.js'
 
-export const answerContactWords: Handler<'contact-words'> = async (parts, asked, { words }) => {
-  const { name, device } = expectSession(parts, asked)
-  const { home } = parts.messages
+export const answerContactWords: Handler<'contact-words'> = async (deps, request, { words }) => {
+  const { name, device } = requireSession(deps, request)
+  const { home } = deps.messages
   if (!home.isHomeOf(home.registration(name)))
-    throw notHome('This node is not a home node of this name.')
+    throw notHomeError('This node is not a home node of this name.')
   return { kind: 'contact-words', ...(await home.leaveWords(name, device, words)) }
 }

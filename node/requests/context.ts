@@ -1,38 +1,38 @@
 /** The types and helpers that all request handlers share. */
 
 import type { SenderTag } from '../../client/mixnet/carrier.js'
-import type { Known, StoredCertificate } from '../../cluster/ports.js'
+import type { NameLookupResult, StoredCertificate } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Presence } from '../../proto/members/presence.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { loginKeys } from '../../proto/names/registration.js'
 import type { RequestBody, ResponseBody } from '../../proto/requests/requests.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
-import type { ShelfService } from '../blobs/shelf-service.js'
+import type { BlobService } from '../blobs/shelf-service.js'
 import type { Invitations } from '../invitations/invitations.js'
-import { lists } from '../mailboxes/key-packages.js'
+import { includesDevice } from '../mailboxes/key-packages.js'
 import type { Federation } from '../membership/federation.js'
 import type { MessageService } from '../messages/message-service.js'
-import type { AnswerQueue } from '../mixnet/answer-queue.js'
+import type { ResponseBacklog } from '../mixnet/answer-queue.js'
 import type { ReplyRoutes, Session } from '../mixnet/reply-routes.js'
 import type { NameAges } from '../names/name-ages.js'
 import type { Polls } from '../polls/polls.js'
-import type { RingService } from '../push/ring-service.js'
+import type { PushNotificationService } from '../push/ring-service.js'
 import type { NodeSettings } from '../settings.js'
 import type { Challenges } from './challenge.js'
 import type { PendingRegistrations } from './pending-registrations.js'
-import type { TakenChallenges } from './taken-challenges.js'
+import type { UsedChallenges } from './taken-challenges.js'
 
 /** One of this node's mixnet addresses, at which requests arrive. */
-export interface Entrance {
+export interface MixnetEndpoint {
   /** The backlog of responses that wait for this address's transport. */
-  readonly backlog: Pick<AnswerQueue, 'admits' | 'admitsPiece'>
+  readonly backlog: Pick<ResponseBacklog, 'admits' | 'admitsPiece'>
   /** Returns this node's presence with this address in it. Clients check that it names the address that they asked. */
   readonly presence: () => Presence
 }
 
 /** The services that request handlers use. */
-export interface HandlerParts {
+export interface HandlerDeps {
   readonly federation: Federation
   readonly signatures: Signatures
   readonly settings: NodeSettings
@@ -42,23 +42,23 @@ export interface HandlerParts {
   }
   readonly ages: Pick<NameAges, 'isOwnedSince'>
   /** Returns what the consensus driver knows about a name. */
-  readonly look: (name: string) => Known
+  readonly look: (name: string) => NameLookupResult
   readonly undecided: PendingRegistrations
   readonly routes: ReplyRoutes
   readonly challenges: Challenges
-  readonly takenChallenges: TakenChallenges
+  readonly takenChallenges: UsedChallenges
   readonly messages: Pick<
     MessageService,
     'mailboxes' | 'home' | 'relay' | 'rates' | 'take' | 'now' | 'date' | 'lead'
   >
-  readonly shelf: Pick<ShelfService, 'put' | 'take' | 'state' | 'isFullOfContacts'>
-  readonly rings: Pick<RingService, 'publicKey' | 'keepAddress' | 'keepNumber'>
+  readonly shelf: Pick<BlobService, 'put' | 'take' | 'state' | 'isFullOfContacts'>
+  readonly rings: Pick<PushNotificationService, 'publicKey' | 'keepAddress' | 'keepNumber'>
   readonly invitations: Pick<Invitations, 'vouch' | 'leave'>
   readonly polls: Pick<Polls, 'open' | 'keep' | 'read' | 'draw' | 'sign' | 'cast' | 'page'>
   /** Handles a frame of another protocol (nymCHAT). Resolves when the frame is answered, and never rejects. */
   readonly foreign: (frame: Uint8Array, senderTag: SenderTag) => Promise<void>
   /** The address that this node advertises. It is the default for requests. */
-  readonly entrance: Entrance
+  readonly entrance: MixnetEndpoint
   /** Returns the presences of the other nodes that are present. */
   readonly presences: () => readonly Presence[]
   /** Called with any error from a handler that is not a refusal. */
@@ -66,9 +66,9 @@ export interface HandlerParts {
 }
 
 /** The context of one request: its sender, the address at which it arrived, its id, and the time. */
-export interface Asked {
+export interface RequestContext {
   readonly senderTag: SenderTag
-  readonly entrance: Entrance
+  readonly entrance: MixnetEndpoint
   readonly requestId: Uint8Array
   readonly nowMs: number
 }
@@ -80,8 +80,8 @@ export type BodyOf<Kind extends RequestBody['kind']> = Extract<RequestBody, { re
  * @throws RefusedError with any code. Any other error is a fault of this node.
  */
 export type Handler<Kind extends RequestBody['kind']> = (
-  parts: HandlerParts,
-  asked: Asked,
+  deps: HandlerDeps,
+  request: RequestContext,
   body: BodyOf<Kind>,
 ) => ResponseBody | Promise<ResponseBody>
 
@@ -89,8 +89,8 @@ export type Handler<Kind extends RequestBody['kind']> = (
  * Returns the newest certificate of a name that is in use.
  * @throws RefusedError `unknown-name` if the name is not registered, or is retired
  */
-export function expectNameInUse(parts: HandlerParts, name: string): Certificate {
-  const newest = parts.names.newest(name)?.certificate
+export function requireNameInUse(deps: HandlerDeps, name: string): Certificate {
+  const newest = deps.names.newest(name)?.certificate
   if (newest !== undefined && newest.registration.action !== 'retire') return newest
   const state = newest === undefined ? 'is not registered here' : 'is retired'
   throw new RefusedError('unknown-name', `The name ${state}.`)
@@ -100,14 +100,14 @@ export function expectNameInUse(parts: HandlerParts, name: string): Certificate 
  * Returns the session of the request's sender.
  * @throws RefusedError `no-session` if it has none, or its device is no longer listed
  */
-export function expectSession(parts: HandlerParts, { senderTag, nowMs }: Asked): Session {
-  const session = parts.routes.session(senderTag, nowMs)
+export function requireSession(deps: HandlerDeps, { senderTag, nowMs }: RequestContext): Session {
+  const session = deps.routes.session(senderTag, nowMs)
   if (session !== undefined) {
     const { name, device } = session
-    const newest = parts.names.newest(name)?.certificate.registration
+    const newest = deps.names.newest(name)?.certificate.registration
     const isInUse = newest !== undefined && newest.action !== 'retire'
-    if (isInUse && lists(loginKeys(newest), device)) return session
-    parts.routes.end(name, device)
+    if (isInUse && includesDevice(loginKeys(newest), device)) return session
+    deps.routes.end(name, device)
   }
   throw new RefusedError('no-session', 'You are not logged in. Log in again.')
 }

@@ -13,23 +13,23 @@
  */
 import { randomInt } from 'node:crypto'
 import { RefusedError } from '../../proto/errors.js'
-import { isFileOfStranger } from '../../proto/requests/contact-file-id.js'
-import { notHome } from '../mailboxes/home-node.js'
+import { isFileFromStranger } from '../../proto/requests/contact-file-id.js'
+import { notHomeError } from '../mailboxes/home-node.js'
 import type { Handler } from './context.js'
 
 /**
  * Returns the retry delay when the backlog is too long. It lets some responses leave, and is random to spread the
  * retries.
  */
-const crowdedRetryMs = () => randomInt(1_000, 3_000)
+const backlogRetryMs = () => randomInt(1_000, 3_000)
 
-export const answerShelve: Handler<'shelve'> = async ({ messages, shelf }, _asked, body) => {
+export const answerShelve: Handler<'shelve'> = async ({ messages, shelf }, _request, body) => {
   const { home } = messages
   if (!home.isHomeOf(home.registration(body.name))) {
-    throw notHome('Files for this name are at its home nodes.')
+    throw notHomeError('Files for this name are at its home nodes.')
   }
   const { name, fileId } = body
-  const isByStranger = isFileOfStranger(fileId, name, home.wordsOf(name))
+  const isByStranger = isFileFromStranger(fileId, name, home.wordsOf(name))
   try {
     return { kind: 'shelve', untilMs: await shelf.put({ ...body, isByStranger }) }
   } catch (error) {
@@ -46,15 +46,15 @@ export const answerTakePiece: Handler<'take-piece'> = ({ shelf }, { entrance }, 
     throw new RefusedError(
       'busy',
       'The node is busy with messages. Ask again for this piece.',
-      crowdedRetryMs(),
+      backlogRetryMs(),
     )
   }
-  const piece = shelf.take(body.fileId, body.number)
-  if (piece === undefined || piece.length <= body.bytesMax) return { kind: 'take-piece', piece }
-  throw new RefusedError('oversized', `The piece has ${piece.length} bytes: ask for as many.`)
+  const chunk = shelf.take(body.fileId, body.number)
+  if (chunk === undefined || chunk.length <= body.bytesMax) return { kind: 'take-piece', piece: chunk }
+  throw new RefusedError('oversized', `The piece has ${chunk.length} bytes: ask for as many.`)
 }
 
-export const answerShelfState: Handler<'shelf-state'> = ({ shelf }, _asked, { fileId }) => ({
+export const answerShelfState: Handler<'shelf-state'> = ({ shelf }, _request, { fileId }) => ({
   kind: 'shelf-state',
   file: shelf.state(fileId),
 })

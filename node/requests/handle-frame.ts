@@ -20,13 +20,13 @@ import {
   refusalOf,
   requestIdOf,
 } from '../../proto/requests/requests.js'
-import { Answered } from './answered.js'
+import { ResponseCache } from './answered.js'
 import { answerContactWords } from './contact-words.js'
-import type { Asked, Entrance, Handler, HandlerParts } from './context.js'
+import type { RequestContext, MixnetEndpoint, Handler, HandlerDeps } from './context.js'
 import { answerShelfState, answerShelve, answerTakePiece } from './files.js'
 import { answerChallenge, answerHello, answerPresence } from './hello.js'
 import { answerLeaveInvitations, answerVouch } from './invitations.js'
-import { answerPublish, answerTake } from './key-packages.js'
+import { answerPublishKeyPackages, answerTakeKeyPackage } from './key-packages.js'
 import { answerLookup } from './lookup.js'
 import { answerAcknowledge, answerFetch } from './mailbox.js'
 import {
@@ -57,8 +57,8 @@ const handlers: { readonly [Kind in RequestBody['kind']]: Handler<Kind> } = {
   fetch: answerFetch,
   acknowledge: answerAcknowledge,
   status: answerStatus,
-  'publish-key-packages': answerPublish,
-  'take-key-package': answerTake,
+  'publish-key-packages': answerPublishKeyPackages,
+  'take-key-package': answerTakeKeyPackage,
   'contact-words': answerContactWords,
   shelve: answerShelve,
   'take-piece': answerTakePiece,
@@ -81,7 +81,7 @@ const handlers: { readonly [Kind in RequestBody['kind']]: Handler<Kind> } = {
  * The requests with which a client replenishes its session's reply blocks. See docs/protocol/requests.md, "Reply
  * blocks".
  */
-const isOfSession: Partial<Record<RequestBody['kind'], true>> = {
+const isSessionRequest: Partial<Record<RequestBody['kind'], true>> = {
   ping: true,
   fetch: true,
   acknowledge: true,
@@ -89,7 +89,7 @@ const isOfSession: Partial<Record<RequestBody['kind'], true>> = {
 }
 
 /** The extra cost of expensive requests, in ordinary requests. The cryptography of polls takes 2 to 200 ms. */
-const furtherCosts: Partial<Record<RequestBody['kind'], number>> = {
+const extraCosts: Partial<Record<RequestBody['kind'], number>> = {
   'open-poll': 100,
   'keep-poll': 100,
   'draw-ballot': 10,
@@ -116,19 +116,19 @@ export interface FrameCounts {
 }
 
 /** An incoming frame that has a sender tag, so it can be answered. */
-interface Came {
+interface IncomingFrame {
   readonly bytes: Uint8Array
   readonly senderTag: SenderTag
-  readonly entrance: Entrance
+  readonly entrance: MixnetEndpoint
   readonly nowMs: number
 }
 
 /** Answers the frames that arrive at any of a node's mixnet addresses. */
 export class FrameHandler {
-  readonly #parts: HandlerParts
+  readonly #deps: HandlerDeps
   readonly #clock: () => number
   readonly #rateLimits: RateLimits
-  readonly #answered: Answered
+  readonly #responseCache: ResponseCache
   readonly #dropped = { anonymous: 0, unreadable: 0, flooding: 0, overloaded: 0 }
   readonly #counts = {
     requests: 0,
@@ -142,12 +142,12 @@ export class FrameHandler {
   #inFlight = 0
   #onSettled: (() => void) | undefined
 
-  constructor(parts: HandlerParts, clock: () => number) {
-    const { settings } = parts
-    this.#parts = parts
+  constructor(deps: HandlerDeps, clock: () => number) {
+    const { settings } = deps
+    this.#deps = deps
     this.#clock = clock
     this.#rateLimits = createRateLimits(settings)
-    this.#answered = new Answered({
+    this.#responseCache = new ResponseCache({
       bytesMax: settings.answeredBytesMax,
       ageMsMax: settings.answeredMs,
     })
@@ -166,20 +166,20 @@ export class FrameHandler {
   async handle(
     bytes: Uint8Array,
     senderTag: SenderTag | undefined,
-    entrance = this.#parts.entrance,
+    entrance = this.#deps.entrance,
   ): Promise<Uint8Array | undefined> {
     if (senderTag === undefined) {
       this.#dropped.anonymous += 1
       return undefined
     }
-    const came = { bytes, senderTag, entrance, nowMs: this.#clock() }
+    const frame = { bytes, senderTag, entrance, nowMs: this.#clock() }
     this.#inFlight += 1
     try {
-      if (bytes[0] === protocolVersion) return await this.#answerCounted(came)
-      await this.#passForeign(came)
+      if (bytes[0] === protocolVersion) return await this.#answerCounted(frame)
+      await this.#passForeign(frame)
       return undefined
     } catch (fault) {
-      this.#parts.onFault(fault)
+      this.#deps.onFault(fault)
       throw fault
     } finally {
       this.#inFlight -= 1
@@ -205,7 +205,7 @@ export class FrameHandler {
    * refusal, because that would have to wait too.
    */
   #isAnswerable(
-    { backlog }: Entrance,
+    { backlog }: MixnetEndpoint,
     { isPreferred }: { readonly isPreferred: boolean },
   ): boolean {
     if (backlog.admits(isPreferred)) return true
@@ -217,28 +217,28 @@ export class FrameHandler {
    * Passes a frame to the nymCHAT server. Frames beyond a limit are dropped, because its clients know no refusal for
    * that.
    */
-  async #passForeign({ bytes, senderTag, entrance, nowMs }: Came): Promise<void> {
+  async #passForeign({ bytes, senderTag, entrance, nowMs }: IncomingFrame): Promise<void> {
     // nymCHAT's clients never repeat a request, so each dropped one leaves a user waiting. They are therefore
     // preferred.
     if (this.#isStopping || !this.#isAnswerable(entrance, { isPreferred: true })) return
     if (this.#rateLimits.admit(senderTag, bytes.length, nowMs).kind === 'admitted') {
       this.#counts.foreign += 1
-      await this.#parts.foreign(bytes, senderTag)
+      await this.#deps.foreign(bytes, senderTag)
     } else this.#dropped.flooding += 1
   }
 
-  async #answerCounted(came: Came): Promise<Uint8Array | undefined> {
+  async #answerCounted(frame: IncomingFrame): Promise<Uint8Array | undefined> {
     this.#counts.requests += 1
-    const answer = await this.#answerFrame(came)
+    const answer = await this.#answerFrame(frame)
     if (answer === undefined) return undefined
     this.#counts.answers += 1
-    this.#rateLimits.answered(came.senderTag, answer.length, this.#clock())
+    this.#rateLimits.answered(frame.senderTag, answer.length, this.#clock())
     return answer
   }
 
-  #answerFrame(came: Came): Promise<Uint8Array> | Uint8Array | undefined {
-    const { bytes, senderTag, entrance, nowMs } = came
-    if (!this.#isAnswerable(entrance, { isPreferred: this.#parts.routes.has(senderTag, nowMs) }))
+  #answerFrame(frame: IncomingFrame): Promise<Uint8Array> | Uint8Array | undefined {
+    const { bytes, senderTag, entrance, nowMs } = frame
+    if (!this.#isAnswerable(entrance, { isPreferred: this.#deps.routes.has(senderTag, nowMs) }))
       return undefined
     const admission = this.#rateLimits.admit(senderTag, bytes.length, nowMs)
     if (admission.kind === 'dropped') {
@@ -258,51 +258,51 @@ export class FrameHandler {
     } catch (error) {
       return this.#refuse(bytes, error)
     }
-    return this.#answerRequest(request, came)
+    return this.#answerRequest(request, frame)
   }
 
-  #answerRequest({ id, body }: Request, came: Came): Promise<Uint8Array> | Uint8Array {
-    const { senderTag, entrance, nowMs } = came
-    this.#parts.routes.noteRequest(senderTag, isOfSession[body.kind] ? replyBlocksKept : 0, nowMs)
-    const earlier = this.#answered.get(senderTag, id, nowMs)
+  #answerRequest({ id, body }: Request, frame: IncomingFrame): Promise<Uint8Array> | Uint8Array {
+    const { senderTag, entrance, nowMs } = frame
+    this.#deps.routes.recordRequest(senderTag, isSessionRequest[body.kind] ? replyBlocksKept : 0, nowMs)
+    const earlier = this.#responseCache.get(senderTag, id, nowMs)
     if (earlier !== undefined) {
       this.#counts.repeats += 1
       return earlier
     }
-    this.#rateLimits.costs(senderTag, furtherCosts[body.kind] ?? 0, nowMs)
-    const asked = { senderTag, entrance, requestId: id, nowMs }
-    return this.#answerNew(this.#withinRate(body, asked), asked)
+    this.#rateLimits.chargeExtra(senderTag, extraCosts[body.kind] ?? 0, nowMs)
+    const context = { senderTag, entrance, requestId: id, nowMs }
+    return this.#answerNew(this.#trimLookupToRate(body, context), context)
   }
 
   /** Charges each further name of a lookup as one request, and removes the names that exceed the rate limit. */
-  #withinRate(body: RequestBody, { senderTag, nowMs }: Asked): RequestBody {
+  #trimLookupToRate(body: RequestBody, { senderTag, nowMs }: RequestContext): RequestBody {
     if (body.kind !== 'lookup' || body.more === undefined) return body
     const further = this.#rateLimits.admitFurther(senderTag, body.more.length, nowMs)
     return { ...body, more: body.more.slice(0, further) }
   }
 
   /** Handles a request that is not in the cache. The response is cached, unless a repeat may get a better one. */
-  #answerNew(request: RequestBody, asked: Asked): Promise<Uint8Array> | Uint8Array {
-    const { senderTag, requestId, nowMs } = asked
-    const body = answerBody(this.#parts, asked, request)
+  #answerNew(request: RequestBody, context: RequestContext): Promise<Uint8Array> | Uint8Array {
+    const { senderTag, requestId, nowMs } = context
+    const body = callHandler(this.#deps, context, request)
     if (!(body instanceof Promise)) {
       const answer = this.#encode(requestId, body)
-      if (isFinal(body)) this.#answered.set(senderTag, requestId, answer, nowMs)
+      if (isCacheable(body)) this.#responseCache.set(senderTag, requestId, answer, nowMs)
       return answer
     }
     const answer = body.then(
       (settled) => {
         const bytes = this.#encode(requestId, settled)
-        if (isFinal(settled)) this.#answered.set(senderTag, requestId, bytes, nowMs)
-        else this.#answered.forget(senderTag, requestId)
+        if (isCacheable(settled)) this.#responseCache.set(senderTag, requestId, bytes, nowMs)
+        else this.#responseCache.forget(senderTag, requestId)
         return bytes
       },
       (fault: unknown) => {
-        this.#answered.forget(senderTag, requestId)
+        this.#responseCache.forget(senderTag, requestId)
         throw fault
       },
     )
-    this.#answered.set(senderTag, requestId, answer, nowMs)
+    this.#responseCache.set(senderTag, requestId, answer, nowMs)
     return answer
   }
 
@@ -322,15 +322,15 @@ export class FrameHandler {
 }
 
 /** Calls the handler of a request, and turns a refusal into a response. */
-function answerBody(
-  parts: HandlerParts,
-  asked: Asked,
+function callHandler(
+  deps: HandlerDeps,
+  context: RequestContext,
   body: RequestBody,
 ): ResponseBody | Promise<ResponseBody> {
   // The table has one handler for each kind, which the compiler cannot follow through a union.
   const handler = handlers[body.kind] as Handler<RequestBody['kind']>
   try {
-    const answer = handler(parts, asked, body)
+    const answer = handler(deps, context, body)
     return answer instanceof Promise ? answer.catch(refusalBody) : answer
   } catch (error) {
     return refusalBody(error)
@@ -361,15 +361,15 @@ function refusalBody(error: unknown): ResponseBody {
  * The responses that are never cached. Reading a mailbox, file or poll again is cheap, and caching these would push out
  * expensive ones.
  */
-const unremembered: ReadonlySet<ResponseBody['kind']> = new Set([
+const uncachedKinds: ReadonlySet<ResponseBody['kind']> = new Set([
   ...(['send', 'fetch', 'acknowledge', 'status'] as const),
   ...(['shelve', 'take-piece', 'shelf-state'] as const),
   ...(['read-poll', 'read-ballots'] as const),
 ])
 
 /** Returns whether a response is cached, so that a repeat of its request gets it again. */
-function isFinal(body: ResponseBody): boolean {
-  if (unremembered.has(body.kind)) return false
+function isCacheable(body: ResponseBody): boolean {
+  if (uncachedKinds.has(body.kind)) return false
   if (body.kind === 'refusal') return !body.retry
   if (body.kind === 'lookup' && body.more?.some(({ outcome }) => outcome === 'pending'))
     return false

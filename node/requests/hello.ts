@@ -23,7 +23,7 @@ export const manifestPageBytesMax = 16_040
 /** The same limit for the presences in one response. The largest presences of 64 nodes would not fit into one. */
 export const presencePageBytesMax = 16_040
 
-export const answerHello: Handler<'hello'> = (parts, asked, { versions, knownEpoch }) => {
+export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEpoch }) => {
   const version = helloVersions.findLast((one) => versions.includes(one))
   if (version === undefined) {
     throw new RefusedError(
@@ -31,7 +31,7 @@ export const answerHello: Handler<'hello'> = (parts, asked, { versions, knownEpo
       `This node only supports versions ${helloVersions.join(' and ')} of the protocol.`,
     )
   }
-  const { settings, federation } = parts
+  const { settings, federation } = deps
   return {
     kind: 'hello',
     version,
@@ -41,8 +41,8 @@ export const answerHello: Handler<'hello'> = (parts, asked, { versions, knownEpo
       requestsPerMinute: settings.requestsPerMinute,
       sessionSeconds: settings.sessionSeconds,
     },
-    timeMs: asked.nowMs,
-    self: asked.entrance.presence(),
+    timeMs: request.nowMs,
+    self: request.entrance.presence(),
   }
 }
 
@@ -65,9 +65,9 @@ export function manifestPage(
   return { manifests, more: manifests.length < missing.length }
 }
 
-export const answerPresence: Handler<'presence'> = (parts, _asked, { after }) => ({
+export const answerPresence: Handler<'presence'> = (deps, _request, { after }) => ({
   kind: 'presence',
-  ...presencePage([parts.entrance.presence(), ...parts.presences()], after, presencePageBytesMax),
+  ...presencePage([deps.entrance.presence(), ...deps.presences()], after, presencePageBytesMax),
 })
 
 /**
@@ -92,9 +92,9 @@ export function presencePage(
   return { nodes, more: nodes.length < missing.length }
 }
 
-export const answerChallenge: Handler<'challenge'> = (parts, asked, { purpose }) => ({
+export const answerChallenge: Handler<'challenge'> = (deps, request, { purpose }) => ({
   kind: 'challenge',
-  challenge: parts.challenges.issue(asked.senderTag, purpose, asked.nowMs),
-  validMs: parts.challenges.validMs,
-  admissionBits: parts.federation.current.policy.admissionBits,
+  challenge: deps.challenges.issue(request.senderTag, purpose, request.nowMs),
+  validMs: deps.challenges.validMs,
+  admissionBits: deps.federation.current.policy.admissionBits,
 })

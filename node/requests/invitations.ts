@@ -12,9 +12,9 @@ import { notInvited } from '../../cluster/rules/vouching.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { describeReason } from '../../proto/reasons.js'
-import { expectCountingNode } from '../invitations/counting-node.js'
-import type { Handler, HandlerParts } from './context.js'
-import { expectSession } from './context.js'
+import { assertIsCountingNode } from '../invitations/counting-node.js'
+import type { Handler, HandlerDeps } from './context.js'
+import { requireSession } from './context.js'
 
 /**
  * The minimum age of a name that invites others. It makes a name that was registered only to invite useless for a
@@ -22,37 +22,37 @@ import { expectSession } from './context.js'
  */
 const inviterAgeMs = 30 * 86_400_000
 
-export const answerVouch: Handler<'vouch'> = (parts, { nowMs }, body) => {
-  expectVouching(parts)
-  return { kind: 'vouch', voucher: parts.invitations.vouch(body, nowMs) }
+export const answerVouch: Handler<'vouch'> = (deps, { nowMs }, body) => {
+  assertCanVouch(deps)
+  return { kind: 'vouch', voucher: deps.invitations.vouch(body, nowMs) }
 }
 
-export const answerLeaveInvitations: Handler<'leave-invitations'> = (parts, asked, { hashes }) => {
-  expectVouching(parts)
-  const { name } = expectSession(parts, asked)
-  const { names, federation, invitations } = parts
+export const answerLeaveInvitations: Handler<'leave-invitations'> = (deps, request, { hashes }) => {
+  assertCanVouch(deps)
+  const { name } = requireSession(deps, request)
+  const { names, federation, invitations } = deps
   const newest = names.newest(name)?.certificate.registration
   const isHome = newest?.homeNodes.some((key) => equalBytes(key, federation.nodeKey.publicKey))
   if (isHome !== true)
     throw new RefusedError('not-home', 'You can only create invitations at a home node.')
-  if (!parts.ages.isOwnedSince(name, asked.nowMs - inviterAgeMs, asked.nowMs)) {
+  if (!deps.ages.isOwnedSince(name, request.nowMs - inviterAgeMs, request.nowMs)) {
     throw notInvited(describeReason({ code: 'inviter-too-new' }))
   }
   const { members } = federation.current
-  expectCountingNode({ names, members, nodeKey: federation.nodeKey.publicKey }, name, asked.nowMs)
-  return { kind: 'leave-invitations', left: invitations.leave(name, hashes, asked.nowMs) }
+  assertIsCountingNode({ names, members, nodeKey: federation.nodeKey.publicKey }, name, request.nowMs)
+  return { kind: 'leave-invitations', left: invitations.leave(name, hashes, request.nowMs) }
 }
 
 /**
  * Checks that this node is a member of a federation whose names are by invitation.
  * @throws RefusedError `not-invited`
  */
-function expectVouching({ federation }: HandlerParts): void {
+function assertCanVouch({ federation }: HandlerDeps): void {
   const { members, policy } = federation.current
   const isMember = members.some(({ nodeKey }) => equalBytes(nodeKey, federation.nodeKey.publicKey))
   if (isMember && policy.isByInvitation) return
-  const why = isMember
+  const reason = isMember
     ? describeReason({ code: 'registration-open' })
     : describeReason({ code: 'node-not-member' })
-  throw notInvited(why)
+  throw notInvited(reason)
 }

@@ -12,17 +12,17 @@
  */
 import { RefusedError } from '../../proto/errors.js'
 import { loginKeys } from '../../proto/names/registration.js'
-import { notHome } from '../mailboxes/home-node.js'
-import { lists } from '../mailboxes/key-packages.js'
-import { expectRate } from '../messages/message-rates.js'
-import { expectSession, type Handler } from './context.js'
+import { notHomeError } from '../mailboxes/home-node.js'
+import { includesDevice } from '../mailboxes/key-packages.js'
+import { enforceRateLimit } from '../messages/message-rates.js'
+import { requireSession, type Handler } from './context.js'
 
-const elsewhere = 'The key packages of this name are at its home nodes.'
+const notHomeReason = 'The key packages of this name are at its home nodes.'
 
-export const answerPublish: Handler<'publish-key-packages'> = async (parts, asked, body) => {
-  const { name, device } = expectSession(parts, asked)
-  const { home, mailboxes, date } = parts.messages
-  if (!home.isHomeOf(home.registration(name))) throw notHome(elsewhere)
+export const answerPublishKeyPackages: Handler<'publish-key-packages'> = async (deps, request, body) => {
+  const { name, device } = requireSession(deps, request)
+  const { home, mailboxes, date } = deps.messages
+  if (!home.isHomeOf(home.registration(name))) throw notHomeError(notHomeReason)
   const available = await mailboxes.publish(name, device, body, date())
   return { kind: 'publish-key-packages', available }
 }
@@ -31,14 +31,14 @@ export const answerPublish: Handler<'publish-key-packages'> = async (parts, aske
  * Hands out key packages. After too many requests for a name, it hands out only last-resort ones, so that an attacker
  * cannot use up the others.
  */
-export const answerTake: Handler<'take-key-package'> = async (parts, asked, { name, device }) => {
-  const { home, mailboxes, rates, date } = parts.messages
-  const { senderTag, nowMs } = asked
-  expectRate(rates.packagesOfSender, senderTag, nowMs, 'Too many requests for key packages.')
+export const answerTakeKeyPackage: Handler<'take-key-package'> = async (deps, request, { name, device }) => {
+  const { home, mailboxes, rates, date } = deps.messages
+  const { senderTag, nowMs } = request
+  enforceRateLimit(rates.packagesOfSender, senderTag, nowMs, 'Too many requests for key packages.')
   const registration = home.registration(name)
-  if (!home.isHomeOf(registration)) throw notHome(elsewhere)
+  if (!home.isHomeOf(registration)) throw notHomeError(notHomeReason)
   const listed = loginKeys(registration)
-  if (device !== undefined && !lists(listed, device)) {
+  if (device !== undefined && !includesDevice(listed, device)) {
     throw new RefusedError('unknown-device', 'This device is not added to the name.')
   }
   const waitMs = rates.packagesOfName.take(name, nowMs)

@@ -15,8 +15,8 @@ import {
   type LookupOutcome,
   type ResponseBody,
 } from '../../proto/requests/requests.js'
-import { selfIn } from '../membership/federation.js'
-import type { Handler, HandlerParts } from './context.js'
+import { ownMemberEntry } from '../membership/federation.js'
+import type { Handler, HandlerDeps } from './context.js'
 
 /** The retry delay given with `not-ready`. Settling in a new epoch takes a few seconds. */
 const unsettledRetryMs = 2_000
@@ -26,12 +26,12 @@ const unsettledRetryMs = 2_000
  * second reply block is reserved for retransmitting a lost response. The list ends before the first name that would be
  * refused. The client asks for the rest again, and then learns of the refusal.
  */
-export const answerLookup: Handler<'lookup'> = (parts, { requestId }, { name, more = [] }) => {
-  const first = outcomeOfLookup(parts, requestId, name)
+export const answerLookup: Handler<'lookup'> = (deps, { requestId }, { name, more = [] }) => {
+  const first = lookUpName(deps, requestId, name)
   let body: ResponseBody = { kind: 'lookup', ...first }
   const answered: LookupOutcome[] = []
   for (const further of more) {
-    const outcome = unlessRefused(() => outcomeOfLookup(parts, requestId, further))
+    const outcome = unlessRefused(() => lookUpName(deps, requestId, further))
     if (outcome === undefined) break
     answered.push(outcome)
     const longer: ResponseBody = { kind: 'lookup', ...first, more: [...answered] }
@@ -55,8 +55,8 @@ function unlessRefused<T>(work: () => T): T | undefined {
  * A member signs none before it knows all names of the previous epoch. A mirror never does, because anyone can run one.
  * @throws RefusedError `not-ready`, and `unknown-name` from a mirror
  */
-function outcomeOfLookup(
-  { federation, look }: HandlerParts,
+function lookUpName(
+  { federation, look }: HandlerDeps,
   requestId: Uint8Array,
   name: string,
 ): LookupOutcome {
@@ -70,7 +70,7 @@ function outcomeOfLookup(
       return { outcome: 'pending', id: known.value, epoch: known.epoch }
     case 'absent': {
       const { id: federationId, nodeKey } = federation
-      if (selfIn(federation) === undefined) throw notForMirrors(name)
+      if (ownMemberEntry(federation) === undefined) throw unknownToMirrorError(name)
       const content = { federationId, epoch: known.epoch, name, requestId }
       const absence = signAbsence({ ...content, nodeKey: nodeKey.publicKey }, nodeKey)
       return { outcome: 'absent', absence }
@@ -84,7 +84,7 @@ function outcomeOfLookup(
   }
 }
 
-function notForMirrors(name: string): RefusedError {
-  const sentence = `This node is a mirror and does not know '${name}'. Only members can confirm that a name is free.`
-  return new RefusedError('unknown-name', sentence)
+function unknownToMirrorError(name: string): RefusedError {
+  const reason = `This node is a mirror and does not know '${name}'. Only members can confirm that a name is free.`
+  return new RefusedError('unknown-name', reason)
 }

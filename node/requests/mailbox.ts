@@ -6,14 +6,14 @@
  *
  * Refusals: `no-session` for both, and `busy` for Acknowledge.
  */
-import { expectSession, type Handler } from './context.js'
+import { requireSession, type Handler } from './context.js'
 
-export const answerFetch: Handler<'fetch'> = async (parts, asked, { after, bytesMax }) => {
-  const { name, device } = expectSession(parts, asked)
-  const { mailboxes, now, lead } = parts.messages
+export const answerFetch: Handler<'fetch'> = async (deps, request, { after, bytesMax }) => {
+  const { name, device } = requireSession(deps, request)
+  const { mailboxes, now, lead } = deps.messages
   await mailboxes.see(name, device, now())
   // Clear the hint before reading the queue, so that any message that arrives later triggers a new one.
-  parts.routes.followHint(asked.senderTag)
+  deps.routes.clearHint(request.senderTag)
   return { kind: 'fetch', ...mailboxes.fetch(name, device, after, bytesMax, lead()) }
 }
 
@@ -21,8 +21,8 @@ export const answerFetch: Handler<'fetch'> = async (parts, asked, { after, bytes
  * Removes messages from the device's queue. It is idempotent: an id that is not in the queue was acknowledged or has
  * expired.
  */
-export const answerAcknowledge: Handler<'acknowledge'> = async (parts, asked, { messageIds }) => {
-  const { name, device } = expectSession(parts, asked)
-  const waiting = await parts.messages.mailboxes.acknowledge(name, device, messageIds)
+export const answerAcknowledge: Handler<'acknowledge'> = async (deps, request, { messageIds }) => {
+  const { name, device } = requireSession(deps, request)
+  const waiting = await deps.messages.mailboxes.acknowledge(name, device, messageIds)
   return { kind: 'acknowledge', waiting }
 }

@@ -4,22 +4,22 @@
  * once it exists, and repeating the request at any node returns it too (docs/protocol/requests.md, "Names").
  */
 import type { SenderTag } from '../../client/mixnet/carrier.js'
-import type { Answer, Driver, Timers } from '../../cluster/ports.js'
+import type { ClaimOutcome, Driver, Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { RegisterOutcome, ResponseBody } from '../../proto/requests/requests.js'
 import { type Verified, verified } from '../../proto/signatures/signatures.js'
 import { byteKey } from '../limits/byte-key.js'
-import type { ReplyBlocksEnd } from '../mixnet/reply-blocks.js'
+import type { ReplyBlockExpiry } from '../mixnet/reply-blocks.js'
 
 /** The most sender tags to which one registration's certificate is pushed later. Its owner uses only a few. */
 const notifiedLaterMax = 8
 
-export interface PendingRegistrationsParts {
+export interface PendingRegistrationsDeps {
   readonly driver: Pick<Driver, 'submit'>
   readonly timers: Pick<Timers, 'now' | 'after'>
-  readonly replyBlocksEndMs: ReplyBlocksEnd
+  readonly replyBlocksEndMs: ReplyBlockExpiry
   /** How long a request waits before it is answered `pending`. */
   readonly pendingMs: number
   /** The maximum number of undecided registrations. Each competing registration for a name counts. */
@@ -46,7 +46,7 @@ export interface PendingRegistrations {
   stopWaiting(): void
 }
 
-interface Asker {
+interface WaitingRequest {
   resolve(outcome: RegisterOutcome): void
   reject(reason: unknown): void
   cancelTimer(): void
@@ -54,21 +54,21 @@ interface Asker {
   answerPending(): void
 }
 
-interface Claimed {
-  readonly askers: Set<Asker>
+interface PendingClaim {
+  readonly askers: Set<WaitingRequest>
   /** The sender tags to push the certificate to, each with the time at which its reply blocks expire. */
   readonly notifiedLater: Map<SenderTag, number>
 }
 
-export function createPendingRegistrations(parts: PendingRegistrationsParts): PendingRegistrations {
-  const { driver, timers, replyBlocksEndMs, pendingMs, undecidedMax, push } = parts
-  const claims = new Map<string, Claimed>()
+export function createPendingRegistrations(deps: PendingRegistrationsDeps): PendingRegistrations {
+  const { driver, timers, replyBlocksEndMs, pendingMs, undecidedMax, push } = deps
+  const claims = new Map<string, PendingClaim>()
 
-  function onAnswer(key: string, { askers, notifiedLater }: Claimed, answer: Answer): void {
+  function onAnswer(key: string, { askers, notifiedLater }: PendingClaim, answer: ClaimOutcome): void {
     claims.delete(key)
-    for (const asker of askers) {
-      asker.cancelTimer()
-      settle(asker, answer)
+    for (const waiter of askers) {
+      waiter.cancelTimer()
+      settle(waiter, answer)
     }
     if (answer.outcome !== 'certified' && answer.outcome !== 'taken') return
     const { certificate } = answer
@@ -77,18 +77,18 @@ export function createPendingRegistrations(parts: PendingRegistrationsParts): Pe
     }
   }
 
-  function wait({ askers, notifiedLater }: Claimed, id: Uint8Array, senderTag: SenderTag) {
+  function wait({ askers, notifiedLater }: PendingClaim, id: Uint8Array, senderTag: SenderTag) {
     notifiedLater.delete(senderTag)
     const endMs = replyBlocksEndMs(timers.now())
     return new Promise<RegisterOutcome>((resolve, reject) => {
       const answerPending = () => {
-        askers.delete(asker)
+        askers.delete(waiter)
         if (notifiedLater.size < notifiedLaterMax) notifiedLater.set(senderTag, endMs)
         resolve({ outcome: 'pending', id })
       }
       const cancelTimer = timers.after(pendingMs, answerPending)
-      const asker: Asker = { resolve, reject, cancelTimer, answerPending }
-      askers.add(asker)
+      const waiter: WaitingRequest = { resolve, reject, cancelTimer, answerPending }
+      askers.add(waiter)
     })
   }
 
@@ -107,37 +107,37 @@ export function createPendingRegistrations(parts: PendingRegistrationsParts): Pe
           1_000,
         )
       }
-      const claimed: Claimed = { askers: new Set(), notifiedLater: new Map() }
-      claims.set(key, claimed)
-      const outcome = wait(claimed, registration.id, senderTag)
+      const pending: PendingClaim = { askers: new Set(), notifiedLater: new Map() }
+      claims.set(key, pending)
+      const outcome = wait(pending, registration.id, senderTag)
       const claim = verified({ kind: 'registration', registration } as const)
-      driver.submit(claim, (answer) => onAnswer(key, claimed, answer), voucher)
+      driver.submit(claim, (answer) => onAnswer(key, pending, answer), voucher)
       return outcome
     },
     stopWaiting() {
       for (const { askers } of claims.values()) {
-        for (const asker of [...askers]) {
-          asker.cancelTimer()
-          asker.answerPending()
+        for (const waiter of [...askers]) {
+          waiter.cancelTimer()
+          waiter.answerPending()
         }
       }
     },
   }
 }
 
-function settle(asker: Asker, answer: Answer): void {
+function settle(waiter: WaitingRequest, answer: ClaimOutcome): void {
   switch (answer.outcome) {
     case 'certified':
     case 'taken':
-      asker.resolve(answer)
+      waiter.resolve(answer)
       return
     case 'refused':
-      asker.reject(answer.refusal)
+      waiter.reject(answer.refusal)
       return
     case 'faulted':
-      asker.reject(answer.fault)
+      waiter.reject(answer.fault)
       return
     case 'decided':
-      asker.reject(new Error('A manifest was decided in the slot of a name'))
+      waiter.reject(new Error('A manifest was decided in the slot of a name'))
   }
 }

@@ -14,7 +14,7 @@
  */
 import { randomInt } from 'node:crypto'
 import { RefusedError } from '../../proto/errors.js'
-import type { Entrance, Handler } from './context.js'
+import type { MixnetEndpoint, Handler } from './context.js'
 
 export const answerOpenPoll: Handler<'open-poll'> = async ({ polls }, { nowMs }, body) => ({
   kind: 'open-poll',
@@ -27,7 +27,7 @@ export const answerKeepPoll: Handler<'keep-poll'> = async ({ polls }, { nowMs },
 }
 
 export const answerReadPoll: Handler<'read-poll'> = ({ polls }, { entrance }, { fileHash }) => {
-  expectRoom(entrance)
+  assertBacklogHasSpace(entrance)
   return { kind: 'read-poll', file: polls.read(fileHash) }
 }
 
@@ -46,16 +46,16 @@ export const answerCastBallot: Handler<'cast-ballot'> = ({ polls }, { nowMs }, b
   receipt: polls.cast(body, nowMs),
 })
 
-export const answerReadBallots: Handler<'read-ballots'> = ({ polls }, asked, body) => {
-  expectRoom(asked.entrance)
-  return { kind: 'read-ballots', ...polls.page(body, asked.nowMs) }
+export const answerReadBallots: Handler<'read-ballots'> = ({ polls }, request, body) => {
+  assertBacklogHasSpace(request.entrance)
+  return { kind: 'read-ballots', ...polls.page(body, request.nowMs) }
 }
 
 /**
  * Checks that the backlog has space for a large response. These have up to a hundred packets.
  * @throws RefusedError `busy`
  */
-function expectRoom({ backlog }: Entrance): void {
+function assertBacklogHasSpace({ backlog }: MixnetEndpoint): void {
   if (backlog.admitsPiece()) return
   throw new RefusedError(
     'busy',

@@ -21,15 +21,15 @@ export function createRateLimitReport(counts: FrameCounts, log: Logger): RateLim
         refused: counts.refusals - refusals,
         requests: counts.requests - requests,
       }
-      const late = counts.dropped.overloaded - overloaded
+      const overloadDrops = counts.dropped.overloaded - overloaded
       flooding = counts.dropped.flooding
       overloaded = counts.dropped.overloaded
       refusals = counts.refusals
       requests = counts.requests
       if (since.dropped > 0) log.warn(since, 'rate limit reached: dropping requests')
-      if (late > 0) {
-        const told = { dropped: late, requests: since.requests }
-        log.warn(told, 'the mixnet is too slow for all answers: dropping requests')
+      if (overloadDrops > 0) {
+        const fields = { dropped: overloadDrops, requests: since.requests }
+        log.warn(fields, 'the mixnet is too slow for all answers: dropping requests')
       }
     },
   }

@@ -8,7 +8,7 @@ import type { NodeSettings } from '../settings.js'
 /** The maximum number of senders that the rate limits track. */
 const sendersMax = 200_000
 /** The number of bytes of a frame that cost one token. Larger frames cost more to decode and store. */
-const tokenBytes = 8_192
+const bytesPerToken = 8_192
 /** A sender over its limit gets one refusal a second. Its other requests are dropped without a response. */
 const refusalsOfSender = { perSecond: 1, burst: 1 }
 /** The limit on such refusals for all senders together, because an attacker can have any number of sender tags. */
@@ -28,7 +28,7 @@ export interface RateLimits {
   /** Charges for a long response as for a long frame. The request has already paid the first token. */
   answered(senderTag: SenderTag, bytes: number, nowMs: number): void
   /** Charges for expensive work, as for `requests` more requests. The following requests have to wait for that. */
-  costs(senderTag: SenderTag, requests: number, nowMs: number): void
+  chargeExtra(senderTag: SenderTag, requests: number, nowMs: number): void
   /**
    * Charges for the further items of an admitted request, and returns how many of the `wanted` ones are within the
    * limit.
@@ -61,15 +61,15 @@ export function createRateLimits(
   }
   return {
     admit(senderTag, bytes, nowMs) {
-      const waitMs = take(senderTag, nowMs, Math.max(1, Math.ceil(bytes / tokenBytes)))
+      const waitMs = take(senderTag, nowMs, Math.max(1, Math.ceil(bytes / bytesPerToken)))
       if (waitMs === 0) return { kind: 'admitted' }
       const silent = refusalsToSender.take(senderTag, nowMs) > 0 || refusalsByNode.take(nowMs) > 0
       return silent ? { kind: 'dropped' } : { kind: 'refused', waitMs }
     },
     answered(senderTag, bytes, nowMs) {
-      charge(senderTag, Math.ceil(bytes / tokenBytes) - 1, nowMs)
+      charge(senderTag, Math.ceil(bytes / bytesPerToken) - 1, nowMs)
     },
-    costs: charge,
+    chargeExtra: charge,
     admitFurther(senderTag, wanted, nowMs) {
       for (let taken = 0; taken < wanted; taken++) {
         if (take(senderTag, nowMs) > 0) return taken

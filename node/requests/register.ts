@@ -8,7 +8,7 @@
  * `insufficient-work`, `invalid-name`, `invalid-registration`, `not-owner`, `bad-signature`, `quarantined`,
  * `not-ready`, `busy`. If names are by invitation, also `not-invited`, and `invalid-registration` without a voucher.
  */
-import { expectLiveEpoch, expectValid, isFormerOwner } from '../../cluster/rules/validity.js'
+import { expectLiveEpoch, expectValidRegistration, isFormerOwner } from '../../cluster/rules/validity.js'
 import {
   expectVoucher,
   expectVoucherDay,
@@ -24,31 +24,31 @@ import type { Registration } from '../../proto/names/registration.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
 import type { Signatures, Verified } from '../../proto/signatures/signatures.js'
 import type { NodeSettings } from '../settings.js'
-import type { Asked, BodyOf, Handler, HandlerParts } from './context.js'
+import type { RequestContext, BodyOf, Handler, HandlerDeps } from './context.js'
 
 /**
  * Checks a registration, cheap checks first and signatures last, and submits it. One whose slot is already certified is
  * answered without these checks, at any age: the certificate is public, and the owner may have lost the first response.
  */
-export const answerRegister: Handler<'register'> = async (parts, asked, body) => {
+export const answerRegister: Handler<'register'> = async (deps, request, body) => {
   const { registration } = body
-  expectFederation(registration.federationId, parts.federation.chain, 'registration')
-  parts.challenges.open(body.challenge, asked.senderTag, 'register', asked.nowMs)
-  const newest = parts.names.newest(registration.name)?.certificate
+  expectFederation(registration.federationId, deps.federation.chain, 'registration')
+  deps.challenges.open(body.challenge, request.senderTag, 'register', request.nowMs)
+  const newest = deps.names.newest(registration.name)?.certificate
   if (newest !== undefined && newest.registration.sequence >= registration.sequence) {
-    const decided = parts.names.certificateAt(registration.name, registration.sequence)
-    if (decided !== undefined) return { kind: 'register', ...outcomeOf(registration, decided) }
+    const decided = deps.names.certificateAt(registration.name, registration.sequence)
+    if (decided !== undefined) return { kind: 'register', ...registerOutcomeOf(registration, decided) }
   }
-  expectOpenSlot(registration, newest?.registration)
+  assertSlotUndecided(registration, newest?.registration)
   const isNext = newest?.registration.sequence === registration.sequence - 1
   const superseded = isNext ? newest?.registration : undefined
-  const voucher = expectInvited(parts, asked, body, superseded)
-  const claim = expectClaim(parts, asked, body, superseded)
-  return { kind: 'register', ...(await parts.undecided.decide(claim, asked.senderTag, voucher)) }
+  const voucher = requireVoucher(deps, request, body, superseded)
+  const claim = verifyClaim(deps, request, body, superseded)
+  return { kind: 'register', ...(await deps.undecided.decide(claim, request.senderTag, voucher)) }
 }
 
 /** The reason given to older clients, which know nothing about invitations but display a node's error message. */
-const closedDoor =
+const invitationNeededReason =
   'You need an invitation to register a name in this federation. Ask a member of the community, and use Rookery 0.2 or later.'
 
 /**
@@ -56,16 +56,16 @@ const closedDoor =
  * needed.
  * @throws RefusedError `not-invited`, `bad-signature`, or `invalid-registration` if the voucher is missing
  */
-function expectInvited(
-  { federation, signatures }: HandlerParts,
-  { nowMs }: Asked,
+function requireVoucher(
+  { federation, signatures }: HandlerDeps,
+  { nowMs }: RequestContext,
   { registration, voucher }: BodyOf<'register'>,
   superseded: Registration | undefined,
 ): Voucher | undefined {
   const { action, epoch, id } = registration
   if (federation.current.policy.isByInvitation !== true || action !== 'claim') return undefined
   if (superseded !== undefined && isFormerOwner(registration, superseded)) return undefined
-  if (voucher === undefined) throw new RefusedError('invalid-registration', closedDoor)
+  if (voucher === undefined) throw new RefusedError('invalid-registration', invitationNeededReason)
   if (!equalBytes(voucher.registrationId, id))
     throw notInvited('The invitation was confirmed for another registration.')
   expectFederation(voucher.federationId, federation.chain, 'voucher')
@@ -78,7 +78,7 @@ function expectInvited(
  * Refuses a registration whose slot is already decided, by a certificate that this node does not have.
  * @throws RefusedError `superseded`
  */
-function expectOpenSlot({ sequence }: Registration, newest: Registration | undefined): void {
+function assertSlotUndecided({ sequence }: Registration, newest: Registration | undefined): void {
   if (newest === undefined || newest.sequence < sequence) return
   throw new RefusedError(
     'superseded',
@@ -89,7 +89,7 @@ function expectOpenSlot({ sequence }: Registration, newest: Registration | undef
 /**
  * Returns the outcome for a registration whose slot is decided: `certified` if it won, and `taken` if another one did.
  */
-export function outcomeOf(
+export function registerOutcomeOf(
   registration: Registration,
   { certificate }: { readonly certificate: Certificate },
 ) {
@@ -98,19 +98,19 @@ export function outcomeOf(
 }
 
 /** Runs all of this node's checks on a registration whose slot is undecided. */
-function expectClaim(
-  { federation, settings, signatures }: HandlerParts,
-  { nowMs }: Asked,
+function verifyClaim(
+  { federation, settings, signatures }: HandlerDeps,
+  { nowMs }: RequestContext,
   { registration, challenge, signature }: BodyOf<'register'>,
   superseded: Registration | undefined,
 ): Verified<Registration> {
   expectLiveEpoch(registration, federation.current.epoch)
   const manifest = manifestOf(federation.chain, registration.epoch)
-  expectFresh(registration.issuedAtMs, settings, nowMs)
-  const claim = expectValid(registration, manifest, superseded, signatures)
+  assertFreshRegistration(registration.issuedAtMs, settings, nowMs)
+  const claim = expectValidRegistration(registration, manifest, superseded, signatures)
   const nodeKey = federation.nodeKey.publicKey
   const message = registerSigningBytes(federation.id, nodeKey, challenge, registration.id)
-  expectAnswered(registration.ownerKey, message, signature, signatures)
+  assertChallengeSigned(registration.ownerKey, message, signature, signatures)
   return claim
 }
 
@@ -118,7 +118,7 @@ function expectClaim(
  * Checks that the owner key has signed the challenge.
  * @throws RefusedError `bad-signature`
  */
-function expectAnswered(
+function assertChallengeSigned(
   ownerKey: Uint8Array,
   message: Uint8Array,
   signature: Uint8Array,
@@ -132,7 +132,7 @@ function expectAnswered(
  * Checks that a registration's time is neither too old nor too far ahead.
  * @throws RefusedError `stale`
  */
-export function expectFresh(
+export function assertFreshRegistration(
   issuedAtMs: number,
   { issuedAtAgeMs, issuedAtAheadMs }: Pick<NodeSettings, 'issuedAtAgeMs' | 'issuedAtAheadMs'>,
   nowMs: number,

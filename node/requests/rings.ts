@@ -11,8 +11,8 @@
  */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { notHome } from '../mailboxes/home-node.js'
-import { expectSession, type Handler } from './context.js'
+import { notHomeError } from '../mailboxes/home-node.js'
+import { requireSession, type Handler } from './context.js'
 
 export const answerRingKey: Handler<'ring-key'> = ({ rings }) => ({
   kind: 'ring-key',
@@ -22,27 +22,27 @@ export const answerRingKey: Handler<'ring-key'> = ({ rings }) => ({
 /** Stores or removes a push address. Knowing its secret is enough, so this node does not learn whose address it is. */
 export const answerLeavePushAddress: Handler<'leave-push-address'> = async (
   { rings },
-  _asked,
+  _request,
   { secret, address },
 ) => ({ kind: 'leave-push-address', untilMs: await rings.keepAddress(secret, address) })
 
 export const answerLeaveRingNumber: Handler<'leave-ring-number'> = async (
-  parts,
-  asked,
-  { place },
+  deps,
+  request,
+  { place: target },
 ) => {
-  const { name, device } = expectSession(parts, asked)
-  const { federation, messages, rings } = parts
-  if (place !== undefined) {
+  const { name, device } = requireSession(deps, request)
+  const { federation, messages, rings } = deps
+  if (target !== undefined) {
     const { home } = messages
     if (!home.isHomeOf(home.registration(name))) {
-      throw notHome('Only home nodes can notify devices.')
+      throw notHomeError('Only home nodes can notify devices.')
     }
-    if (equalBytes(place.node, federation.nodeKey.publicKey)) {
-      const sentence = 'A home node of this name cannot keep its push address. Use another node.'
-      throw new RefusedError('malformed', sentence)
+    if (equalBytes(target.node, federation.nodeKey.publicKey)) {
+      const reason = 'A home node of this name cannot keep its push address. Use another node.'
+      throw new RefusedError('malformed', reason)
     }
   }
-  await rings.keepNumber({ name, device }, place)
+  await rings.keepNumber({ name, device }, target)
   return { kind: 'leave-ring-number' }
 }

@@ -11,10 +11,10 @@
  *   `stale`, `mailbox-full`, `busy`.
  */
 import { deliveryState } from '../messages/delivery-state.js'
-import { expectRate } from '../messages/message-rates.js'
+import { enforceRateLimit } from '../messages/message-rates.js'
 import type { Handler } from './context.js'
 
-export const answerSend: Handler<'send'> = async ({ messages }, _asked, body) => {
+export const answerSend: Handler<'send'> = async ({ messages }, _request, body) => {
   const { recipient, messageId, envelope, receiptHash, order } = body
   const message = { recipient, messageId, envelope, receiptHash, sentAtMs: messages.now() }
   return { kind: 'send', ...(await messages.take(message, order)) }
@@ -22,6 +22,6 @@ export const answerSend: Handler<'send'> = async ({ messages }, _asked, body) =>
 
 export const answerStatus: Handler<'status'> = ({ messages }, { senderTag, nowMs }, body) => {
   const { recipient, messageId, receiptKey } = body
-  expectRate(messages.rates.states, senderTag, nowMs, 'Too many requests about messages.')
+  enforceRateLimit(messages.rates.states, senderTag, nowMs, 'Too many requests about messages.')
   return { kind: 'status', state: deliveryState(messages, recipient, messageId, receiptKey) }
 }

@@ -14,32 +14,32 @@ import { RefusedError } from '../../proto/errors.js'
 import { replyBlocksKept } from '../../proto/limits.js'
 import { loginKeys } from '../../proto/names/registration.js'
 import { type DeviceProof, sessionSigningBytes } from '../../proto/requests/requests.js'
-import { type Asked, expectNameInUse, type Handler, type HandlerParts } from './context.js'
+import { type RequestContext, requireNameInUse, type Handler, type HandlerDeps } from './context.js'
 
-export const answerLogin: Handler<'login'> = async (parts, asked, body) => {
-  const stamp = expectDevice(parts, asked, 'login', body)
+export const answerLogin: Handler<'login'> = async (deps, request, body) => {
+  const stamp = authenticateDevice(deps, request, 'login', body)
   const { name, device } = body
-  const { routes, settings, takenChallenges } = parts
-  if (!routes.login(asked.senderTag, name, device, replyBlocksKept, asked.nowMs)) {
+  const { routes, settings, takenChallenges } = deps
+  if (!routes.login(request.senderTag, name, device, replyBlocksKept, request.nowMs)) {
     throw new RefusedError(
       'busy',
       'This node has reached its limit of sessions. Try again later.',
       60_000,
     )
   }
-  takenChallenges.take(name, device, stamp, asked.nowMs)
-  const { mailboxes, now } = parts.messages
+  takenChallenges.take(name, device, stamp, request.nowMs)
+  const { mailboxes, now } = deps.messages
   await mailboxes.see(name, device, now())
   const waiting = mailboxes.waiting(name, device)
   return { kind: 'login', waiting, sessionSeconds: settings.sessionSeconds }
 }
 
 /** Ends a device's session. The device's signature proves the right to do so, whichever sender tag has the session. */
-export const answerLogout: Handler<'logout'> = (parts, asked, body) => {
-  const stamp = expectDevice(parts, asked, 'logout', body)
+export const answerLogout: Handler<'logout'> = (deps, request, body) => {
+  const stamp = authenticateDevice(deps, request, 'logout', body)
   const { name, device } = body
-  parts.takenChallenges.take(name, device, stamp, asked.nowMs)
-  if (!parts.routes.end(name, device)) {
+  deps.takenChallenges.take(name, device, stamp, request.nowMs)
+  if (!deps.routes.end(name, device)) {
     throw new RefusedError('no-session', 'This device is not logged in.')
   }
   return { kind: 'logout' }
@@ -56,19 +56,19 @@ export const answerPing: Handler<'ping'> = ({ routes }, { senderTag, nowMs }) =>
  * @returns The challenge's stamp.
  * @throws RefusedError `bad-challenge`, `invalid-name`, `unknown-name`, `unknown-device`, `bad-signature`
  */
-function expectDevice(
-  parts: HandlerParts,
-  { senderTag, nowMs }: Asked,
+function authenticateDevice(
+  deps: HandlerDeps,
+  { senderTag, nowMs }: RequestContext,
   purpose: 'login' | 'logout',
   proof: DeviceProof,
 ): number {
-  const { federation, signatures, takenChallenges } = parts
-  const stamp = parts.challenges.open(proof.challenge, senderTag, purpose, nowMs)
-  const { registration } = expectNameInUse(parts, proof.name)
+  const { federation, signatures, takenChallenges } = deps
+  const stamp = deps.challenges.open(proof.challenge, senderTag, purpose, nowMs)
+  const { registration } = requireNameInUse(deps, proof.name)
   if (!loginKeys(registration).some((key) => equalBytes(key, proof.device))) {
     throw new RefusedError('unknown-device', 'This device is not added to the name.')
   }
-  takenChallenges.expectNewer(proof.name, proof.device, stamp)
+  takenChallenges.assertNewer(proof.name, proof.device, stamp)
   const nodeKey = federation.nodeKey.publicKey
   const message = sessionSigningBytes(purpose, federation.id, nodeKey, proof)
   if (!signatures.verifyP256(proof.device, message, proof.signature)) {

@@ -8,13 +8,13 @@ import { byteKey } from '../limits/byte-key.js'
 /** The maximum number of entries in each of the two generations. Every entry has cost its sender a valid signature. */
 const generationMax = 100_000
 
-export interface TakenChallenges {
+export interface UsedChallenges {
   readonly size: number
   /**
    * Checks that a challenge is newer than the last one that this device has used.
    * @throws RefusedError `bad-challenge`
    */
-  expectNewer(name: string, device: Uint8Array, stamp: number): void
+  assertNewer(name: string, device: Uint8Array, stamp: number): void
   take(name: string, device: Uint8Array, stamp: number, nowMs: number): void
 }
 
@@ -22,7 +22,7 @@ export interface TakenChallenges {
  * Creates the record of used challenges.
  * @param validMs The age at which a challenge is refused anyway, so that its entry can be forgotten.
  */
-export function createTakenChallenges(validMs: number): TakenChallenges {
+export function createUsedChallenges(validMs: number): UsedChallenges {
   let young = new Map<string, number>()
   let old = new Map<string, number>()
   let youngSinceMs = 0
@@ -31,7 +31,7 @@ export function createTakenChallenges(validMs: number): TakenChallenges {
 
   const keyOf = (name: string, device: Uint8Array) => byteKey(device) + name
 
-  function turn(nowMs: number): void {
+  function rotateIfNeeded(nowMs: number): void {
     const aged = nowMs - youngSinceMs >= validMs
     if (!aged && young.size < generationMax) return
     if (!aged) for (const stamp of old.values()) forgottenUpTo = Math.max(forgottenUpTo, stamp)
@@ -44,7 +44,7 @@ export function createTakenChallenges(validMs: number): TakenChallenges {
     get size() {
       return young.size + old.size
     },
-    expectNewer(name, device, stamp) {
+    assertNewer(name, device, stamp) {
       const key = keyOf(name, device)
       const last = Math.max(young.get(key) ?? -1, old.get(key) ?? -1, forgottenUpTo)
       if (stamp > last) return
@@ -54,7 +54,7 @@ export function createTakenChallenges(validMs: number): TakenChallenges {
       )
     },
     take(name, device, stamp, nowMs) {
-      turn(nowMs)
+      rotateIfNeeded(nowMs)
       young.set(keyOf(name, device), stamp)
     },
   }

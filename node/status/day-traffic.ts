@@ -1,5 +1,5 @@
 /** Counts the bytes sent to and received from the gateway in the last 24 hours, in hourly buckets. */
-import type { CarrierTraffic } from '../../client/mixnet/carrier.js'
+import type { TransportTraffic } from '../../client/mixnet/carrier.js'
 
 const hourMs = 3_600_000
 const hoursMax = 24
@@ -9,11 +9,11 @@ export interface DayTraffic {
    * Adds the traffic since the previous call to the current hour.
    * @param traffic The totals since the transport was opened.
    */
-  note(traffic: CarrierTraffic): void
-  readonly total: CarrierTraffic
+  note(traffic: TransportTraffic): void
+  readonly total: TransportTraffic
 }
 
-interface Hour {
+interface HourBucket {
   readonly hour: number
   sentBytes: number
   receivedBytes: number
@@ -24,10 +24,10 @@ interface Hour {
  * @param elapsedMs A monotonic clock in milliseconds.
  */
 export function createDayTraffic(elapsedMs: () => number): DayTraffic {
-  let hours: Hour[] = []
-  let before: CarrierTraffic = { sentBytes: 0, receivedBytes: 0 }
+  let hours: HourBucket[] = []
+  let before: TransportTraffic = { sentBytes: 0, receivedBytes: 0 }
 
-  function thisHour(): Hour {
+  function currentBucket(): HourBucket {
     const hour = Math.floor(elapsedMs() / hourMs)
     hours = hours.filter((one) => one.hour > hour - hoursMax)
     const last = hours.at(-1)
@@ -39,14 +39,14 @@ export function createDayTraffic(elapsedMs: () => number): DayTraffic {
 
   return {
     note({ sentBytes, receivedBytes }) {
-      const hour = thisHour()
+      const hour = currentBucket()
       hour.sentBytes += growth(before.sentBytes, sentBytes)
       hour.receivedBytes += growth(before.receivedBytes, receivedBytes)
       before = { sentBytes, receivedBytes }
     },
     get total() {
-      thisHour()
-      const sum = (bytes: (hour: Hour) => number) => hours.reduce((all, one) => all + bytes(one), 0)
+      currentBucket()
+      const sum = (bytes: (hour: HourBucket) => number) => hours.reduce((all, one) => all + bytes(one), 0)
       return {
         sentBytes: sum((one) => one.sentBytes),
         receivedBytes: sum((one) => one.receivedBytes),

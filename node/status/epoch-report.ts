@@ -3,14 +3,14 @@
 import type { Driver, DriverStatus, EpochWork } from '../../cluster/ports.js'
 import type { Logger } from '../loggers.js'
 
-const doings: Readonly<Record<EpochWork['doing'], string>> = {
+const activityLabels: Readonly<Record<EpochWork['doing'], string>> = {
   closing: 'saving the names of the last epoch',
   checking: 'verifying the names of another member',
   comparing: 'comparing names with another member',
 }
 
 /** Describes the progress of the epoch change. Returns undefined once the node has settled in the new epoch. */
-export function epochChange({
+export function describeEpochChange({
   epoch,
   settled,
   epochWork,
@@ -20,11 +20,11 @@ export function epochChange({
   if (epochWork === undefined) return `${beginning}. Waiting for other members.`
   const { doing, names, of } = epochWork
   const [done, all] = [names, of].map((count) => count.toLocaleString('en'))
-  return `${beginning}. Now ${doings[doing]}: ${done} of ${all}.`
+  return `${beginning}. Now ${activityLabels[doing]}: ${done} of ${all}.`
 }
 
 /** The interval between progress lines in the log. */
-const everyMs = 5_000
+const logIntervalMs = 5_000
 
 export interface EpochReport {
   /**
@@ -42,9 +42,9 @@ export function createEpochReport(driver: () => Driver, log: Logger): EpochRepor
     timer = undefined
   }
 
-  function tell(): void {
+  function logProgress(): void {
     const { status } = driver()
-    const change = epochChange(status)
+    const change = describeEpochChange(status)
     if (change !== undefined) {
       log.info(change)
       return
@@ -56,7 +56,7 @@ export function createEpochReport(driver: () => Driver, log: Logger): EpochRepor
   return {
     begin() {
       if (timer !== undefined) return
-      timer = setInterval(tell, everyMs)
+      timer = setInterval(logProgress, logIntervalMs)
       timer.unref()
     },
     stop,

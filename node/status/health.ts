@@ -1,21 +1,21 @@
 /**
  * Decides whether a node can serve clients and other members. An unreachable node is unhealthy, even if all else works.
  */
-import type { CarrierState } from '../../client/mixnet/carrier.js'
+import type { TransportState } from '../../client/mixnet/carrier.js'
 import type { NodeState } from '../../proto/members/presence.js'
 
 /**
  * The longest mixnet outage that still counts as healthy. A transport reconnects within seconds, so a longer outage
  * means that clients cannot reach the node.
  */
-export const mixnetPatienceMs = 30_000
+export const mixnetOutageGraceMs = 30_000
 /** The longest silence of all other members that still counts as healthy: four heartbeats. */
-const silencePatienceMs = 20_000
+const memberSilenceGraceMs = 20_000
 
-export interface HealthFacts {
+export interface HealthInput {
   readonly nowMs: number
   readonly state: NodeState
-  readonly mixnet: CarrierState
+  readonly mixnet: TransportState
   readonly mixnetSinceMs: number
   /** The reason why the mixnet is not connected, if known. */
   readonly mixnetReason: string | undefined
@@ -31,8 +31,8 @@ export interface Health {
   readonly reasons: readonly string[]
 }
 
-export function healthOf(facts: HealthFacts): Health {
-  const reasons = [stateFault(facts), mixnetFault(facts), silence(facts)].flatMap(
+export function assessHealth(input: HealthInput): Health {
+  const reasons = [stateFault(input), mixnetFault(input), silenceFault(input)].flatMap(
     (one) => one ?? [],
   )
   return { healthy: reasons.length === 0, reasons }
@@ -42,24 +42,24 @@ export function healthOf(facts: HealthFacts): Health {
  * Reports a node that is starting or stopping. One that is catching up is healthy: it answers correctly or refuses
  * meanwhile.
  */
-function stateFault({ state }: HealthFacts): string | undefined {
+function stateFault({ state }: HealthInput): string | undefined {
   if (state === 'serving' || state === 'synchronising') return undefined
   return `The node is ${state}.`
 }
 
-function mixnetFault(facts: HealthFacts): string | undefined {
-  const { mixnet, mixnetSinceMs, mixnetReason, nowMs } = facts
+function mixnetFault(input: HealthInput): string | undefined {
+  const { mixnet, mixnetSinceMs, mixnetReason, nowMs } = input
   if (mixnet === 'connected') return undefined
   const seconds = Math.round(Math.abs(nowMs - mixnetSinceMs) / 1_000)
-  if (mixnet === 'reconnecting' && seconds * 1_000 < mixnetPatienceMs) return undefined
+  if (mixnet === 'reconnecting' && seconds * 1_000 < mixnetOutageGraceMs) return undefined
   const why = mixnetReason === undefined ? '' : `: ${mixnetReason}`
   return `Clients have not reached this node for ${seconds} s${why}.`
 }
 
-function silence({ hasOthers, memberHeardAtMs, nowMs }: HealthFacts): string | undefined {
+function silenceFault({ hasOthers, memberHeardAtMs, nowMs }: HealthInput): string | undefined {
   if (!hasOthers) return undefined
   if (memberHeardAtMs === undefined) return 'No other member has answered since the start.'
   const silentMs = Math.abs(nowMs - memberHeardAtMs)
-  if (silentMs < silencePatienceMs) return undefined
+  if (silentMs < memberSilenceGraceMs) return undefined
   return `No other member has answered for ${Math.round(silentMs / 1_000)} s.`
 }

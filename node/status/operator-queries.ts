@@ -1,30 +1,30 @@
 /** Maps each kind of operator request to its handler on a running node. */
 import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
-import { answerMove } from '../addresses/move-answer.js'
-import { type LoadParts, loadOptions, makeLoad } from '../faults/load.js'
+import { handleMoveRequest } from '../addresses/move-answer.js'
+import { type LoadDeps, parseLoadOptions, generateLoad } from '../faults/load.js'
 import { type SteppedClock, setClock } from '../faults/stepped-clock.js'
 import {
-  answerInvitations,
-  type InvitationAnswersParts,
-  textsOf,
+  handleInvitationsRequest,
+  type InvitationAnswersDeps,
+  parseStringList,
 } from '../invitations/operator-answers.js'
-import { type ReservingParts, reserveNames } from '../invitations/reserve-names.js'
+import { type ReservingDeps, reserveNames } from '../invitations/reserve-names.js'
 import type { Federation } from '../membership/federation.js'
 import { formatGenesisFile } from '../membership/genesis-file.js'
 import type { Membership } from '../membership/membership.js'
 import type { MixnetService } from '../nym-api/mixnet-service.js'
-import { answerMixnet } from '../nym-api/operator-answers.js'
+import { handleMixnetCommand } from '../nym-api/operator-answers.js'
 import { OperatorError } from '../operator/protocol.js'
-import type { Given, OperatorAnswer } from '../operator/server.js'
-import type { LateOverlay } from '../peers/peering.js'
+import type { OperatorArguments, OperatorHandler } from '../operator/server.js'
+import type { DeferredOverlay } from '../peers/peering.js'
 import type { Health } from './health.js'
 
-export interface FaultParts extends LoadParts {
-  readonly overlay: LateOverlay
+export interface FaultDeps extends LoadDeps {
+  readonly overlay: DeferredOverlay
   readonly steppedClock: SteppedClock
 }
 
-export interface OperatorQueriesParts {
+export interface OperatorQueriesDeps {
   readonly status: () => object
   readonly health: () => Health
   /** Returns the node's invite, or undefined if it has never had a mixnet address. */
@@ -35,46 +35,46 @@ export interface OperatorQueriesParts {
   readonly federation: Federation
   readonly membership: Membership
   readonly ownMixnet: MixnetService
-  readonly invitations: InvitationAnswersParts & ReservingParts
+  readonly invitations: InvitationAnswersDeps & ReservingDeps
   /** The dependencies for fault injection. Undefined if it is off. */
-  readonly faults: FaultParts | undefined
+  readonly faults: FaultDeps | undefined
 }
 
-export function operatorAnswers(parts: OperatorQueriesParts): ReadonlyMap<string, OperatorAnswer> {
-  const { federation, membership, addresses } = parts
-  const json = (answer: (given: Given) => object | Promise<object>): OperatorAnswer => {
+export function createOperatorHandlers(deps: OperatorQueriesDeps): ReadonlyMap<string, OperatorHandler> {
+  const { federation, membership, addresses } = deps
+  const json = (answer: (args: OperatorArguments) => object | Promise<object>): OperatorHandler => {
     return { kind: 'json', answer }
   }
-  return new Map<string, OperatorAnswer>([
-    ['status', json(parts.status)],
-    ['health', json(parts.health)],
-    ['invite', json(() => inviteOrWait(parts))],
-    ['move', { kind: 'lines', answer: (given) => answerMove(addresses, given, parts.invite) }],
-    ['export', { kind: 'bytes', answer: parts.snapshot }],
+  return new Map<string, OperatorHandler>([
+    ['status', json(deps.status)],
+    ['health', json(deps.health)],
+    ['invite', json(() => handleInviteRequest(deps))],
+    ['move', { kind: 'lines', answer: (args) => handleMoveRequest(addresses, args, deps.invite) }],
+    ['export', { kind: 'bytes', answer: deps.snapshot }],
     // The response has the format of the genesis file that the command writes.
     ['manifest', json(() => JSON.parse(formatGenesisFile(federation.chain)))],
-    ['mixnet', json((given) => answerMixnet(parts.ownMixnet, given))],
-    ['invitations', json((given) => answerInvitations(parts.invitations, given))],
+    ['mixnet', json((args) => handleMixnetCommand(deps.ownMixnet, args))],
+    ['invitations', json((args) => handleInvitationsRequest(deps.invitations, args))],
     [
       'reserve',
-      { kind: 'lines', answer: (given) => reserveNames(parts.invitations, textsOf(given.names)) },
+      { kind: 'lines', answer: (args) => reserveNames(deps.invitations, parseStringList(args.names)) },
     ],
     ['card', json(() => membership.card())],
-    ['propose', json((given) => membership.propose(given))],
-    ['approve', json((given) => membership.approve(given))],
-    ...faultAnswers(parts),
+    ['propose', json((args) => membership.propose(args))],
+    ['approve', json((args) => membership.approve(args))],
+    ...createFaultHandlers(deps),
   ])
 }
 
-function inviteOrWait(parts: OperatorQueriesParts): object {
-  const invite = parts.invite()
+function handleInviteRequest(deps: OperatorQueriesDeps): object {
+  const invite = deps.invite()
   if (invite !== undefined) return { invite }
   throw new OperatorError(
     'there is no invite yet, because the node is still connecting to the mixnet.',
   )
 }
 
-function faultAnswers({ faults }: OperatorQueriesParts): [string, OperatorAnswer][] {
+function createFaultHandlers({ faults }: OperatorQueriesDeps): [string, OperatorHandler][] {
   if (faults === undefined) {
     const answer = () => {
       throw new OperatorError('This node was started without --fault-injection.')
@@ -82,14 +82,14 @@ function faultAnswers({ faults }: OperatorQueriesParts): [string, OperatorAnswer
     return ['block', 'clock', 'load'].map((ask) => [ask, { kind: 'json', answer }])
   }
   return [
-    ['block', { kind: 'json', answer: (given) => block(faults.overlay, given) }],
-    ['clock', { kind: 'json', answer: (given) => setClock(faults.steppedClock, given) }],
-    ['load', { kind: 'lines', answer: (given) => makeLoad(faults, loadOptions(given)) }],
+    ['block', { kind: 'json', answer: (args) => setBlockedNodes(faults.overlay, args) }],
+    ['clock', { kind: 'json', answer: (args) => setClock(faults.steppedClock, args) }],
+    ['load', { kind: 'lines', answer: (args) => generateLoad(faults, parseLoadOptions(args)) }],
   ]
 }
 
 /** Blocks exactly these nodes, and unblocks all others. */
-function block({ opened }: LateOverlay, { nodes }: Given): object {
+function setBlockedNodes({ opened }: DeferredOverlay, { nodes }: OperatorArguments): object {
   if (opened === undefined) throw new OperatorError('This node is not connected to other nodes.')
   if (!Array.isArray(nodes) || !nodes.every((one) => /^[0-9a-f]{64}$/.test(String(one)))) {
     throw new OperatorError('Missing nodes. Give their keys, each with 64 hex digits.')

@@ -9,7 +9,7 @@ export function createPerSecondCounter(): PerSecondCounter {
   let amountNow = 0
   let amountBefore = 0
 
-  function turn(nowMs: number): void {
+  function rollOver(nowMs: number): void {
     const now = Math.floor(nowMs / 1_000)
     if (now === second) return
     amountBefore = now === second + 1 ? amountNow : 0
@@ -19,11 +19,11 @@ export function createPerSecondCounter(): PerSecondCounter {
 
   return {
     count(amount, nowMs) {
-      turn(nowMs)
+      rollOver(nowMs)
       amountNow += amount
     },
     lastSecond(nowMs) {
-      turn(nowMs)
+      rollOver(nowMs)
       return amountBefore
     },
   }

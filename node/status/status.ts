@@ -1,31 +1,31 @@
 /** Collects the status of a node for its operator. */
-import type { CarrierState, CarrierTraffic } from '../../client/mixnet/carrier.js'
+import type { TransportState, TransportTraffic } from '../../client/mixnet/carrier.js'
 import type { Driver, VotingKeys } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { gatewayOf } from '../../proto/invites/mixnet-address.js'
 import type { NodeState } from '../../proto/members/presence.js'
-import { type FormerAddressStatus, formerStatuses } from '../addresses/former-status.js'
+import { type FormerAddressStatus, formerAddressStatuses } from '../addresses/former-status.js'
 import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
-import type { WayBack } from '../addresses/reply-address.js'
-import type { ShelfCounts } from '../blobs/shelf.js'
-import type { ShelfService } from '../blobs/shelf-service.js'
+import type { ReplySender } from '../addresses/reply-address.js'
+import type { BlobCounts } from '../blobs/shelf.js'
+import type { BlobService } from '../blobs/shelf-service.js'
 import type { InvitationCounts, Invitations } from '../invitations/invitations.js'
-import { type Federation, selfIn, votingKeyFault } from '../membership/federation.js'
+import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/federation.js'
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 import type { MixnetService, MixnetSummary } from '../nym-api/mixnet-service.js'
-import type { LateOverlay } from '../peers/peering.js'
+import type { DeferredOverlay } from '../peers/peering.js'
 import type { Presences } from '../peers/presences.js'
 import type { PollCounts, Polls } from '../polls/polls.js'
-import type { RingCounts, RingService } from '../push/ring-service.js'
+import type { RingCounts, PushNotificationService } from '../push/ring-service.js'
 import type { FrameCounts, FrameHandler } from '../requests/handle-frame.js'
 import type { Store } from '../store/store.js'
 import { programVersion } from '../version.js'
-import { epochChange } from './epoch-report.js'
-import { type Health, healthOf, mixnetPatienceMs } from './health.js'
+import { describeEpochChange } from './epoch-report.js'
+import { type Health, assessHealth, mixnetOutageGraceMs } from './health.js'
 import { type PeerStatus, peerStatuses } from './peer-status.js'
-import { summaryOf } from './summary.js'
-import { type OutOfReach, warningsOf } from './warnings.js'
+import { summariseStatus } from './summary.js'
+import { type MixnetOutage, buildWarnings } from './warnings.js'
 
 /** The state of the mixnet connection through which clients reach the node. */
 export interface ReachabilityStatus {
@@ -39,7 +39,7 @@ export interface ReachabilityStatus {
   readonly probesSent: number
   readonly probesLost: number
   /** The bytes exchanged with the gateway in the last 24 hours. Undefined if the transport does not count them. */
-  readonly dayTraffic: CarrierTraffic | undefined
+  readonly dayTraffic: TransportTraffic | undefined
 }
 
 /** The status of a node, as `rookery-node status --json` prints it. */
@@ -87,7 +87,7 @@ export interface NodeStatus {
   /** The current mixnet address. Empty until the node has connected to the mixnet. */
   readonly mixnetAddress: string
   /** The state of the mixnet connection: `connected` while the node's loop probes come back. */
-  readonly mixnet: CarrierState
+  readonly mixnet: TransportState
   /** The reason why clients cannot reach this node, if known. Undefined while they can. */
   readonly mixnetReason: string | undefined
   readonly reachability: ReachabilityStatus
@@ -125,7 +125,7 @@ export interface NodeStatus {
   readonly undecided: number
   readonly messages: MessageCounts
   /** The counts of the blob store, which holds files for their recipients. */
-  readonly shelf: ShelfCounts
+  readonly shelf: BlobCounts
   /** The counts of push addresses and push notifications. */
   readonly rings: RingCounts
   readonly requests: FrameCounts
@@ -135,7 +135,7 @@ export interface NodeStatus {
 }
 
 /** The node's lifecycle state and current address, which change while it runs and are announced in its presence. */
-export interface Life {
+export interface NodeLifecycle {
   state: NodeState
   mixnetAddress: string
   readonly startedAtMs: number
@@ -145,49 +145,49 @@ export interface Life {
  * Returns the state to report. A serving node counts as `synchronising` until it has settled, and while it knows that
  * it is missing names.
  */
-export function stateOf({ state }: Life, driver: Driver): NodeState {
+export function reportedNodeState({ state }: NodeLifecycle, driver: Driver): NodeState {
   if (state !== 'serving') return state
   const { settled, synced, lag } = driver.status
   return settled && (synced || lag === 0) ? 'serving' : 'synchronising'
 }
 
-export interface StatusParts {
+export interface StatusDeps {
   readonly federation: Federation
   readonly store: Store
   readonly routes: ReplyRoutes
   readonly driver: Driver
   readonly frameHandler: FrameHandler
   readonly addresses: MixnetAddresses
-  readonly wayBack: Pick<WayBack, 'unanswered'>
+  readonly wayBack: Pick<ReplySender, 'unanswered'>
   readonly messages: Pick<MessageService, 'counts' | 'clockDoubt'>
-  readonly shelf: Pick<ShelfService, 'counts'>
-  readonly rings: Pick<RingService, 'counts'>
+  readonly shelf: Pick<BlobService, 'counts'>
+  readonly rings: Pick<PushNotificationService, 'counts'>
   readonly ownMixnet: Pick<MixnetService, 'summary'>
   readonly invitations: Pick<Invitations, 'counts'>
   readonly polls: Pick<Polls, 'counts'>
-  readonly late: LateOverlay
+  readonly late: DeferredOverlay
   readonly presences: Presences
   readonly votingKeys: VotingKeys
   readonly faultInjection: boolean
-  readonly life: Life
+  readonly life: NodeLifecycle
   readonly clock: () => number
 }
 
-export function statusOf(parts: StatusParts): NodeStatus {
-  const { federation, store, driver, life, late, addresses } = parts
-  const { reachability } = addresses.current.side
-  const decided = driver.status
-  const { settled, undecided, waiting, exposed, contradicted } = decided
+export function collectNodeStatus(deps: StatusDeps): NodeStatus {
+  const { federation, store, driver, life: lifecycle, late, addresses } = deps
+  const { reachability } = addresses.current.requestLoop
+  const driverStatus = driver.status
+  const { settled, undecided, waiting, exposed, contradicted } = driverStatus
   const { epoch, members, quorum } = federation.current
   const namesRoot = store.namesRoot()
-  const peers = peersOf(parts)
-  const state = stateOf(life, driver)
-  const change = epochChange(decided)
-  const health = nodeHealth(parts)
-  const ownMixnet = parts.ownMixnet.summary
-  const polls = parts.polls.counts(parts.clock())
+  const peers = peersOf(deps)
+  const state = reportedNodeState(lifecycle, driver)
+  const change = describeEpochChange(driverStatus)
+  const health = checkNodeHealth(deps)
+  const ownMixnet = deps.ownMixnet.summary
+  const polls = deps.polls.counts(deps.clock())
   return {
-    summary: summaryOf({ state, health, peers, lag: decided.lag, epochChange: change }),
+    summary: summariseStatus({ state, health, peers, lag: driverStatus.lag, epochChange: change }),
     state,
     version: programVersion,
     federationId: bytesToHex(federation.id),
@@ -197,65 +197,65 @@ export function statusOf(parts: StatusParts): NodeStatus {
     members: members.length,
     quorum,
     settled,
-    voting: decided.voting === true ? true : decided.voting.reason,
-    synced: decided.synced,
-    divergingRange: decided.divergingRange ?? null,
-    lag: decided.lag,
+    voting: driverStatus.voting === true ? true : driverStatus.voting.reason,
+    synced: driverStatus.synced,
+    divergingRange: driverStatus.divergingRange ?? null,
+    lag: driverStatus.lag,
     epochChange: change,
     exposed: exposed.map((i) => bytesToHex(members[i]?.nodeKey ?? new Uint8Array())),
     contradicted,
     evidence: store.evidence().length,
     multiaddrs: late.opened?.multiaddrs ?? [],
     peers,
-    warnings: warnings(parts, peers, ownMixnet),
-    mixnetAddress: life.mixnetAddress,
+    warnings: collectWarnings(deps, peers, ownMixnet),
+    mixnetAddress: lifecycle.mixnetAddress,
     mixnet: reachability.state,
     mixnetReason: reachability.reason,
-    reachability: reachabilityStatus(parts),
-    formerAddresses: formerStatuses(addresses.former),
+    reachability: reachabilityStatus(deps),
+    formerAddresses: formerAddressStatuses(addresses.former),
     ...(ownMixnet && { ownMixnet: { nodes: ownMixnet.nodes, failing: ownMixnet.failing } }),
-    ...(federation.current.policy.isByInvitation && { invitations: invitationsOf(parts) }),
+    ...(federation.current.policy.isByInvitation && { invitations: invitationsOf(deps) }),
     ...(polls && { polls }),
     ...store.counts(),
     namesRoot: namesRoot && bytesToHex(namesRoot),
-    sessions: parts.routes.size,
+    sessions: deps.routes.size,
     claimsWaiting: waiting,
     undecided,
-    messages: parts.messages.counts(),
-    shelf: parts.shelf.counts(),
-    rings: parts.rings.counts(),
-    requests: parts.frameHandler.counts,
-    unanswered: parts.wayBack.unanswered,
-    uptimeSeconds: Math.round((parts.clock() - life.startedAtMs) / 1_000),
+    messages: deps.messages.counts(),
+    shelf: deps.shelf.counts(),
+    rings: deps.rings.counts(),
+    requests: deps.frameHandler.counts,
+    unanswered: deps.wayBack.unanswered,
+    uptimeSeconds: Math.round((deps.clock() - lifecycle.startedAtMs) / 1_000),
   }
 }
 
-function invitationsOf({ invitations, driver, clock }: StatusParts) {
+function invitationsOf({ invitations, driver, clock }: StatusDeps) {
   const vouchers = driver.status.vouchers.map(({ member, given, usedTwice }) => {
     return { nodeKey: member, given, usedTwice }
   })
   return { ...invitations.counts(clock()), vouchers }
 }
 
-function reachabilityStatus({ addresses, life }: StatusParts): ReachabilityStatus {
-  const { side } = addresses.current
-  const { isReachable, sinceMs, roundTripMs, probes } = side.reachability
+function reachabilityStatus({ addresses, life: lifecycle }: StatusDeps): ReachabilityStatus {
+  const { requestLoop } = addresses.current
+  const { isReachable, sinceMs, roundTripMs, probes } = requestLoop.reachability
   return {
-    gateway: gatewayOf(life.mixnetAddress) ?? null,
+    gateway: gatewayOf(lifecycle.mixnetAddress) ?? null,
     reachableSince: isReachable ? new Date(sinceMs).toISOString() : null,
     roundTripMs: roundTripMs === undefined ? null : Math.round(roundTripMs),
     probesSent: probes.sent,
     probesLost: probes.lost,
-    dayTraffic: side.dayTraffic(),
+    dayTraffic: requestLoop.dayTraffic(),
   }
 }
 
 function roleOf(federation: Federation): NodeStatus['role'] {
-  if (selfIn(federation) === undefined) return 'mirror'
+  if (ownMemberEntry(federation) === undefined) return 'mirror'
   return federation.current.members.length === 1 ? 'alone' : 'member'
 }
 
-function peersOf({ federation, driver, late, presences, clock }: StatusParts): PeerStatus[] {
+function peersOf({ federation, driver, late, presences, clock }: StatusDeps): PeerStatus[] {
   return peerStatuses({
     compared: driver.status.peers,
     manifest: federation.current,
@@ -266,17 +266,17 @@ function peersOf({ federation, driver, late, presences, clock }: StatusParts): P
   })
 }
 
-function warnings(
-  parts: StatusParts,
+function collectWarnings(
+  deps: StatusDeps,
   peers: readonly PeerStatus[],
   ownMixnet: MixnetSummary | undefined,
 ): string[] {
-  const { federation, driver, votingKeys, late, faultInjection, messages } = parts
+  const { federation, driver, votingKeys, late, faultInjection, messages } = deps
   const { percentFull, outbox } = messages.counts()
-  return warningsOf({
+  return buildWarnings({
     manifest: federation.current,
     driver: driver.status,
-    role: selfIn(federation) === undefined ? 'mirror' : 'member',
+    role: ownMemberEntry(federation) === undefined ? 'mirror' : 'member',
     nodeKey: bytesToHex(federation.nodeKey.publicKey),
     hasOverlay: late.opened !== undefined,
     keyFault: votingKeyFault(federation, votingKeys),
@@ -284,20 +284,20 @@ function warnings(
     faultInjection,
     mailboxesPercentFull: percentFull,
     outboxPercentFull: outbox.percentFull,
-    shelfPercentFull: parts.shelf.counts().percentFull,
+    shelfPercentFull: deps.shelf.counts().percentFull,
     clockDoubt: messages.clockDoubt(),
-    outOfReach: outOfReach(parts),
-    droppingMs: Math.max(...parts.addresses.all.map(({ side }) => side.backlog.droppingMs)),
-    formerAddresses: formerStatuses(parts.addresses.former),
+    outOfReach: currentOutage(deps),
+    droppingMs: Math.max(...deps.addresses.all.map(({ requestLoop }) => requestLoop.backlog.droppingMs)),
+    formerAddresses: formerAddressStatuses(deps.addresses.former),
     ownMixnet,
   })
 }
 
-function outOfReach({ addresses, clock }: StatusParts): OutOfReach | undefined {
-  const { reachability } = addresses.current.side
+function currentOutage({ addresses, clock }: StatusDeps): MixnetOutage | undefined {
+  const { reachability } = addresses.current.requestLoop
   const { isReachable, isGatewayConnected, isListed, sinceMs, reason } = reachability
   const passedMs = Math.abs(clock() - sinceMs)
-  if (isReachable || passedMs < mixnetPatienceMs) return undefined
+  if (isReachable || passedMs < mixnetOutageGraceMs) return undefined
   const isServedElsewhere = addresses.announced !== addresses.current
   return {
     seconds: Math.round(passedMs / 1_000),
@@ -308,20 +308,20 @@ function outOfReach({ addresses, clock }: StatusParts): OutOfReach | undefined {
   }
 }
 
-export function nodeHealth({
+export function checkNodeHealth({
   federation,
   driver,
   addresses,
   presences,
-  life,
+  life: lifecycle,
   clock,
-}: StatusParts): Health {
+}: StatusDeps): Health {
   const { publicKey } = federation.nodeKey
   // The node is healthy if any one of its addresses works, so check the announced one.
-  const { reachability } = addresses.announced.side
-  return healthOf({
+  const { reachability } = addresses.announced.requestLoop
+  return assessHealth({
     nowMs: clock(),
-    state: stateOf(life, driver),
+    state: reportedNodeState(lifecycle, driver),
     mixnet: reachability.state,
     mixnetSinceMs: reachability.sinceMs,
     mixnetReason: reachability.reason,

@@ -3,7 +3,7 @@
  * guarantees, and what to do.
  */
 import type { DriverStatus } from '../../cluster/ports.js'
-import { counted } from '../../proto/basics/count-with-noun.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { Role } from '../../proto/members/presence.js'
@@ -13,7 +13,7 @@ import type { MixnetSummary } from '../nym-api/mixnet-service.js'
 import type { PeerStatus } from './peer-status.js'
 
 /** A mixnet outage that has lasted longer than a transport needs to reconnect. */
-export interface OutOfReach {
+export interface MixnetOutage {
   readonly seconds: number
   readonly reason: string | undefined
   /** Whether the gateway is connected, in which case the failure is in the mixnet behind it. */
@@ -24,7 +24,7 @@ export interface OutOfReach {
   readonly isServedElsewhere: boolean
 }
 
-export interface WarningFacts {
+export interface WarningInput {
   readonly manifest: Manifest
   readonly driver: Pick<DriverStatus, 'voting' | 'exposed' | 'contradicted' | 'settled'>
   readonly role: Role
@@ -44,7 +44,7 @@ export interface WarningFacts {
   /** The reason why the node distrusts the system clock. Undefined while it trusts it. */
   readonly clockDoubt: ClockDoubt | undefined
   /** The current mixnet outage. Undefined while clients can reach this node. */
-  readonly outOfReach: OutOfReach | undefined
+  readonly outOfReach: MixnetOutage | undefined
   /** How long the node has been dropping requests because replies are sent too slowly. */
   readonly droppingMs: number
   /** The node's former addresses. Only those that it left automatically cause a warning. */
@@ -58,33 +58,33 @@ const almostFullPercent = 70
 /** How long requests must have been dropped before the operator is warned. Shorter floods need no warning. */
 const droppingMsMin = 60_000
 
-export function warningsOf(facts: WarningFacts): string[] {
+export function buildWarnings(input: WarningInput): string[] {
   return [
-    unreachable(facts),
-    ...lostGateways(facts),
-    overloaded(facts),
-    contradicted(facts),
-    beyondFaults(facts),
-    twoMembers(facts),
-    missingKeys(facts),
-    noVote(facts),
-    noOverlay(facts),
-    tooFewReached(facts),
-    otherEpochs(facts),
-    fullMailboxes(facts),
-    fullOutbox(facts),
-    fullShelf(facts),
-    doubtfulClock(facts),
-    failingMixnet(facts),
-    facts.faultInjection
+    unreachableWarning(input),
+    ...automaticMoveWarnings(input),
+    overloadWarning(input),
+    conflictingCertificatesWarning(input),
+    exposedMembersWarning(input),
+    twoMembersWarning(input),
+    missingVotingKeysWarning(input),
+    cannotVoteWarning(input),
+    noOverlayWarning(input),
+    noQuorumWarning(input),
+    laterEpochWarning(input),
+    fullMailboxesWarning(input),
+    fullOutboxWarning(input),
+    fullBlobStoreWarning(input),
+    wrongClockWarning(input),
+    failingMixnetWarning(input),
+    input.faultInjection
       ? 'Fault injection is on: anybody who can use the operator socket can cut off this node.'
       : undefined,
   ].flatMap((one) => one ?? [])
 }
 
-const leave = 'move to another gateway: rookery-node move --gateway best'
+const moveAdvice = 'move to another gateway: rookery-node move --gateway best'
 
-function unreachable({ outOfReach }: WarningFacts): string | undefined {
+function unreachableWarning({ outOfReach }: WarningInput): string | undefined {
   if (outOfReach === undefined) return undefined
   const { seconds, reason, isGatewayConnected, isGatewayListed, isServedElsewhere } = outOfReach
   const why = reason === undefined ? '' : `: ${reason}`
@@ -94,20 +94,20 @@ function unreachable({ outOfReach }: WarningFacts): string | undefined {
       'to move now: rookery-node move --gateway best.'
     )
   }
-  const act = isGatewayConnected
+  const advice = isGatewayConnected
     ? 'The node restarts its mixnet client by itself. If you run a separate nym-client, restart it. If ' +
-      `this continues while other nodes work, ${leave}.`
+      `this continues while other nodes work, ${moveAdvice}.`
     : 'The node keeps trying. Check the internet connection and firewall of this machine, and ' +
-      `--mixnet-api or --nym-client. If only the gateway is down, ${leave}.`
+      `--mixnet-api or --nym-client. If only the gateway is down, ${moveAdvice}.`
   const where = isServedElsewhere ? ' at its new address' : ''
-  return `Clients have not reached this node${where} for ${seconds} s${why}. ${act}`
+  return `Clients have not reached this node${where} for ${seconds} s${why}. ${advice}`
 }
 
 /**
  * Warns of each automatic move until the old address expires, because clients with only the old invite may not reach
  * the node.
  */
-function lostGateways({ formerAddresses }: WarningFacts): string[] {
+function automaticMoveWarnings({ formerAddresses }: WarningInput): string[] {
   return formerAddresses.flatMap(({ gateway, lostBecause, leftAt, servedUntil }) => {
     if (lostBecause === undefined) return []
     return (
@@ -117,7 +117,7 @@ function lostGateways({ formerAddresses }: WarningFacts): string[] {
   })
 }
 
-function overloaded({ droppingMs }: WarningFacts): string | undefined {
+function overloadWarning({ droppingMs }: WarningInput): string | undefined {
   if (droppingMs < droppingMsMin) return undefined
   return (
     `The node is overloaded: it has dropped requests for ${Math.round(droppingMs / 60_000)} min, because the mixnet ` +
@@ -126,36 +126,36 @@ function overloaded({ droppingMs }: WarningFacts): string | undefined {
   )
 }
 
-function fullMailboxes({ mailboxesPercentFull: percent }: WarningFacts): string | undefined {
+function fullMailboxesWarning({ mailboxesPercentFull: percent }: WarningInput): string | undefined {
   if (percent < almostFullPercent) return undefined
   return (
-    `The mailboxes are ${percent} % full: ${fullFor(percent)}. Increase ` + '--mailboxes-megabytes.'
+    `The mailboxes are ${percent} % full: ${describeFullness(percent)}. Increase ` + '--mailboxes-megabytes.'
   )
 }
 
-function fullShelf({ shelfPercentFull: percent }: WarningFacts): string | undefined {
+function fullBlobStoreWarning({ shelfPercentFull: percent }: WarningInput): string | undefined {
   if (percent < almostFullPercent) return undefined
   return (
-    `The file storage is ${percent} % full: ${fullFor(percent)}. Increase ` + '--shelf-megabytes.'
+    `The file storage is ${percent} % full: ${describeFullness(percent)}. Increase ` + '--shelf-megabytes.'
   )
 }
 
-function fullOutbox({ outboxPercentFull: percent }: WarningFacts): string | undefined {
+function fullOutboxWarning({ outboxPercentFull: percent }: WarningInput): string | undefined {
   if (percent < almostFullPercent) return undefined
   return (
-    `The outbox for messages to other nodes is ${percent} % full: ${fullFor(percent)}. ` +
+    `The outbox for messages to other nodes is ${percent} % full: ${describeFullness(percent)}. ` +
     'It empties when the other nodes are back: check peers to see which are down.'
   )
 }
 
 /** Describes the effect of a store being this full. The 75 % threshold comes from mailboxes/fair-share.ts. */
-function fullFor(percent: number): string {
+function describeFullness(percent: number): string {
   return percent < 100
     ? 'above 75 %, names with a lot of data cannot store more'
     : 'nothing more can be stored'
 }
 
-function doubtfulClock({ clockDoubt }: WarningFacts): string | undefined {
+function wrongClockWarning({ clockDoubt }: WarningInput): string | undefined {
   if (clockDoubt === undefined) return undefined
   const { aheadMs, believedInMs } = clockDoubt
   const days = (Math.abs(aheadMs) / 86_400_000).toFixed(1)
@@ -163,38 +163,38 @@ function doubtfulClock({ clockDoubt }: WarningFacts): string | undefined {
     `The clock of this machine is ${days} days ${aheadMs > 0 ? 'ahead of' : 'behind'} the time that this ` +
     'node expects: it was changed, or the machine was off. Correct it if it is wrong. No ' +
     'messages are lost. The node accepts the clock once most members have the same time, or in ' +
-    `${counted(Math.ceil(believedInMs / 3_600_000), 'hour')}.`
+    `${countWithNoun(Math.ceil(believedInMs / 3_600_000), 'hour')}.`
   )
 }
 
-function failingMixnet({ ownMixnet }: WarningFacts): string | undefined {
+function failingMixnetWarning({ ownMixnet }: WarningInput): string | undefined {
   const { nodes = 0, failing = 0, missing } = ownMixnet ?? {}
   if (failing === 0 && missing === undefined) return undefined
   const verb = failing === 1 ? 'does' : 'do'
-  const silent = `${failing} of ${counted(nodes, 'node')} of the federation's own mixnet ${verb} not answer.`
+  const silent = `${failing} of ${countWithNoun(nodes, 'node')} of the federation's own mixnet ${verb} not answer.`
   const why = 'For details: rookery-node mixnet list.'
   return [failing === 0 ? undefined : silent, missing, why].filter(Boolean).join(' ')
 }
 
-function contradicted({ driver }: WarningFacts): string | undefined {
+function conflictingCertificatesWarning({ driver }: WarningInput): string | undefined {
   if (driver.contradicted === 0) return undefined
   return (
-    `More members are dishonest than the federation can tolerate: ${counted(driver.contradicted, 'slot has', 'slots have')} two ` +
+    `More members are dishonest than the federation can tolerate: ${countWithNoun(driver.contradicted, 'slot has', 'slots have')} two ` +
     'certificates. Replace the dishonest ones, keep all data directories, and compare the evidence with the other operators.'
   )
 }
 
-function beyondFaults({ manifest, driver }: WarningFacts): string | undefined {
+function exposedMembersWarning({ manifest, driver }: WarningInput): string | undefined {
   const exposed = driver.exposed.length
   if (exposed === 0) return undefined
   const tolerated = faultsTolerated(manifest.members.length)
   const keys = driver.exposed.flatMap((i) => shortKey(manifest, i)).join(', ')
-  const act = 'Remove or replace them: rookery-node propose remove NODEKEY.'
+  const advice = 'Remove or replace them: rookery-node propose remove NODEKEY.'
   if (exposed <= tolerated)
-    return `There is proof that ${exposed} of at most ${tolerated} tolerated members broke the rules: ${keys}. ${act}`
+    return `There is proof that ${exposed} of at most ${tolerated} tolerated members broke the rules: ${keys}. ${advice}`
   return (
-    `There is proof that ${counted(exposed, 'member')} broke the rules (${keys}), but ` +
-    `${counted(manifest.members.length, 'member tolerates', 'members tolerate')} ${tolerated}. ${act}`
+    `There is proof that ${countWithNoun(exposed, 'member')} broke the rules (${keys}), but ` +
+    `${countWithNoun(manifest.members.length, 'member tolerates', 'members tolerate')} ${tolerated}. ${advice}`
   )
 }
 
@@ -203,12 +203,12 @@ function shortKey({ members }: Manifest, index: number): string[] {
   return key === undefined ? [] : [Buffer.from(key.subarray(0, 4)).toString('hex')]
 }
 
-function twoMembers({ manifest }: WarningFacts): string | undefined {
+function twoMembersWarning({ manifest }: WarningInput): string | undefined {
   if (manifest.members.length !== 2) return undefined
   return 'With two members, registrations stop when one is down. Run three members, or one.'
 }
 
-function missingKeys({ manifest }: WarningFacts): string | undefined {
+function missingVotingKeysWarning({ manifest }: WarningInput): string | undefined {
   const missing = manifest.members.flatMap(({ votingKey }, i) => (votingKey ? [] : [i]))
   if (missing.length === 0) return undefined
   return (
@@ -218,10 +218,10 @@ function missingKeys({ manifest }: WarningFacts): string | undefined {
   )
 }
 
-function noVote({ driver, role, keyFault, nodeKey }: WarningFacts): string | undefined {
+function cannotVoteWarning({ driver, role, keyFault, nodeKey }: WarningInput): string | undefined {
   if (role !== 'member') return undefined
   if (driver.voting !== true && driver.voting.code === 'restored') {
-    return `This member cannot vote: ${driver.voting.reason} Stop this node, and ${rejoin(nodeKey)}.`
+    return `This member cannot vote: ${driver.voting.reason} Stop this node, and ${rejoinAdvice(nodeKey)}.`
   }
   if (keyFault === undefined) return undefined
   return (
@@ -234,19 +234,19 @@ function noVote({ driver, role, keyFault, nodeKey }: WarningFacts): string | und
  * Returns the instructions for rejoining with a new node key. This node does not know its last votes under the old key,
  * so it must not vote with it again.
  */
-function rejoin(nodeKey: string): string {
+function rejoinAdvice(nodeKey: string): string {
   return (
     'rejoin with a new key: rookery-node init --member --data NEW --genesis FILE, start it, and ' +
     `then on a member: rookery-node propose replace ${nodeKey.slice(0, 8)} CARD`
   )
 }
 
-function noOverlay({ manifest, hasOverlay }: WarningFacts): string | undefined {
+function noOverlayWarning({ manifest, hasOverlay }: WarningInput): string | undefined {
   if (hasOverlay || manifest.members.length < 2) return undefined
   return 'This node is not connected to other nodes. Restart it with --listen, so that members can reach it.'
 }
 
-function tooFewReached({ manifest, peers, role, hasOverlay }: WarningFacts): string | undefined {
+function noQuorumWarning({ manifest, peers, role, hasOverlay }: WarningInput): string | undefined {
   const reached = peers.filter(({ member, connected }) => member !== null && connected).length
   const together = reached + (role === 'member' ? 1 : 0)
   const isAlone = role === 'member' && manifest.members.length === 1
@@ -257,11 +257,11 @@ function tooFewReached({ manifest, peers, role, hasOverlay }: WarningFacts): str
   )
 }
 
-function otherEpochs({ manifest, peers }: WarningFacts): string | undefined {
+function laterEpochWarning({ manifest, peers }: WarningInput): string | undefined {
   const newer = peers.filter(
     ({ epoch, member }) => member !== null && (epoch ?? 0) > manifest.epoch,
   )
   if (newer.length === 0) return undefined
-  const members = counted(newer.length, 'member is', 'members are')
+  const members = countWithNoun(newer.length, 'member is', 'members are')
   return `${members} in a later epoch than ${manifest.epoch}. This node is catching up.`
 }

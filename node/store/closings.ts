@@ -4,28 +4,28 @@
  * the same parts in which streams carry it, written a few at a time and read one after another.
  */
 import type Database from 'better-sqlite3'
-import type { CoveredClosing, CoverPage } from '../../cluster/ports.js'
+import type { CloseWithContent, CloseContentPage } from '../../cluster/ports.js'
 import { equalBytes, plainBytes } from '../../proto/basics/bytes.js'
 import {
   type CertifiedList,
   type CertifiedSlot,
-  type ClosingCover,
-  decodeClosing,
-  decodeClosingPart,
-  encodeClosing,
-  encodeClosingPart,
+  type CloseContentPart,
+  decodeEpochClose,
+  decodeCloseContentPart,
+  encodeEpochClose,
+  encodeCloseContentPart,
   type Lock,
 } from '../../proto/decisions/closing.js'
 import { partCertifiedMax } from '../../proto/limits.js'
 import { verified } from '../../proto/signatures/signatures.js'
-import { faulting, StoreFault } from './fault.js'
+import { withStoreFault, StoreFault } from './fault.js'
 
 /** The number of locks in one stored part. A lock takes up to 15 KiB. */
-const locksOfPart = 48
+const locksPerPart = 48
 /** The number of parts of past epochs that one transaction deletes, which is a few MB. */
-const droppedParts = 8
+const partsDeletedMax = 8
 
-export class Closings {
+export class EpochCloseStore {
   readonly #statements: ReturnType<typeof prepare>
   /** The epoch before which parts may still have to be deleted. Undefined if none are left. */
   #droppedBefore: number | undefined
@@ -39,9 +39,9 @@ export class Closings {
   /**
    * Stores a page of certified slots ahead of the CLOSE that it belongs to. A repeated page replaces the stored one.
    */
-  addPage({ epoch, member, from, certified }: CoverPage): void {
+  addPage({ epoch, member, from, certified }: CloseContentPage): void {
     if (from % partCertifiedMax !== 0) throw new StoreFault(`A page that begins at ${from}.`)
-    const bytes = encodeClosingPart({ certified, locks: [] })
+    const bytes = encodeCloseContentPart({ certified, locks: [] })
     this.#statements.addPart.run(epoch, member, from / partCertifiedMax, bytes)
   }
 
@@ -49,32 +49,32 @@ export class Closings {
    * Stores a CLOSE with its content. Only a member's first CLOSE of an epoch is kept: a different second one is
    * evidence against it.
    */
-  add({ closing, cover }: CoveredClosing): void {
+  add({ closing, cover }: CloseWithContent): void {
     const { add, addPart, dropFrom } = this.#statements
     const { epoch, member } = closing
-    if (add.run(epoch, member, encodeClosing(closing)).changes === 0) return
+    if (add.run(epoch, member, encodeEpochClose(closing)).changes === 0) return
     const { certified, locks } = cover
-    const pageCount = pagesOf(certified.length)
+    const pageCount = pageCountOf(certified.length)
     // A crash may have left parts of an earlier attempt.
-    dropFrom.run(epoch, member, isOn(certified, member) ? pageCount : 0)
+    dropFrom.run(epoch, member, isStoredUnder(certified, member) ? pageCount : 0)
     // A list that is read from stored pages needs no copy. The pages may belong to another member that closed with the
     // same names.
-    for (let page = 0; page < pageCount && !(certified instanceof StoredPairs); page++) {
+    for (let page = 0; page < pageCount && !(certified instanceof StoredCertifiedList); page++) {
       const from = page * partCertifiedMax
       const pairs = certified.slice(from, from + partCertifiedMax)
-      addPart.run(epoch, member, page, encodeClosingPart({ certified: pairs, locks: [] }))
+      addPart.run(epoch, member, page, encodeCloseContentPart({ certified: pairs, locks: [] }))
     }
-    for (let from = 0; from < locks.length; from += locksOfPart) {
-      const some = locks.slice(from, from + locksOfPart)
-      const bytes = encodeClosingPart({ certified: [], locks: some })
-      addPart.run(epoch, member, pageCount + from / locksOfPart, bytes)
+    for (let from = 0; from < locks.length; from += locksPerPart) {
+      const batch = locks.slice(from, from + locksPerPart)
+      const bytes = encodeCloseContentPart({ certified: [], locks: batch })
+      addPart.run(epoch, member, pageCount + from / locksPerPart, bytes)
     }
   }
 
   /** Returns the CLOSEs of an epoch with their content, sorted by member. */
-  of(epoch: number): CoveredClosing[] {
+  of(epoch: number): CloseWithContent[] {
     const { of, hasParts } = this.#statements
-    const all = of.all(epoch).map(({ bytes }) => decodeClosing(plainBytes(bytes)))
+    const all = of.all(epoch).map(({ bytes }) => decodeEpochClose(plainBytes(bytes)))
     const paged = all.filter(({ member }) => hasParts.get(epoch, member) !== undefined)
     return all.map((closing) => {
       const { member, certifiedCount, certifiedRoot } = closing
@@ -82,7 +82,7 @@ export class Closings {
         ? closing
         : paged.find((one) => equalBytes(one.certifiedRoot, certifiedRoot))
       const certified = this.pages(epoch, holder?.member ?? member, certifiedCount)
-      const locks = this.#locksOf(epoch, member, pagesOf(certifiedCount))
+      const locks = this.#locksOf(epoch, member, pageCountOf(certifiedCount))
       return { closing: verified(closing), cover: verified({ certified, locks }) }
     })
   }
@@ -92,8 +92,8 @@ export class Closings {
    * except the last.
    */
   pages(epoch: number, member: number, length: number): CertifiedList {
-    return new StoredPairs(member, length, (page) =>
-      faulting('A closing cannot be read', () => this.#readPart(epoch, member, page)?.certified),
+    return new StoredCertifiedList(member, length, (page) =>
+      withStoreFault('A closing cannot be read', () => this.#readPart(epoch, member, page)?.certified),
     )
   }
 
@@ -106,7 +106,7 @@ export class Closings {
   /** Deletes a few parts of the content of deleted CLOSEs, which may be too large for one transaction. */
   dropSomeParts(): void {
     if (this.#droppedBefore === undefined) return
-    const { changes } = this.#statements.dropParts.run(this.#droppedBefore, droppedParts)
+    const { changes } = this.#statements.dropParts.run(this.#droppedBefore, partsDeletedMax)
     if (changes === 0) this.#droppedBefore = undefined
   }
 
@@ -119,9 +119,9 @@ export class Closings {
     }
   }
 
-  #readPart(epoch: number, member: number, index: number): ClosingCover | undefined {
+  #readPart(epoch: number, member: number, index: number): CloseContentPart | undefined {
     const row = this.#statements.part.get(epoch, member, index)
-    return row && decodeClosingPart(plainBytes(row.bytes))
+    return row && decodeCloseContentPart(plainBytes(row.bytes))
   }
 }
 
@@ -153,16 +153,16 @@ function prepare(database: Database.Database) {
   }
 }
 
-function isOn(certified: CertifiedList, member: number): boolean {
-  return certified instanceof StoredPairs && certified.member === member
+function isStoredUnder(certified: CertifiedList, member: number): boolean {
+  return certified instanceof StoredCertifiedList && certified.member === member
 }
 
-function pagesOf(length: number): number {
+function pageCountOf(length: number): number {
   return Math.ceil(length / partCertifiedMax)
 }
 
 /** A list of certified slots on disk. Only one page at a time is in memory while it is read. */
-class StoredPairs implements CertifiedList {
+class StoredCertifiedList implements CertifiedList {
   /** The member under whose CLOSE the pages are stored. */
   readonly member: number
   readonly length: number

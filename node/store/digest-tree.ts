@@ -5,7 +5,7 @@
 import { emptySummary, type RangeSummary } from '../../cluster/rules/range-set.js'
 import { hashBytes } from '../../proto/limits.js'
 import { StoreFault } from './fault.js'
-import { joinInto } from './range-hashes.js'
+import { hashChildrenInto } from './range-hashes.js'
 
 /**
  * The length, in bits, of the slot prefix of a range whose digest is stored on disk. A bucket's prefix is at least as
@@ -14,7 +14,7 @@ import { joinInto } from './range-hashes.js'
 export const storedBits = 16
 export const storedCount = 2 ** storedBits
 /** The number of ranges in one row on disk. They share their first byte. */
-export const rangesOfRow = 256
+export const rangesPerRow = 256
 /** The size of a range's record on disk: the low byte of its prefix, its count and its digest. */
 const recordBytes = 1 + 4 + hashBytes
 /** The size of a tree node's record on disk: its index, its count and its digest. */
@@ -76,7 +76,7 @@ export class DigestTree {
     return this.#bucketBits > storedBits
   }
 
-  staleAt(slot: Uint8Array): void {
+  markSlotStale(slot: Uint8Array): void {
     const [a = 0, b = 0, c = 0] = slot
     const firstBits = (a << 16) | (b << 8) | c
     this.stale(2 ** this.#bucketBits + (firstBits >> (24 - this.#bucketBits)))
@@ -116,7 +116,7 @@ export class DigestTree {
       const [ofLeft, ofRight] = [this.#counts[left] ?? 0, this.#counts[left + 1] ?? 0]
       this.#counts[node] = ofLeft + ofRight
       if (ofLeft > 0 && ofRight > 0) {
-        joinInto(this.#digests, node, this.#digestOf(left), this.#digestOf(left + 1))
+        hashChildrenInto(this.#digests, node, this.#digestOf(left), this.#digestOf(left + 1))
       } else this.#digests.set(this.#digestOf(ofLeft > 0 ? left : left + 1), node * hashBytes)
     }
     this.#states[node] = known
@@ -135,8 +135,8 @@ export class DigestTree {
   /** Encodes the non-empty ranges with this first byte as a row for the database. */
   save(firstByte: number): Buffer {
     const records: Buffer[] = []
-    for (let low = 0; low < rangesOfRow; low++) {
-      const node = storedCount + firstByte * rangesOfRow + low
+    for (let low = 0; low < rangesPerRow; low++) {
+      const node = storedCount + firstByte * rangesPerRow + low
       this.#refresh(node)
       const count = this.#counts[node] ?? 0
       if (count === 0) continue
@@ -158,7 +158,7 @@ export class DigestTree {
     if (row.length % recordBytes !== 0) throw new StoreFault('A row of digests is damaged.')
     let count = 0
     for (let at = 0; at < row.length; at += recordBytes) {
-      const node = storedCount + firstByte * rangesOfRow + row.readUInt8(at)
+      const node = storedCount + firstByte * rangesPerRow + row.readUInt8(at)
       this.#counts[node] = row.readUInt32BE(at + 1)
       this.#digests.set(row.subarray(at + 5, at + recordBytes), node * hashBytes)
       count += this.#counts[node] ?? 0
@@ -169,7 +169,7 @@ export class DigestTree {
   /** Encodes the ranges with this first byte, each followed by those of its descendants whose digests are known. */
   saveBuckets(firstByte: number): Buffer {
     const nodesOfRange = this.#states.length / storedCount - 1
-    const row = Buffer.alloc(rangesOfRow * nodesOfRange * nodeBytes)
+    const row = Buffer.alloc(rangesPerRow * nodesOfRange * nodeBytes)
     let at = 0
     const write = (node: number): void => {
       if (this.#states[node] !== known) return
@@ -180,7 +180,7 @@ export class DigestTree {
       write(2 * node)
       write(2 * node + 1)
     }
-    for (let low = 0; low < rangesOfRow; low++) write(storedCount + firstByte * rangesOfRow + low)
+    for (let low = 0; low < rangesPerRow; low++) write(storedCount + firstByte * rangesPerRow + low)
     return row.subarray(0, at)
   }
 

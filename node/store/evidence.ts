@@ -6,13 +6,13 @@ import type Database from 'better-sqlite3'
 import { plainBytes } from '../../proto/basics/bytes.js'
 import { decodeEvidence, type Evidence, encodeEvidence } from '../../proto/decisions/evidence.js'
 
-export interface EvidenceKept {
+export interface EvidenceStore {
   add(evidence: Evidence): void
   /** Returns all evidence, sorted by epoch and member. */
   all(): Evidence[]
 }
 
-export function evidenceKept(database: Database.Database): EvidenceKept {
+export function createEvidenceStore(database: Database.Database): EvidenceStore {
   const add = database.prepare<[number, number, string, Uint8Array]>(
     'INSERT INTO evidence (epoch, member, kind, bytes) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING',
   )
@@ -21,7 +21,7 @@ export function evidenceKept(database: Database.Database): EvidenceKept {
   )
   return {
     add(evidence) {
-      const { epoch, member } = accused(evidence)
+      const { epoch, member } = accusedBy(evidence)
       add.run(epoch, member, evidence.kind, encodeEvidence(evidence))
     },
     all: () => all.all().map(({ bytes }) => decodeEvidence(plainBytes(bytes))),
@@ -29,7 +29,7 @@ export function evidenceKept(database: Database.Database): EvidenceKept {
 }
 
 /** Returns the member that a verified piece of evidence exposes, and the epoch. */
-function accused(evidence: Evidence): { readonly epoch: number; readonly member: number } {
+function accusedBy(evidence: Evidence): { readonly epoch: number; readonly member: number } {
   switch (evidence.kind) {
     case 'votes':
       return { epoch: evidence.first.vote.epoch, member: evidence.first.proof.member }

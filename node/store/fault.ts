@@ -9,12 +9,12 @@ export class StoreFault extends Error {
 /**
  * Runs a database operation, and wraps any error that it throws in a `StoreFault` whose message begins with `context`.
  */
-export function faulting<Result>(what: string, run: () => Result): Result {
+export function withStoreFault<Result>(context: string, run: () => Result): Result {
   try {
     return run()
   } catch (cause) {
     if (cause instanceof StoreFault) throw cause
     const reason = cause instanceof Error ? cause.message : String(cause)
-    throw new StoreFault(`${what}: ${reason}`, { cause })
+    throw new StoreFault(`${context}: ${reason}`, { cause })
   }
 }

@@ -2,11 +2,11 @@
 import { closeSync, existsSync, openSync } from 'node:fs'
 import type Database from 'better-sqlite3'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
-import { faulting } from './fault.js'
+import { withStoreFault } from './fault.js'
 import { migrate } from './migrations.js'
 import { WriteAheadLog } from './write-ahead-log.js'
 
-export interface LateSchema {
+export interface LazyDatabaseSchema {
   /** The name of the database's contents, capitalised, with which its error messages begin. */
   readonly what: string
   /** The SQLite application id, which keeps the node's other databases from being mistaken for this one. */
@@ -19,8 +19,8 @@ export interface LateSchema {
  * Opens or creates the database. Every write to it is durable when it returns.
  * @throws StoreFault if the database belongs to another program or a newer version, or is damaged
  */
-export function openLateDatabase(path: string, schema: LateSchema): Database.Database {
-  return faulting(`${schema.what} cannot be opened`, () => {
+export function openLazyDatabase(path: string, schema: LazyDatabaseSchema): Database.Database {
+  return withStoreFault(`${schema.what} cannot be opened`, () => {
     // SQLite would create a world-readable file.
     closeSync(openSync(path, 'a', 0o600))
     const database = openSqlite(path)
@@ -40,22 +40,22 @@ export function openLateDatabase(path: string, schema: LateSchema): Database.Dat
   })
 }
 
-export class LateTables {
+export class LazyDatabase {
   readonly #path: string
-  readonly #schema: LateSchema
+  readonly #schema: LazyDatabaseSchema
   #database: Database.Database | undefined
 
-  constructor(path: string, schema: LateSchema) {
+  constructor(path: string, schema: LazyDatabaseSchema) {
     this.#path = path
     this.#schema = schema
   }
 
-  get areThere(): boolean {
+  get exists(): boolean {
     return this.#database !== undefined || existsSync(this.#path)
   }
 
   get #sql(): Database.Database {
-    this.#database ??= openLateDatabase(this.#path, this.#schema)
+    this.#database ??= openLazyDatabase(this.#path, this.#schema)
     return this.#database
   }
 
@@ -63,20 +63,20 @@ export class LateTables {
    * Runs a query, and returns all its rows.
    * @throws StoreFault, as all the following methods do
    */
-  all<Row>(sql: string, ...given: readonly unknown[]): Row[] {
-    return faulting(`${this.#schema.what} cannot be read`, () => {
-      return this.#sql.prepare(sql).all(...given) as Row[]
+  all<Row>(sql: string, ...values: readonly unknown[]): Row[] {
+    return withStoreFault(`${this.#schema.what} cannot be read`, () => {
+      return this.#sql.prepare(sql).all(...values) as Row[]
     })
   }
 
   /** Runs a query, and returns the column `count` of its only row, or 0 if there is none. */
-  count(sql: string, ...given: readonly unknown[]): number {
-    return this.all<{ count: number | null }>(sql, ...given)[0]?.count ?? 0
+  count(sql: string, ...values: readonly unknown[]): number {
+    return this.all<{ count: number | null }>(sql, ...values)[0]?.count ?? 0
   }
 
   /** Runs a statement, and returns the number of rows that it changed. */
-  run(sql: string, ...given: readonly unknown[]): number {
-    return this.#writing((database) => database.prepare(sql).run(...given).changes)
+  run(sql: string, ...values: readonly unknown[]): number {
+    return this.#writing((database) => database.prepare(sql).run(...values).changes)
   }
 
   /** Runs `write` in one transaction. */
@@ -97,7 +97,7 @@ export class LateTables {
    * emptied.
    * @returns False if the disk has no space for a second copy. That is no reason to stop the node.
    */
-  writeInOrder(): boolean {
+  rewriteInKeyOrder(): boolean {
     return this.#writing((database) => {
       try {
         database.exec('VACUUM')
@@ -115,6 +115,6 @@ export class LateTables {
   }
 
   #writing<Result>(write: (database: Database.Database) => Result): Result {
-    return faulting(`${this.#schema.what} cannot be written`, () => write(this.#sql))
+    return withStoreFault(`${this.#schema.what} cannot be written`, () => write(this.#sql))
   }
 }

@@ -11,7 +11,7 @@ export interface Lock {
 }
 
 /** How long to wait for the lock. A process that only checks whether it is held blocks it for a moment. */
-const lookMsMax = 250
+const busyTimeoutMs = 250
 
 /**
  * Takes SQLite's exclusive lock on a dedicated file. The kernel releases it however the process ends, so even a
@@ -19,7 +19,7 @@ const lookMsMax = 250
  * @throws LockedError if another process, or this one, holds the lock
  */
 export function takeLock(path: string): Lock {
-  const database = openSqlite(path, { timeout: lookMsMax })
+  const database = openSqlite(path, { timeout: busyTimeoutMs })
   try {
     // Nothing is ever written, so no journal file is needed.
     database.pragma('journal_mode = MEMORY')
@@ -33,7 +33,7 @@ export function takeLock(path: string): Lock {
 }
 
 /** Returns whether any process, including this one, holds the lock. */
-export function isHeld(path: string): boolean {
+export function isLockHeld(path: string): boolean {
   if (!existsSync(path)) return false
   const database = openSqlite(path, { readonly: true, timeout: 0 })
   try {

@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { workerData } from 'node:worker_threads'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 
-const lookMs = 500
+const retryMs = 500
 /** The most pages left for the final checkpoint, which blocks writers. Moving them takes a few milliseconds. */
 const leftPagesMax = 1_000
 /**
@@ -16,7 +16,7 @@ const leftPagesMax = 1_000
  */
 const passes = 5
 
-interface Moved {
+interface CheckpointResult {
   readonly busy: number
   /** The number of pages in the log, and how many of them have been moved to the database. */
   readonly log: number
@@ -24,15 +24,15 @@ interface Moved {
 }
 
 const database = openSqlite(String(workerData), { fileMustExist: true, timeout: 0 })
-const move = (how: 'PASSIVE' | 'TRUNCATE'): Moved | undefined =>
-  (database.pragma(`wal_checkpoint(${how})`) as Moved[])[0]
+const checkpoint = (mode: 'PASSIVE' | 'TRUNCATE'): CheckpointResult | undefined =>
+  (database.pragma(`wal_checkpoint(${mode})`) as CheckpointResult[])[0]
 
-while (!isEmptied()) await pause(lookMs)
+while (!tryToEmptyLog()) await pause(retryMs)
 database.close()
 
-function isEmptied(): boolean {
-  let moved: Moved | undefined
-  for (let pass = 0; pass < passes; pass++) moved = move('PASSIVE')
+function tryToEmptyLog(): boolean {
+  let moved: CheckpointResult | undefined
+  for (let pass = 0; pass < passes; pass++) moved = checkpoint('PASSIVE')
   const isNearlyDone = moved !== undefined && moved.log - moved.checkpointed <= leftPagesMax
-  return isNearlyDone && move('TRUNCATE')?.busy === 0
+  return isNearlyDone && checkpoint('TRUNCATE')?.busy === 0
 }

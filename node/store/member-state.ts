@@ -4,17 +4,17 @@
  */
 import type Database from 'better-sqlite3'
 import type { BatchNumber } from '../../cluster/ports.js'
-import { Closings } from './closings.js'
-import { type EvidenceKept, evidenceKept } from './evidence.js'
+import { EpochCloseStore } from './closings.js'
+import { type EvidenceStore, createEvidenceStore } from './evidence.js'
 import { decodeProvenVote, encodeProvenVote } from './records.js'
-import { type OwnPlace, type UndecidedSlots, undecidedSlots } from './undecided-slots.js'
-import { type KeptVouchers, keptVouchers } from './vouchers.js'
+import { type OwnMembership, type UndecidedSlots, createUndecidedSlots } from './undecided-slots.js'
+import { type VoucherStore, createVoucherStore } from './vouchers.js'
 
 export interface MemberState {
   readonly slots: UndecidedSlots
-  readonly closings: Closings
-  readonly evidence: EvidenceKept
-  readonly vouchers: KeptVouchers
+  readonly closings: EpochCloseStore
+  readonly evidence: EvidenceStore
+  readonly vouchers: VoucherStore
   batchNumber(epoch: number, member: number): BatchNumber | undefined
   /** Stores a batch number if it is higher than the known one. */
   raiseBatchNumber(number: BatchNumber): void
@@ -27,9 +27,9 @@ export interface MemberState {
  * @param membershipIn Returns this node's membership of an epoch. It throws a StoreFault if that epoch's manifest is
  *   not stored.
  */
-export function memberState(
+export function createMemberState(
   database: Database.Database,
-  placeIn: (epoch: number) => OwnPlace,
+  membershipIn: (epoch: number) => OwnMembership,
 ): MemberState {
   const batchNumber = database.prepare<[number, number], { number: number; vote: Buffer | null }>(
     'SELECT number, vote FROM batch_numbers WHERE epoch = ? AND member = ?',
@@ -45,10 +45,10 @@ export function memberState(
      ON CONFLICT DO UPDATE SET epoch = max(epoch, excluded.epoch)`,
   )
   return {
-    slots: undecidedSlots(database, placeIn),
-    closings: new Closings(database, settled.get()?.epoch ?? 0),
-    evidence: evidenceKept(database),
-    vouchers: keptVouchers(database),
+    slots: createUndecidedSlots(database, membershipIn),
+    closings: new EpochCloseStore(database, settled.get()?.epoch ?? 0),
+    evidence: createEvidenceStore(database),
+    vouchers: createVoucherStore(database),
     batchNumber(epoch, member) {
       const row = batchNumber.get(epoch, member)
       if (row === undefined) return undefined

@@ -115,7 +115,7 @@ export function migrate(
   applicationId = storeApplicationId,
   onUpgrade: () => void = () => {},
 ): void {
-  const version = expectOurs(database, steps.length, applicationId)
+  const version = checkSchemaVersion(database, steps.length, applicationId)
   if (version === steps.length) return
   if (version > 0) onUpgrade()
   database.transaction(() => {
@@ -130,7 +130,7 @@ export function migrate(
  * @returns Its schema version, which is 0 for an empty database.
  * @throws StoreFault if the database belongs to another program, or a newer version has written it
  */
-export function expectOurs(
+export function checkSchemaVersion(
   database: Database.Database,
   known = schemaVersion,
   applicationId = storeApplicationId,

@@ -2,9 +2,9 @@
 import type { Store } from './store.js'
 
 /** The most parts hashed in one round, which is all of them. Parts that are up to date cost nothing. */
-const partsOfRound = 256
+const partsPerRound = 256
 
-export interface NamesRootUpdatesParts {
+export interface NamesRootUpdatesDeps {
   readonly store: Pick<Store, 'advanceNamesRoot'>
   readonly everyMs: number
   readonly onFault: (fault: unknown) => void
@@ -15,7 +15,7 @@ export function startNamesRootUpdates({
   store,
   everyMs,
   onFault,
-}: NamesRootUpdatesParts): () => void {
+}: NamesRootUpdatesDeps): () => void {
   let next: NodeJS.Immediate | undefined
 
   function advance(partsLeft: number): void {
@@ -37,9 +37,9 @@ export function startNamesRootUpdates({
   }
 
   const rounds = setInterval(() => {
-    if (next === undefined) advance(partsOfRound)
+    if (next === undefined) advance(partsPerRound)
   }, everyMs)
   rounds.unref()
-  advance(partsOfRound)
+  advance(partsPerRound)
   return stop
 }

@@ -17,10 +17,10 @@ import type Database from 'better-sqlite3'
 import type { RangePrefix, RangeSet } from '../../cluster/rules/range-set.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
 import { hashBytes } from '../../proto/limits.js'
-import { DigestTree, rangesOfRow, storedBits, storedCount } from './digest-tree.js'
+import { DigestTree, rangesPerRow, storedBits, storedCount } from './digest-tree.js'
 import { StoreFault } from './fault.js'
 import { hasTable } from './migrations.js'
-import { pairsOf, summaryOf } from './range-hashes.js'
+import { splitSlotPairs, summarizeSlots } from './range-hashes.js'
 
 /** This table is created on first use and not by a migration, so that older versions can still open the store. */
 const bucketTable = `CREATE TABLE IF NOT EXISTS bucket_digests (
@@ -36,7 +36,7 @@ const rangeBytes = 2
  */
 const bucketNamesDefault = 12
 /** The number of newly certified slots after which the digests are written to disk again. */
-export const freshDefault = 16_384
+export const freshSlotsDefault = 16_384
 
 export interface RangeDigests extends RangeSet {
   /** Adds newly certified slots. Must run inside the transaction that stores their certificates. */
@@ -54,9 +54,9 @@ export interface RangeDigests extends RangeSet {
  * Loads the range digests. A read-only database of an older version has none stored, so all its slots are read.
  * @param bucketNamesMax The average number of names in a bucket before it is split. Tests use fewer.
  */
-export function rangeDigests(
+export function openRangeDigests(
   database: Database.Database,
-  freshMax = freshDefault,
+  freshMax = freshSlotsDefault,
   bucketNamesMax = bucketNamesDefault,
 ): RangeDigests {
   // Select as text, because returning two blobs for each row takes five times as long.
@@ -65,15 +65,15 @@ export function rangeDigests(
       'SELECT hex(slot) || hex(id) FROM certificates WHERE slot BETWEEN ? AND ? ORDER BY slot',
     )
     .pluck()
-  const kept = hasTable(database, 'range_digests') ? keptDigests(database) : undefined
-  const tree = new DigestTree(bucketNamesMax, (from, to) => summaryOf(between(from, to)))
+  const stored = hasTable(database, 'range_digests') ? prepareDigestStatements(database) : undefined
+  const tree = new DigestTree(bucketNamesMax, (from, to) => summarizeSlots(between(from, to)))
   /** The first bytes whose ranges have changed since the digests were last written. */
   const changed = new Set<number>()
   const changedSinceStart = new Set<number>()
   let count = 0
   let fresh = 0
-  for (const row of kept?.digests.all() ?? []) count += tree.load(row.first_byte, row.digests)
-  for (const { buckets } of (kept?.fresh ?? everything(database)).iterate()) {
+  for (const row of stored?.digests.all() ?? []) count += tree.load(row.first_byte, row.digests)
+  for (const { buckets } of (stored?.fresh ?? selectAllSlotPrefixes(database)).iterate()) {
     for (let at = 0; at < buckets.length; at += rangeBytes) {
       const range = buckets.readUInt16BE(at)
       mark(range)
@@ -81,18 +81,18 @@ export function rangeDigests(
     }
   }
   tree.splitFor(count)
-  for (const row of leftBuckets(database)) tree.loadBuckets(row)
+  for (const row of readSavedBuckets(database)) tree.loadBuckets(row)
 
   function mark(range: number): void {
     count += 1
     fresh += 1
-    const firstByte = Math.floor(range / rangesOfRow)
+    const firstByte = Math.floor(range / rangesPerRow)
     changed.add(firstByte)
     changedSinceStart.add(firstByte)
   }
 
   function between(from: Uint8Array, to: Uint8Array): CertifiedSlot[] {
-    return pairsOf(Buffer.from(pairs.all(from, to).join(''), 'hex'))
+    return splitSlotPairs(Buffer.from(pairs.all(from, to).join(''), 'hex'))
   }
 
   function read(prefix: RangePrefix): CertifiedSlot[] {
@@ -101,7 +101,7 @@ export function rangeDigests(
   }
 
   /** Writes the digests of all changed ranges, and clears `fresh_slots`, which they include from then on. */
-  function save({ put, dropFresh }: Kept): void {
+  function save({ put, dropFresh }: DigestStatements): void {
     for (const firstByte of changed) put.run(firstByte, tree.save(firstByte))
     dropFresh.run()
     changed.clear()
@@ -113,27 +113,27 @@ export function rangeDigests(
       return count
     },
     summary(prefix) {
-      if (4 * prefix.length > storedBits) return summaryOf(read(prefix))
+      if (4 * prefix.length > storedBits) return summarizeSlots(read(prefix))
       return tree.summary(16 ** prefix.length + Number.parseInt(prefix || '0', 16))
     },
     pairs: read,
     add(slots) {
       if (slots.length === 0) return
-      if (kept === undefined) throw new StoreFault('A database that is only looked at is written.')
+      if (stored === undefined) throw new StoreFault('A database that is only looked at is written.')
       const buckets = Buffer.alloc(rangeBytes * slots.length)
       for (const [i, slot] of slots.entries()) {
         buckets.set(slot.subarray(0, rangeBytes), rangeBytes * i)
         mark(buckets.readUInt16BE(rangeBytes * i))
-        tree.staleAt(slot)
+        tree.markSlotStale(slot)
       }
       tree.splitFor(count)
-      kept.addFresh.run(buckets)
-      if (fresh >= freshMax) save(kept)
+      stored.addFresh.run(buckets)
+      if (fresh >= freshMax) save(stored)
     },
     advance(firstBytesMax) {
       let left = firstBytesMax
-      for (let firstByte = 0; firstByte < storedCount / rangesOfRow; firstByte++) {
-        const node = storedCount / rangesOfRow + firstByte
+      for (let firstByte = 0; firstByte < storedCount / rangesPerRow; firstByte++) {
+        const node = storedCount / rangesPerRow + firstByte
         if (!tree.isStale(node)) continue
         if (left === 0) return false
         left -= 1
@@ -143,9 +143,9 @@ export function rangeDigests(
       return true
     },
     leave() {
-      if (kept === undefined || !tree.isSplit || changedSinceStart.size === 0) return
+      if (stored === undefined || !tree.isSplit || changedSinceStart.size === 0) return
       database.transaction(() => {
-        save(kept)
+        save(stored)
         database.exec(bucketTable)
         const put = database.prepare('INSERT OR REPLACE INTO bucket_digests VALUES (?, ?)')
         for (const firstByte of changedSinceStart) put.run(firstByte, tree.saveBuckets(firstByte))
@@ -154,9 +154,9 @@ export function rangeDigests(
   }
 }
 
-type Kept = ReturnType<typeof keptDigests>
+type DigestStatements = ReturnType<typeof prepareDigestStatements>
 
-function keptDigests(database: Database.Database) {
+function prepareDigestStatements(database: Database.Database) {
   return {
     digests: database.prepare<[], { first_byte: number; digests: Buffer }>(
       'SELECT first_byte, digests FROM range_digests',
@@ -170,13 +170,13 @@ function keptDigests(database: Database.Database) {
   }
 }
 
-function leftBuckets(database: Database.Database): Iterable<Buffer> {
+function readSavedBuckets(database: Database.Database): Iterable<Buffer> {
   // Bucket digests are useful only to a process that adds names.
   if (database.readonly || !hasTable(database, 'bucket_digests')) return []
   return database.prepare<[], Buffer>('SELECT digests FROM bucket_digests').pluck().iterate()
 }
 
-function everything(database: Database.Database) {
+function selectAllSlotPrefixes(database: Database.Database) {
   return database.prepare<[], { buckets: Buffer }>(
     'SELECT substr(slot, 1, 2) AS buckets FROM certificates',
   )

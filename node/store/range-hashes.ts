@@ -25,16 +25,16 @@ const idAt = slotAt + hashBytes + 2
 const join = Buffer.concat([Buffer.of(1), Buffer.alloc(2 * hashBytes)])
 
 /** The encoding of intermediate digests. `hash` returns a binary string faster than a buffer. */
-const text = 'binary'
+const digestEncoding = 'binary'
 
-export function joinInto(digests: Buffer, node: number, left: Uint8Array, right: Uint8Array): void {
+export function hashChildrenInto(digests: Buffer, node: number, left: Uint8Array, right: Uint8Array): void {
   join.set(left, 1)
   join.set(right, 1 + hashBytes)
-  digests.write(hash('sha256', join, text), node * hashBytes, text)
+  digests.write(hash('sha256', join, digestEncoding), node * hashBytes, digestEncoding)
 }
 
 /** Splits concatenated slots and ids into pairs, which are views of the same bytes. */
-export function pairsOf({ buffer, byteOffset, length }: Buffer): CertifiedSlot[] {
+export function splitSlotPairs({ buffer, byteOffset, length }: Buffer): CertifiedSlot[] {
   return Array.from({ length: length / pairBytes }, (_, i) => {
     const at = byteOffset + i * pairBytes
     const slot = new Uint8Array(buffer, at, hashBytes)
@@ -46,9 +46,9 @@ export function pairsOf({ buffer, byteOffset, length }: Buffer): CertifiedSlot[]
  * Returns the count and digest of a list of pairs.
  * @param pairs Sorted by slot.
  */
-export function summaryOf(pairs: readonly CertifiedSlot[]): RangeSummary {
+export function summarizeSlots(pairs: readonly CertifiedSlot[]): RangeSummary {
   if (pairs.length === 0) return emptySummary
-  const digest = Uint8Array.from(Buffer.from(digestOf(pairs, 0, pairs.length), text))
+  const digest = Uint8Array.from(Buffer.from(digestOf(pairs, 0, pairs.length), digestEncoding))
   return { count: pairs.length, digest }
 }
 
@@ -62,7 +62,7 @@ function digestOf(pairs: readonly CertifiedSlot[], from: number, to: number): st
   if (to - from === 1) {
     leaf.set(first.slot, slotAt)
     leaf.set(first.id, idAt)
-    return hash('sha256', leaf, text)
+    return hash('sha256', leaf, digestEncoding)
   }
   const at = first.slot.findIndex((byte, i) => byte !== last.slot[i])
   if (at === -1) throw new StoreFault('A slot is certified twice.')
@@ -71,7 +71,7 @@ function digestOf(pairs: readonly CertifiedSlot[], from: number, to: number): st
   while (((pairs[fork]?.slot[at] ?? 0) & bit) === 0) fork += 1
   const left = digestOf(pairs, from, fork)
   const right = digestOf(pairs, fork, to)
-  join.write(left, 1, text)
-  join.write(right, 1 + hashBytes, text)
-  return hash('sha256', join, text)
+  join.write(left, 1, digestEncoding)
+  join.write(right, 1 + hashBytes, digestEncoding)
+  return hash('sha256', join, digestEncoding)
 }

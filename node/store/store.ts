@@ -4,7 +4,7 @@ import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { EncodedCertificate } from '../../cluster/messages.js'
 import type {
   BatchNumber,
-  CoveredClosing,
+  CloseWithContent,
   MemberStore,
   StoredCertificate,
   Writes,
@@ -24,12 +24,12 @@ import {
 import type { Voucher } from '../../proto/members/voucher.js'
 import { decodeCertificate, encodeCertificate } from '../../proto/names/certificate.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import { faulting, StoreFault } from './fault.js'
-import { type MemberState, memberState } from './member-state.js'
-import { expectOurs, migrate } from './migrations.js'
-import { type RangeDigests, rangeDigests } from './range-digests.js'
-import { pairsOf } from './range-hashes.js'
-import type { OwnPlace } from './undecided-slots.js'
+import { withStoreFault, StoreFault } from './fault.js'
+import { type MemberState, createMemberState } from './member-state.js'
+import { checkSchemaVersion, migrate } from './migrations.js'
+import { type RangeDigests, openRangeDigests } from './range-digests.js'
+import { splitSlotPairs } from './range-hashes.js'
+import type { OwnMembership } from './undecided-slots.js'
 import { WriteAheadLog } from './write-ahead-log.js'
 
 export interface StoreOptions {
@@ -87,12 +87,12 @@ const cachedNamesDefault = 10_000
  * @throws StoreFault if the database belongs to another program or a newer version, or is damaged
  */
 export function openStore(path: string, options: StoreOptions = {}): Store {
-  return faulting('The store cannot be opened', () => {
+  return withStoreFault('The store cannot be opened', () => {
     const readonly = options.readonly ?? false
     const database = openSqlite(path, { readonly, fileMustExist: readonly })
     try {
       // Check this first, so that a database that cannot be used is not changed, not even its journal mode.
-      expectOurs(database)
+      checkSchemaVersion(database)
       if (!readonly) database.pragma('journal_mode = WAL')
       database.pragma('synchronous = FULL')
       database.pragma('trusted_schema = OFF')
@@ -135,20 +135,20 @@ class SqliteStore implements Store {
 
   /** The member's state. It is prepared on first use, so that a store with an older schema can still be inspected. */
   get #state(): MemberState {
-    this.#member ??= memberState(this.#database, (epoch) => this.#placeIn(epoch))
+    this.#member ??= createMemberState(this.#database, (epoch) => this.#membershipIn(epoch))
     return this.#member
   }
 
   /** The range digests. Like `#state`, they are loaded on first use. */
   get #ranges(): RangeDigests {
-    this.#digests ??= faulting('Digests cannot be read', () =>
-      rangeDigests(this.#database, this.#options.freshSlotsMax, this.#options.bucketNamesMax),
+    this.#digests ??= withStoreFault('Digests cannot be read', () =>
+      openRangeDigests(this.#database, this.#options.freshSlotsMax, this.#options.bucketNamesMax),
     )
     return this.#digests
   }
 
   manifests(): readonly CertifiedManifest[] {
-    this.#manifests ??= faulting('Manifests cannot be read', () =>
+    this.#manifests ??= withStoreFault('Manifests cannot be read', () =>
       this.#statements.manifests
         .all()
         .map(({ bytes }) => decodeCertifiedManifest(plainBytes(bytes))),
@@ -157,7 +157,7 @@ class SqliteStore implements Store {
   }
 
   addManifest(one: CertifiedManifest): void {
-    this.#changing('A manifest cannot be stored', () => {
+    this.#runWrite('A manifest cannot be stored', () => {
       this.#addManifest(one)
       this.#log.flush()
     })
@@ -167,8 +167,8 @@ class SqliteStore implements Store {
     const cached = this.#newest.get(name)
     if (cached !== undefined) return cached
     if (this.#absent.get(name)) return undefined
-    const stored = faulting('A certificate cannot be read', () =>
-      open(this.#statements.newest.get(name)),
+    const stored = withStoreFault('A certificate cannot be read', () =>
+      decodeRow(this.#statements.newest.get(name)),
     )
     if (stored === undefined) this.#absent.set(name, true)
     else this.#newest.set(name, stored)
@@ -180,23 +180,23 @@ class SqliteStore implements Store {
     const newestSequence = newest?.certificate.registration.sequence ?? -1
     if (sequence > newestSequence) return undefined
     if (sequence === newestSequence) return newest
-    return faulting('A certificate cannot be read', () =>
-      open(this.#statements.at.get(name, sequence)),
+    return withStoreFault('A certificate cannot be read', () =>
+      decodeRow(this.#statements.at.get(name, sequence)),
     )
   }
 
   hasCertified(registrationId: Uint8Array): boolean {
-    return faulting('Certificates cannot be read', () => {
+    return withStoreFault('Certificates cannot be read', () => {
       return this.#statements.hasId.get(registrationId) !== undefined
     })
   }
 
   certificateOf(slot: Uint8Array): StoredCertificate | undefined {
-    return faulting('A certificate cannot be read', () => open(this.#statements.ofSlot.get(slot)))
+    return withStoreFault('A certificate cannot be read', () => decodeRow(this.#statements.ofSlot.get(slot)))
   }
 
   encodedOf(slot: Uint8Array): EncodedCertificate | undefined {
-    return faulting('A certificate cannot be read', () => {
+    return withStoreFault('A certificate cannot be read', () => {
       const row = this.#statements.ofSlot.get(slot)
       return row && { bytes: plainBytes(row.bytes), storedAtMs: row.stored_at_ms }
     })
@@ -209,73 +209,73 @@ class SqliteStore implements Store {
       get count() {
         return ranges().count
       },
-      summary: (prefix) => faulting(what, () => ranges().summary(prefix)),
-      pairs: (prefix) => faulting(what, () => ranges().pairs(prefix)),
+      summary: (prefix) => withStoreFault(what, () => ranges().summary(prefix)),
+      pairs: (prefix) => withStoreFault(what, () => ranges().pairs(prefix)),
     }
   }
 
   idOf(slot: Uint8Array): Uint8Array | undefined {
-    return faulting('A certified slot cannot be read', () => {
+    return withStoreFault('A certified slot cannot be read', () => {
       const id = this.#statements.idOf.get(slot)
       return id && plainBytes(id)
     })
   }
 
   certifiedAfter(after: Uint8Array | undefined, countMax: number): readonly CertifiedSlot[] {
-    return faulting('Certified slots cannot be read', () => {
+    return withStoreFault('Certified slots cannot be read', () => {
       const text = this.#statements.slotsAfter.get(after ?? new Uint8Array(), countMax)
-      return pairsOf(Buffer.from(text ?? '', 'hex'))
+      return splitSlotPairs(Buffer.from(text ?? '', 'hex'))
     })
   }
 
   slots(): readonly Slot[] {
-    return faulting('Undecided slots cannot be read', () => this.#state.slots.all())
+    return withStoreFault('Undecided slots cannot be read', () => this.#state.slots.all())
   }
 
-  closings(epoch: number): readonly CoveredClosing[] {
-    return faulting('Closings cannot be read', () => this.#state.closings.of(epoch))
+  closings(epoch: number): readonly CloseWithContent[] {
+    return withStoreFault('Closings cannot be read', () => this.#state.closings.of(epoch))
   }
 
   coverPages(epoch: number, member: number, length: number): CertifiedList {
-    return faulting('Closings cannot be read', () =>
+    return withStoreFault('Closings cannot be read', () =>
       this.#state.closings.pages(epoch, member, length),
     )
   }
 
   settled(): number {
-    return faulting('The settled epoch cannot be read', () => this.#state.settled())
+    return withStoreFault('The settled epoch cannot be read', () => this.#state.settled())
   }
 
   batchNumber(epoch: number, member: number): BatchNumber | undefined {
-    return faulting('The batch number cannot be read', () => {
+    return withStoreFault('The batch number cannot be read', () => {
       return this.#state.batchNumber(epoch, member)
     })
   }
 
   evidence(): readonly Evidence[] {
-    return faulting('Evidence cannot be read', () => this.#state.evidence.all())
+    return withStoreFault('Evidence cannot be read', () => this.#state.evidence.all())
   }
 
   vouchers(): readonly Voucher[] {
-    return faulting('Vouchers cannot be read', () => this.#state.vouchers.all())
+    return withStoreFault('Vouchers cannot be read', () => this.#state.vouchers.all())
   }
 
   commit(writes: Writes, onDurable: () => void): void {
-    const added = this.#changing('What was decided cannot be stored', () => {
+    const added = this.#runWrite('What was decided cannot be stored', () => {
       const certificates = this.#commit(writes)
       // This also makes all earlier commits durable, because they share one log.
       if (writes.mayBeLost !== true) this.#log.flush()
       return certificates
     })
-    for (const one of added) this.#nowCertified(one)
+    for (const one of added) this.#updateCaches(one)
     onDurable()
   }
 
   /** Runs a write. If it fails, discards the in-memory state that the failed transaction has changed. */
-  #changing<Result>(what: string, change: () => Result): Result {
+  #runWrite<Result>(what: string, change: () => Result): Result {
     const before = this.#manifests
     try {
-      return faulting(what, change)
+      return withStoreFault(what, change)
     } catch (fault) {
       this.#manifests = before
       this.#digests = undefined
@@ -331,7 +331,7 @@ class SqliteStore implements Store {
     const { addCertificate, at, setStoredAt } = this.#statements
     const { changes } = addCertificate.run(name, sequence, slot, id, bytes, storedAtMs)
     if (changes === 1) return true
-    const before = open(at.get(name, sequence))
+    const before = decodeRow(at.get(name, sequence))
     if (before !== undefined && equalBytes(before.certificate.registration.id, id)) {
       if (storedAtMs < before.storedAtMs) {
         setStoredAt.run(storedAtMs, name, sequence)
@@ -342,7 +342,7 @@ class SqliteStore implements Store {
     throw new StoreFault(`Registration ${sequence} of a name has two certificates that differ.`)
   }
 
-  #nowCertified(stored: WrittenCertificate): void {
+  #updateCaches(stored: WrittenCertificate): void {
     const { name, sequence } = stored.certificate.registration
     const cached = this.#newest.get(name)
     // A name that is neither cached nor known to be absent may have a newer certificate on disk.
@@ -359,7 +359,7 @@ class SqliteStore implements Store {
     if (sequence === 0) this.#counts.names += 1
   }
 
-  #placeIn(epoch: number): OwnPlace {
+  #membershipIn(epoch: number): OwnMembership {
     const manifest = this.manifests()[epoch]?.manifest
     const { nodeKey } = this.#options
     if (manifest === undefined)
@@ -370,7 +370,7 @@ class SqliteStore implements Store {
   }
 
   counts(): { readonly names: number; readonly certificates: number } {
-    this.#counts ??= faulting('Names cannot be counted', () => {
+    this.#counts ??= withStoreFault('Names cannot be counted', () => {
       const row = this.#statements.counts.get()
       return { names: row?.names ?? 0, certificates: row?.certificates ?? 0 }
     })
@@ -379,15 +379,15 @@ class SqliteStore implements Store {
 
   /** Computes the root inside one transaction, because the node that owns a read-only store may be writing to it. */
   namesRoot(): Uint8Array {
-    return faulting('The names root cannot be computed', () => this.#namesRoot())
+    return withStoreFault('The names root cannot be computed', () => this.#namesRoot())
   }
 
   advanceNamesRoot(partsMax: number): boolean {
-    return faulting('The names root cannot be computed', () => this.#ranges.advance(partsMax))
+    return withStoreFault('The names root cannot be computed', () => this.#ranges.advance(partsMax))
   }
 
   shrinkLog(): void {
-    faulting('The log cannot be emptied', () => this.#log.shrink())
+    withStoreFault('The log cannot be emptied', () => this.#log.shrink())
   }
 
   *certificates(): IterableIterator<Uint8Array> {
@@ -449,7 +449,7 @@ function prepare(database: Database.Database) {
   }
 }
 
-function open(row: CertificateRow | undefined): StoredCertificate | undefined {
+function decodeRow(row: CertificateRow | undefined): StoredCertificate | undefined {
   if (row === undefined) return undefined
   const certificate = decodeCertificate(plainBytes(row.bytes))
   return { certificate, storedAtMs: row.stored_at_ms }

@@ -32,7 +32,7 @@ import {
 } from './records.js'
 
 /** This node's identity in an epoch. */
-export interface OwnPlace {
+export interface OwnMembership {
   readonly federationId: Uint8Array
   /** This node's index in the epoch's manifest, or undefined if it is not a member. */
   readonly member: number | undefined
@@ -62,9 +62,9 @@ interface SlotRow {
  * @param membershipIn Returns this node's membership of an epoch. It throws a StoreFault if that epoch's manifest is
  *   not stored.
  */
-export function undecidedSlots(
+export function createUndecidedSlots(
   database: Database.Database,
-  placeIn: (epoch: number) => OwnPlace,
+  membershipIn: (epoch: number) => OwnMembership,
 ): UndecidedSlots {
   const put = database.prepare<[SlotRow]>(
     `INSERT OR REPLACE INTO slots
@@ -74,13 +74,13 @@ export function undecidedSlots(
   const drop = database.prepare<[Uint8Array]>('DELETE FROM slots WHERE slot = ?')
   const all = database.prepare<[], SlotRow>('SELECT * FROM slots ORDER BY slot')
   return {
-    put: (slot) => put.run(rowOf(slot, placeIn(slot.epoch))),
+    put: (slot) => put.run(rowOf(slot, membershipIn(slot.epoch))),
     drop: (slot) => drop.run(slot),
     all: () => all.all().map(slotOf),
   }
 }
 
-function rowOf(slot: Slot, { federationId, member }: OwnPlace): SlotRow {
+function rowOf(slot: Slot, { federationId, member }: OwnMembership): SlotRow {
   const { epoch, round, step } = slot
   const locked = encodePolka(slot.locked)
   const votes = slot.votes

@@ -18,12 +18,12 @@ const table = `CREATE TABLE IF NOT EXISTS vouchers (
   PRIMARY KEY (node_key, day, number, registration_id)
 ) STRICT, WITHOUT ROWID`
 
-export interface KeptVouchers {
+export interface VoucherStore {
   all(): readonly Voucher[]
   take(vouchers: NonNullable<Writes['vouchers']>): void
 }
 
-export function keptVouchers(database: Database.Database): KeptVouchers {
+export function createVoucherStore(database: Database.Database): VoucherStore {
   return {
     all() {
       if (!hasTable(database, 'vouchers')) return []
@@ -33,9 +33,9 @@ export function keptVouchers(database: Database.Database): KeptVouchers {
     take({ taken, firstDay }) {
       database.exec(table)
       const insert = database.prepare('INSERT OR IGNORE INTO vouchers VALUES (?, ?, ?, ?, ?)')
-      for (const one of taken) {
-        const { nodeKey, day, number, registrationId } = one
-        insert.run(nodeKey, day, number, registrationId, encodeVoucher(one))
+      for (const voucher of taken) {
+        const { nodeKey, day, number, registrationId } = voucher
+        insert.run(nodeKey, day, number, registrationId, encodeVoucher(voucher))
       }
       database.prepare('DELETE FROM vouchers WHERE day < ?').run(firstDay)
     },

@@ -19,7 +19,7 @@ const spareBytes = 16 * 2 ** 20
  * The largest log that this thread checkpoints itself, which takes a third of a second. A worker thread handles larger
  * ones.
  */
-const ownBytesMax = 32 * 2 ** 20
+const inlineCheckpointBytesMax = 32 * 2 ** 20
 /** SQLite's default for the number of pages after which a commit runs a checkpoint. */
 const autocheckpointPages = 1_000
 
@@ -41,15 +41,15 @@ export class WriteAheadLog {
   flush(): void {
     this.#file ??= openSync(this.#path, 'r+')
     fdatasyncSync(this.#file)
-    this.relieve()
+    this.offloadIfLarge()
   }
 
   /**
    * Hands an oversized log to the thread of log-mover.ts. Otherwise the first commit after a long reader has finished
    * would checkpoint all of it, and block this thread. Call this periodically while the database is written to.
    */
-  relieve(): void {
-    if (this.#mover !== undefined || this.#bytes <= ownBytesMax) return
+  offloadIfLarge(): void {
+    if (this.#mover !== undefined || this.#bytes <= inlineCheckpointBytesMax) return
     this.#database.pragma('wal_autocheckpoint = 0')
     const mover = new Worker(new URL('log-mover.js', import.meta.url), {
       workerData: this.#database.name,
@@ -75,7 +75,7 @@ export class WriteAheadLog {
    * @returns Whether the log is empty.
    */
   empty(): boolean {
-    this.relieve()
+    this.offloadIfLarge()
     if (this.#mover !== undefined) return false
     return this.#withoutWaiting(() => {
       const [done] = this.#database.pragma('wal_checkpoint(TRUNCATE)') as { busy: number }[]

@@ -1,6 +1,6 @@
 /** The messages between the main thread and a verification worker. */
 
-export type ToWorker =
+export type VerificationRequest =
   /** Sets the chain against which all later certificates are verified, as encoded certified manifests. */
   | { readonly kind: 'chain'; readonly manifests: readonly Uint8Array[] }
   /** Asks to verify concatenated, encoded certificates. `lengths` has the length of each. */
@@ -11,7 +11,7 @@ export type ToWorker =
       readonly lengths: readonly number[]
     }
 
-export interface FromWorker {
+export interface VerificationResult {
   readonly job: number
   /** Whether each certificate is valid. */
   readonly holds: readonly boolean[]

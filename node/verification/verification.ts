@@ -4,10 +4,10 @@
  */
 import { Worker } from 'node:worker_threads'
 import type { EncodedCertificate } from '../../cluster/messages.js'
-import type { Verification } from '../../cluster/ports.js'
+import type { CertificateVerifier } from '../../cluster/ports.js'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { encodeCertifiedManifest, type ManifestChain } from '../../proto/members/manifest.js'
-import type { FromWorker, ToWorker } from './messages.js'
+import type { VerificationResult, VerificationRequest } from './messages.js'
 
 export interface VerificationOptions {
   /** The maximum number of workers. They start when they are first needed, and stop when they are idle. */
@@ -25,7 +25,7 @@ export interface VerificationLog {
   warn(fields: object, text: string): void
 }
 
-export interface ClosableVerification extends Verification {
+export interface ClosableVerification extends CertificateVerifier {
   /** The number of running workers. */
   readonly running: number
   /** Stops all workers. Pending jobs complete with undefined, which means that nothing was verified. */
@@ -37,11 +37,11 @@ const jobsMax = 16
 /** The number of unexpected worker exits after which no more workers are started. */
 const failuresMax = 3
 
-type Done = (holds: readonly boolean[] | undefined) => void
+type OnVerified = (holds: readonly boolean[] | undefined) => void
 
-interface Helper {
+interface PoolWorker {
   readonly worker: Worker
-  readonly jobs: Map<number, Done>
+  readonly jobs: Map<number, OnVerified>
   /** The chain that was last sent to this worker. */
   chain: ManifestChain | undefined
 }
@@ -52,42 +52,42 @@ export function createVerification(options: VerificationOptions = {}): ClosableV
 
 class WorkerVerification implements ClosableVerification {
   readonly #threads: number
-  readonly #fewest: number
+  readonly #batchMin: number
   readonly #idleMs: number
   readonly #program: URL
   readonly #log: VerificationLog | undefined
-  readonly #helpers = new Set<Helper>()
+  readonly #workers = new Set<PoolWorker>()
   #jobs = 0
   #failures = 0
   #isClosed = false
-  #idle: NodeJS.Timeout | undefined
+  #idleTimer: NodeJS.Timeout | undefined
 
   constructor({ threads = 2, fewest = 16, idleMs = 30_000, log, worker }: VerificationOptions) {
     this.#threads = threads
-    this.#fewest = fewest
+    this.#batchMin = fewest
     this.#idleMs = idleMs
     this.#program = worker ?? new URL('./worker.js', import.meta.url)
     this.#log = log
   }
 
   get running(): number {
-    return this.#helpers.size
+    return this.#workers.size
   }
 
-  open(certificates: readonly EncodedCertificate[], chain: ManifestChain, done: Done): void {
-    const helper = certificates.length < this.#fewest ? undefined : this.#freeHelper()
-    if (helper === undefined) {
+  open(certificates: readonly EncodedCertificate[], chain: ManifestChain, done: OnVerified): void {
+    const poolWorker = certificates.length < this.#batchMin ? undefined : this.#pickWorker()
+    if (poolWorker === undefined) {
       setImmediate(done, undefined)
       return
     }
-    this.#hand(helper, certificates, chain, done)
-    clearTimeout(this.#idle)
-    this.#idle = undefined
+    this.#submitJob(poolWorker, certificates, chain, done)
+    clearTimeout(this.#idleTimer)
+    this.#idleTimer = undefined
   }
 
   async close(): Promise<void> {
     this.#isClosed = true
-    clearTimeout(this.#idle)
+    clearTimeout(this.#idleTimer)
     await this.#endAll()
   }
 
@@ -95,45 +95,45 @@ class WorkerVerification implements ClosableVerification {
    * Returns the least busy worker, or starts another if all are busy and the limit allows it. Undefined if none can
    * take a job.
    */
-  #freeHelper(): Helper | undefined {
+  #pickWorker(): PoolWorker | undefined {
     if (this.#isClosed || this.#failures >= failuresMax) return undefined
-    let best: Helper | undefined
-    for (const one of this.#helpers) {
+    let best: PoolWorker | undefined
+    for (const one of this.#workers) {
       if (best === undefined || one.jobs.size < best.jobs.size) best = one
     }
     const isBusy = best === undefined || best.jobs.size > 0
-    if (isBusy && this.#helpers.size < this.#threads) return this.#start()
+    if (isBusy && this.#workers.size < this.#threads) return this.#start()
     return best !== undefined && best.jobs.size < jobsMax ? best : undefined
   }
 
-  #hand(
-    helper: Helper,
+  #submitJob(
+    poolWorker: PoolWorker,
     certificates: readonly EncodedCertificate[],
     chain: ManifestChain,
-    done: Done,
+    done: OnVerified,
   ): void {
-    if (helper.chain !== chain) {
-      helper.chain = chain
-      post(helper, { kind: 'chain', manifests: chain.map(encodeCertifiedManifest) })
+    if (poolWorker.chain !== chain) {
+      poolWorker.chain = chain
+      post(poolWorker, { kind: 'chain', manifests: chain.map(encodeCertifiedManifest) })
     }
     const job = this.#jobs++
-    helper.jobs.set(job, done)
-    helper.worker.ref()
+    poolWorker.jobs.set(job, done)
+    poolWorker.worker.ref()
     const bytes = concatBytes(...certificates.map((one) => one.bytes))
     const lengths = certificates.map((one) => one.bytes.length)
-    post(helper, { kind: 'open', job, bytes, lengths }, [bytes.buffer as ArrayBuffer])
+    post(poolWorker, { kind: 'open', job, bytes, lengths }, [bytes.buffer as ArrayBuffer])
   }
 
-  #start(): Helper {
+  #start(): PoolWorker {
     const worker = new Worker(this.#program)
-    const helper: Helper = { worker, jobs: new Map(), chain: undefined }
-    this.#helpers.add(helper)
+    const poolWorker: PoolWorker = { worker, jobs: new Map(), chain: undefined }
+    this.#workers.add(poolWorker)
     // A worker keeps the process alive only while it has pending jobs.
     worker.unref()
-    worker.on('message', ({ job, holds }: FromWorker) => {
-      const done = helper.jobs.get(job)
-      helper.jobs.delete(job)
-      if (helper.jobs.size === 0) worker.unref()
+    worker.on('message', ({ job, holds }: VerificationResult) => {
+      const done = poolWorker.jobs.get(job)
+      poolWorker.jobs.delete(job)
+      if (poolWorker.jobs.size === 0) worker.unref()
       this.#endWhenIdle()
       done?.(holds)
     })
@@ -141,37 +141,37 @@ class WorkerVerification implements ClosableVerification {
       this.#log?.warn({ reason: reason.message }, 'a verifying worker failed')
     })
     worker.on('exit', () => {
-      if (this.#helpers.delete(helper)) this.#failures += 1
-      giveBack(helper)
+      if (this.#workers.delete(poolWorker)) this.#failures += 1
+      abandonJobs(poolWorker)
     })
-    return helper
+    return poolWorker
   }
 
   #endWhenIdle(): void {
-    const isBusy = [...this.#helpers].some(({ jobs }) => jobs.size > 0)
-    if (this.#isClosed || this.#idle !== undefined || isBusy) return
-    this.#idle = setTimeout(() => {
-      this.#idle = undefined
+    const isBusy = [...this.#workers].some(({ jobs }) => jobs.size > 0)
+    if (this.#isClosed || this.#idleTimer !== undefined || isBusy) return
+    this.#idleTimer = setTimeout(() => {
+      this.#idleTimer = undefined
       void this.#endAll()
     }, this.#idleMs)
-    this.#idle.unref()
+    this.#idleTimer.unref()
   }
 
   async #endAll(): Promise<void> {
-    const ending = [...this.#helpers]
-    this.#helpers.clear()
-    for (const helper of ending) giveBack(helper)
+    const ending = [...this.#workers]
+    this.#workers.clear()
+    for (const poolWorker of ending) abandonJobs(poolWorker)
     await Promise.all(ending.map(({ worker }) => worker.terminate()))
   }
 }
 
-function post({ worker }: Helper, message: ToWorker, transferred: ArrayBuffer[] = []): void {
+function post({ worker }: PoolWorker, message: VerificationRequest, transferred: ArrayBuffer[] = []): void {
   worker.postMessage(message, transferred)
 }
 
 /** Completes a worker's pending jobs with undefined, which means that nothing was verified. */
-function giveBack(helper: Helper): void {
-  const waiting = [...helper.jobs.values()]
-  helper.jobs.clear()
+function abandonJobs(poolWorker: PoolWorker): void {
+  const waiting = [...poolWorker.jobs.values()]
+  poolWorker.jobs.clear()
   for (const done of waiting) done(undefined)
 }

@@ -11,6 +11,6 @@ export class AssertionError extends Error {
  * @param invariant Describes what is always true, or never happens.
  * @throws AssertionError
  */
-export function assert(holds: boolean, sentence: string): asserts holds {
-  if (!holds) throw new AssertionError(`Broken: ${sentence}`)
+export function assert(condition: boolean, invariant: string): asserts condition {
+  if (!condition) throw new AssertionError(`Broken: ${invariant}`)
 }

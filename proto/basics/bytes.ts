@@ -18,7 +18,7 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   const { length } = a
   if (length !== b.length) return false
   let at = 0
-  if (length >= wordsMin) {
+  if (length >= wordCompareBytesMin) {
     const left = new DataView(a.buffer, a.byteOffset, length)
     const right = new DataView(b.buffer, b.byteOffset, length)
     for (; at + 4 <= length; at += 4) if (left.getInt32(at) !== right.getInt32(at)) return false
@@ -31,7 +31,7 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
  * The length from which `equalBytes` compares four bytes at a time. That takes a quarter of the time, but creating the
  * two views costs about 300 ns.
  */
-const wordsMin = 256
+const wordCompareBytesMin = 256
 
 /**
  * Encodes bytes as lower-case hex. Short strings are built from character codes in one call, because most are used as
@@ -39,11 +39,11 @@ const wordsMin = 256
  */
 export function bytesToHex(bytes: Uint8Array): string {
   const { length } = bytes
-  if (length > atOnceMax) return joinedHex(bytes)
-  let codes = codesOfLength[length]
+  if (length > shortHexBytesMax) return joinedHex(bytes)
+  let codes = codeBuffers[length]
   if (codes === undefined) {
     codes = Array.from({ length: 2 * length }, () => 0)
-    codesOfLength[length] = codes
+    codeBuffers[length] = codes
   }
   let at = 0
   for (let i = 0; i < length; i++) {
@@ -54,10 +54,10 @@ export function bytesToHex(bytes: Uint8Array): string {
   return String.fromCharCode.apply(null, codes)
 }
 
-const atOnceMax = 64
+const shortHexBytesMax = 64
 const hexDigits = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0))
 /** Reusable buffers of character codes, indexed by the number of input bytes. */
-const codesOfLength: number[][] = []
+const codeBuffers: number[][] = []
 
 /** Compares bytes lexicographically, as a comparator for `Array.prototype.sort`. */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {

@@ -11,7 +11,7 @@ export function dayOf(timeMs: number): number {
 }
 
 /** Formats a day number as an ISO date such as `2026-12-24`, which is unambiguous in every language. */
-export function dayText(day: number): string {
+export function formatDay(day: number): string {
   // biome-ignore lint/style/noRestrictedGlobals: it writes a day that it is given, and reads no clock.
   const date = new Date(day * dayMs)
   return Number.isNaN(date.getTime()) ? `day ${day}` : date.toISOString().slice(0, 10)

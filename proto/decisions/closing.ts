@@ -7,8 +7,8 @@ import { bytesToHex, compareBytes, equalBytes } from '../basics/bytes.js'
 import { decodeExact, encode, expectInteger, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
-  closingBytesMax,
-  closingPartBytesMax,
+  epochCloseBytesMax,
+  closeContentPartBytesMax,
   hashBytes,
   membersMax,
   signatureBytes,
@@ -29,8 +29,8 @@ import {
 import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
 import { domainBytes, domainHash } from '../signatures/signing.js'
 import * as wire from '../wire.js'
-import { GrowingTree, leafHash } from './merkle.js'
-import { isSortedBySlot, treeOf } from './sorted-tree.js'
+import { IncrementalMerkleTree, leafHash } from './merkle.js'
+import { isSortedBySlot, summariseTree } from './sorted-tree.js'
 import { proofToWire, readProof, type VoteProof } from './votes.js'
 
 /** A decided slot, with the id of the registration that was certified for it. */
@@ -67,17 +67,17 @@ export interface CertifiedList extends Iterable<CertifiedSlot> {
 }
 
 /** The content of an epoch close: the member's certified slots and locks, both sorted by slot. */
-export interface Cover {
+export interface CloseContent {
   readonly certified: CertifiedList
   readonly locks: readonly Lock[]
 }
 
 /** The content of an epoch close, or a part of it, in the form in which it is sent. */
-export interface ClosingCover extends Cover {
+export interface CloseContentPart extends CloseContent {
   readonly certified: readonly CertifiedSlot[]
 }
 
-export interface ClosingContent {
+export interface UnsignedEpochClose {
   readonly federationId: Uint8Array
   readonly epoch: number
   /** The member's index in the epoch's manifest. */
@@ -88,7 +88,7 @@ export interface ClosingContent {
   readonly locksCount: number
 }
 
-export interface Closing extends ClosingContent {
+export interface EpochClose extends UnsignedEpochClose {
   /** The exact signed bytes. */
   readonly bytes: Uint8Array
   readonly signature: Uint8Array
@@ -98,14 +98,14 @@ export function certifiedLeaf({ slot, id }: CertifiedSlot): Uint8Array {
   if (slot.length !== hashBytes || id.length !== hashBytes)
     throw new RangeError('Not a slot and id')
   // Write the protobuf encoding of the two 32-byte fields directly. This runs once for every name, so it must be fast.
-  pairBytes.set(slot, 2)
-  pairBytes.set(id, 4 + hashBytes)
-  return leafHash('certified-leaf', pairBytes)
+  certifiedLeafBuffer.set(slot, 2)
+  certifiedLeafBuffer.set(id, 4 + hashBytes)
+  return leafHash('certified-leaf', certifiedLeafBuffer)
 }
 
-const pairBytes = new Uint8Array(2 * (2 + hashBytes))
-pairBytes.set([0x0a, hashBytes])
-pairBytes.set([0x12, hashBytes], 2 + hashBytes)
+const certifiedLeafBuffer = new Uint8Array(2 * (2 + hashBytes))
+certifiedLeafBuffer.set([0x0a, hashBytes])
+certifiedLeafBuffer.set([0x12, hashBytes], 2 + hashBytes)
 
 export function lockLeaf({ slot, epoch, round, hash }: LockEntry): Uint8Array {
   return leafHash('lock-leaf', encode(wire.LockEntry, { slot, epoch, round, hash }))
@@ -126,8 +126,8 @@ function lockToWire(lock: Lock): wire.Lock.$Properties {
   }
 }
 
-type CoverSummary = Pick<
-  ClosingContent,
+type CloseContentSummary = Pick<
+  UnsignedEpochClose,
   'certifiedRoot' | 'certifiedCount' | 'locksRoot' | 'locksCount'
 >
 
@@ -135,22 +135,22 @@ type CoverSummary = Pick<
  * Returns the Merkle roots and counts of an epoch close's content.
  * @throws RangeError unless both lists are sorted by slot.
  */
-export function coverSummary({ certified, locks }: Cover): CoverSummary {
-  const names = new CertifiedSum()
+export function summariseCloseContent({ certified, locks }: CloseContent): CloseContentSummary {
+  const names = new CertifiedSlotHasher()
   for (const pair of certified) names.add(pair)
-  return summaryOf(names, locks)
+  return summariseHashedContent(names, locks)
 }
 
 /**
  * Like `summariseCloseContent`, for certified slots that are already hashed.
  * @throws RangeError unless both lists are sorted by slot.
  */
-export function summaryOf(names: CertifiedSum, locks: readonly Lock[]): CoverSummary {
+export function summariseHashedContent(names: CertifiedSlotHasher, locks: readonly Lock[]): CloseContentSummary {
   const entries = locks.map(lockEntry)
   if (!names.isSorted || !isSortedBySlot(entries)) {
     throw new RangeError('What a CLOSE covers is by rising slot')
   }
-  const lockTree = treeOf(entries, lockLeaf)
+  const lockTree = summariseTree(entries, lockLeaf)
   return {
     certifiedRoot: names.root,
     certifiedCount: names.count,
@@ -160,8 +160,8 @@ export function summaryOf(names: CertifiedSum, locks: readonly Lock[]): CoverSum
 }
 
 /** Computes the Merkle root of certified slots that are added one by one, and tracks whether they are sorted. */
-export class CertifiedSum {
-  readonly #tree = new GrowingTree()
+export class CertifiedSlotHasher {
+  readonly #tree = new IncrementalMerkleTree()
   #last: Uint8Array | undefined
   count = 0
   isSorted = true
@@ -182,45 +182,45 @@ export class CertifiedSum {
  * Signs an epoch close.
  * @param signer Holds the voting key of the epoch. The caller erases that key afterwards.
  */
-export function signClosing(content: ClosingContent, signer: Signer): Closing {
+export function signEpochClose(content: UnsignedEpochClose, signer: Signer): EpochClose {
   const bytes = encode(wire.Closing, content)
   return { ...content, bytes, signature: signer.sign(domainBytes('closing', bytes)) }
 }
 
-export function closingToWire(one: Closing): wire.SignedClosing.$Properties {
-  return { closing: one.bytes, signature: one.signature }
+export function epochCloseToWire(message: EpochClose): wire.SignedClosing.$Properties {
+  return { closing: message.bytes, signature: message.signature }
 }
 
-export function encodeClosing(one: Closing): Uint8Array {
-  return encode(wire.SignedClosing, closingToWire(one))
+export function encodeEpochClose(message: EpochClose): Uint8Array {
+  return encode(wire.SignedClosing, epochCloseToWire(message))
 }
 
 /**
  * Decodes a signed epoch close, without verifying it.
  * @throws RefusedError `malformed`, `oversized`
  */
-export function decodeClosing(bytes: Uint8Array): Closing {
-  return readClosing(decodeExact(wire.SignedClosing, bytes, 2 * closingBytesMax, 'Signed closing'))
+export function decodeEpochClose(bytes: Uint8Array): EpochClose {
+  return readEpochClose(decodeExact(wire.SignedClosing, bytes, 2 * epochCloseBytesMax, 'Signed closing'))
 }
 
 /**
  * Converts a signed epoch close from its wire form, without verifying it.
  * @throws RefusedError `malformed`, `oversized`
  */
-export function readClosing(signed: wire.SignedClosing.$Properties | null | undefined): Closing {
+export function readEpochClose(signed: wire.SignedClosing.$Properties | null | undefined): EpochClose {
   const { closing, signature } = expectPresent(signed, 'Signed closing')
   const bytes = closing ?? new Uint8Array()
-  const one = decodeExact(wire.Closing, bytes, closingBytesMax, 'Closing')
+  const message = decodeExact(wire.Closing, bytes, epochCloseBytesMax, 'Closing')
   return {
     bytes,
     signature: expectLength(signature ?? new Uint8Array(), signatureBytes, 'Closing signature'),
-    federationId: expectLength(one.federationId, hashBytes, 'Federation id'),
-    epoch: one.epoch,
-    member: one.member,
-    certifiedRoot: expectLength(one.certifiedRoot, hashBytes, 'Certified root'),
-    certifiedCount: expectInteger(one.certifiedCount, 'Certified count'),
-    locksRoot: expectLength(one.locksRoot, hashBytes, 'Locks root'),
-    locksCount: expectInteger(one.locksCount, 'Locks count'),
+    federationId: expectLength(message.federationId, hashBytes, 'Federation id'),
+    epoch: message.epoch,
+    member: message.member,
+    certifiedRoot: expectLength(message.certifiedRoot, hashBytes, 'Certified root'),
+    certifiedCount: expectInteger(message.certifiedCount, 'Certified count'),
+    locksRoot: expectLength(message.locksRoot, hashBytes, 'Locks root'),
+    locksCount: expectInteger(message.locksCount, 'Locks count'),
   }
 }
 
@@ -228,12 +228,12 @@ export function readClosing(signed: wire.SignedClosing.$Properties | null | unde
  * Verifies the signature of an epoch close. `verifyCloseContent` checks its content.
  * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`
  */
-export function verifyClosing(
-  one: Closing,
+export function verifyEpochClose(
+  message: EpochClose,
   chain: ManifestChain,
   signatures: Signatures,
-): Verified<Closing> {
-  return verifyMemberStatement(one, 'closing', chain, signatures)
+): Verified<EpochClose> {
+  return verifyMemberStatement(message, 'closing', chain, signatures)
 }
 
 /**
@@ -244,13 +244,13 @@ export function verifyClosing(
  * It does not check the certificates that `certified` refers to, nor the predecessors of the registrations.
  * @throws RefusedError `malformed`, `wrong-federation`, `unknown-epoch`, `bad-signature`
  */
-export function verifyCover<Covered extends Cover>(
-  closing: Verified<Closing>,
-  cover: Covered,
+export function verifyCloseContent<Covered extends CloseContent>(
+  closing: Verified<EpochClose>,
+  content: Covered,
   chain: ManifestChain,
   signatures: Signatures,
 ): Verified<Covered> {
-  const checking = checkCover(closing, cover, {
+  const checking = verifyCloseContentInSteps(closing, content, {
     chain,
     signatures,
     atOnce: Number.MAX_SAFE_INTEGER,
@@ -262,37 +262,37 @@ export function verifyCover<Covered extends Cover>(
  * Like `verifyCloseContent`, but yields after every `atOnce` certified slots, or after a number of locks that costs as
  * much.
  */
-export function* checkCover<Covered extends Cover>(
-  closing: Verified<Closing>,
-  cover: Covered,
+export function* verifyCloseContentInSteps<Covered extends CloseContent>(
+  closing: Verified<EpochClose>,
+  content: Covered,
   {
     chain,
     signatures,
     atOnce,
   }: { readonly chain: ManifestChain; readonly signatures: Signatures; readonly atOnce: number },
 ): Generator<undefined, Verified<Covered>, unknown> {
-  const { certified, locks } = cover
+  const { certified, locks } = content
   // Compare the counts before hashing anything, because any peer can forward an epoch close with content of any size.
   if (certified.length !== closing.certifiedCount || locks.length !== closing.locksCount) {
-    throw otherCover()
+    throw contentMismatchError()
   }
   const entries = locks.map(lockEntry)
-  const lockTree = treeOf(entries, lockLeaf)
-  if (!equalBytes(lockTree.root, closing.locksRoot)) throw otherCover()
+  const lockTree = summariseTree(entries, lockLeaf)
+  if (!equalBytes(lockTree.root, closing.locksRoot)) throw contentMismatchError()
   const locked = new Set(entries.map(({ slot }) => bytesToHex(slot)))
   let isDecidedLocked = false
-  const names = new CertifiedSum()
+  const names = new CertifiedSlotHasher()
   for (const pair of certified) {
     if (names.count > 0 && names.count % atOnce === 0) yield
     names.add(pair)
     if (locked.size > 0 && locked.has(bytesToHex(pair.slot))) isDecidedLocked = true
   }
-  if (!equalBytes(names.root, closing.certifiedRoot)) throw otherCover()
+  if (!equalBytes(names.root, closing.certifiedRoot)) throw contentMismatchError()
   if (!names.isSorted || !isSortedBySlot(entries)) {
     throw new RefusedError('malformed', 'Closing: what it covers is not by rising slot.')
   }
   if (isDecidedLocked) throw new RefusedError('malformed', 'Closing: a certified slot is locked.')
-  const locksAtOnce = Math.ceil(atOnce / namesOfLock)
+  const locksAtOnce = Math.ceil(atOnce / lockCostInNames)
   for (const [i, lock] of locks.entries()) {
     if (i > 0 && i % locksAtOnce === 0) yield
     if (lock.epoch > closing.epoch) {
@@ -300,16 +300,16 @@ export function* checkCover<Covered extends Cover>(
     }
     verifyLock(lock, chain, signatures)
   }
-  return verified(cover)
+  return verified(content)
 }
 
 /**
  * The cost of verifying a lock, in hashed names. A lock has about four signatures, which are far more expensive than
  * hashes.
  */
-const namesOfLock = 256
+const lockCostInNames = 256
 
-function otherCover(): RefusedError {
+function contentMismatchError(): RefusedError {
   return new RefusedError('malformed', 'Closing: this is not what it covers.')
 }
 
@@ -336,7 +336,7 @@ export function verifyLock(
 }
 
 /** Encodes any consecutive part of an epoch close's content. */
-export function encodeClosingPart({ certified, locks }: ClosingCover): Uint8Array {
+export function encodeCloseContentPart({ certified, locks }: CloseContentPart): Uint8Array {
   return encode(wire.ClosingPart, {
     certified: certified.map(({ slot, id }) => ({ slot, id })),
     locks: locks.map(lockToWire),
@@ -347,23 +347,23 @@ export function encodeClosingPart({ certified, locks }: ClosingCover): Uint8Arra
  * Decodes a part of an epoch close's content.
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `invalid-registration`
  */
-export function decodeClosingPart(bytes: Uint8Array): ClosingCover {
-  const one = decodeExact(wire.ClosingPart, bytes, closingPartBytesMax, 'Closing part')
-  return { certified: one.certified.map(readCertifiedSlot), locks: one.locks.map(readLock) }
+export function decodeCloseContentPart(bytes: Uint8Array): CloseContentPart {
+  const message = decodeExact(wire.ClosingPart, bytes, closeContentPartBytesMax, 'Closing part')
+  return { certified: message.certified.map(readCertifiedSlot), locks: message.locks.map(readLock) }
 }
 
 export function readCertifiedSlot(
-  one: wire.CertifiedSlot.$Properties | null | undefined,
+  message: wire.CertifiedSlot.$Properties | null | undefined,
 ): CertifiedSlot {
-  const { slot, id } = expectPresent(one, 'Certified slot')
+  const { slot, id } = expectPresent(message, 'Certified slot')
   return {
     slot: expectLength(slot ?? new Uint8Array(), hashBytes, 'Slot'),
     id: expectLength(id ?? new Uint8Array(), hashBytes, 'Certified id'),
   }
 }
 
-export function readLockEntry(one: wire.LockEntry.$Properties | null | undefined): LockEntry {
-  const { slot, epoch, round, hash } = expectPresent(one, 'Lock entry')
+export function readLockEntry(message: wire.LockEntry.$Properties | null | undefined): LockEntry {
+  const { slot, epoch, round, hash } = expectPresent(message, 'Lock entry')
   return {
     slot: expectLength(slot ?? new Uint8Array(), hashBytes, 'Slot'),
     epoch: epoch ?? 0,
@@ -372,15 +372,15 @@ export function readLockEntry(one: wire.LockEntry.$Properties | null | undefined
   }
 }
 
-function readLock(one: wire.Lock.$Properties): Lock {
-  const prevotes = one.prevotes ?? []
+function readLock(message: wire.Lock.$Properties): Lock {
+  const prevotes = message.prevotes ?? []
   if (prevotes.length > membersMax) {
     throw new RefusedError('malformed', 'Lock: too many prevotes.')
   }
   return {
-    registration: readRegistration(one.registration),
-    epoch: one.epoch ?? 0,
-    round: one.round ?? 0,
+    registration: readRegistration(message.registration),
+    epoch: message.epoch ?? 0,
+    round: message.round ?? 0,
     prevotes: prevotes.map(readProof),
   }
 }

@@ -26,34 +26,34 @@ import { type Signatures, type Verified, verified } from '../signatures/signatur
 import * as wire from '../wire.js'
 import {
   type CertifiedSlot,
-  type Closing,
-  type Cover,
+  type EpochClose,
+  type CloseContent,
   certifiedLeaf,
-  closingToWire,
+  epochCloseToWire,
   type LockEntry,
   lockEntry,
   lockLeaf,
   readCertifiedSlot,
-  readClosing,
+  readEpochClose,
   readLockEntry,
-  verifyClosing,
+  verifyEpochClose,
 } from './closing.js'
 import { type Proposal, proposalToWire, readProposal, verifyProposal } from './proposal.js'
 import { compareRounds } from './rounds.js'
-import { type Placed, placesOf, provesAbsence, provesEntry } from './sorted-tree.js'
+import { type InclusionProof, buildSlotProofs, provesAbsence, provesEntry } from './sorted-tree.js'
 import { isProven, type ProvenVote, provenVoteToWire, readProvenVote } from './votes.js'
 
 export interface HiddenLock {
-  readonly closing: Closing
+  readonly closing: EpochClose
   readonly precommit: ProvenVote
-  readonly certified: readonly Placed<CertifiedSlot>[]
-  readonly locks: readonly Placed<LockEntry>[]
+  readonly certified: readonly InclusionProof<CertifiedSlot>[]
+  readonly locks: readonly InclusionProof<LockEntry>[]
 }
 
 export type Evidence =
   | { readonly kind: 'votes'; readonly first: ProvenVote; readonly second: ProvenVote }
   | { readonly kind: 'proposals'; readonly first: Proposal; readonly second: Proposal }
-  | { readonly kind: 'closings'; readonly first: Closing; readonly second: Closing }
+  | { readonly kind: 'closings'; readonly first: EpochClose; readonly second: EpochClose }
   | ({ readonly kind: 'hidden-lock' } & HiddenLock)
 
 /** The member that a piece of evidence exposes. It is enough to keep one per epoch and member. */
@@ -69,10 +69,10 @@ export interface Exposure {
  * Builds evidence that an epoch close omits a value that its member precommitted.
  * @param content The complete content of the epoch close, as for `verifyCloseContent`.
  */
-export function hiddenLock(closing: Closing, cover: Cover, precommit: ProvenVote): Evidence {
+export function buildHiddenLockEvidence(closing: EpochClose, content: CloseContent, precommit: ProvenVote): Evidence {
   const { slot } = precommit.vote
-  const certified = placesOf(slot, [...cover.certified], certifiedLeaf)
-  const locks = placesOf(slot, cover.locks.map(lockEntry), lockLeaf)
+  const certified = buildSlotProofs(slot, [...content.certified], certifiedLeaf)
+  const locks = buildSlotProofs(slot, content.locks.map(lockEntry), lockLeaf)
   return { kind: 'hidden-lock', closing, precommit, certified, locks }
 }
 
@@ -86,36 +86,36 @@ export function verifyEvidence(
   chain: ManifestChain,
   signatures: Signatures,
 ): Verified<Exposure> {
-  const { epoch, member } = exposedBy(evidence, chain, signatures)
+  const { epoch, member } = findExposedMember(evidence, chain, signatures)
   const nodeKey = manifestOf(chain, epoch).members[member]?.nodeKey
   return verified({ epoch, member, nodeKey: expectPresent(nodeKey, 'Member'), kind: evidence.kind })
 }
 
-function exposedBy(
+function findExposedMember(
   evidence: Evidence,
   chain: ManifestChain,
   signatures: Signatures,
 ): { epoch: number; member: number } {
   switch (evidence.kind) {
     case 'votes':
-      return voteTwice(evidence.first, evidence.second, chain, signatures)
+      return verifyDoubleVote(evidence.first, evidence.second, chain, signatures)
     case 'proposals':
-      return proposedTwice(evidence.first, evidence.second, chain, signatures)
+      return verifyDoubleProposal(evidence.first, evidence.second, chain, signatures)
     case 'closings':
-      return closedTwice(evidence.first, evidence.second, chain, signatures)
+      return verifyDoubleClose(evidence.first, evidence.second, chain, signatures)
     case 'hidden-lock':
-      return hidLock(evidence, chain, signatures)
+      return verifyHiddenLock(evidence, chain, signatures)
   }
 }
 
-function voteTwice(
+function verifyDoubleVote(
   first: ProvenVote,
   second: ProvenVote,
   chain: ManifestChain,
   signatures: Signatures,
 ) {
   const [one, other] = [first.vote, second.vote]
-  const sameTurn =
+  const isSameStep =
     equalBytes(one.slot, other.slot) &&
     one.epoch === other.epoch &&
     one.round === other.round &&
@@ -125,43 +125,43 @@ function voteTwice(
     one.value === undefined || other.value === undefined
       ? one.value === other.value
       : equalBytes(one.value, other.value)
-  if (!sameTurn || sameValue) throw noContradiction('votes')
+  if (!isSameStep || sameValue) throw noContradictionError('votes')
   expectProven(first, chain, signatures)
   expectProven(second, chain, signatures)
   return { epoch: one.epoch, member: first.proof.member }
 }
 
-function proposedTwice(
+function verifyDoubleProposal(
   first: Proposal,
   second: Proposal,
   chain: ManifestChain,
   signatures: Signatures,
 ) {
-  const sameTurn =
+  const isSameStep =
     equalBytes(first.slot, second.slot) &&
     first.epoch === second.epoch &&
     first.round === second.round &&
     first.member === second.member
-  if (!sameTurn || equalBytes(first.bytes, second.bytes)) throw noContradiction('proposals')
+  if (!isSameStep || equalBytes(first.bytes, second.bytes)) throw noContradictionError('proposals')
   verifyProposal(first, chain, signatures)
   verifyProposal(second, chain, signatures)
   return first
 }
 
-function closedTwice(
-  first: Closing,
-  second: Closing,
+function verifyDoubleClose(
+  first: EpochClose,
+  second: EpochClose,
   chain: ManifestChain,
   signatures: Signatures,
 ) {
-  const sameTurn = first.epoch === second.epoch && first.member === second.member
-  if (!sameTurn || equalBytes(first.bytes, second.bytes)) throw noContradiction('closings')
-  verifyClosing(first, chain, signatures)
-  verifyClosing(second, chain, signatures)
+  const isSameStep = first.epoch === second.epoch && first.member === second.member
+  if (!isSameStep || equalBytes(first.bytes, second.bytes)) throw noContradictionError('closings')
+  verifyEpochClose(first, chain, signatures)
+  verifyEpochClose(second, chain, signatures)
   return first
 }
 
-function hidLock(
+function verifyHiddenLock(
   { closing, precommit, certified, locks }: HiddenLock,
   chain: ManifestChain,
   signatures: Signatures,
@@ -173,17 +173,17 @@ function hidLock(
     vote.epoch !== closing.epoch ||
     proof.member !== closing.member
   ) {
-    throw noContradiction('precommit and closing')
+    throw noContradictionError('precommit and closing')
   }
   // A member that closes epoch e knows the manifest of e+1. The manifest chain certifies that slot, so it is rightly
   // missing from the certified set.
   if (equalBytes(vote.slot, manifestSlot(closing.federationId, closing.epoch + 1))) {
-    throw noContradiction('precommit of the next manifest and closing')
+    throw noContradictionError('precommit of the next manifest and closing')
   }
   const certifiedTree = { root: closing.certifiedRoot, count: closing.certifiedCount }
   const lockTree = { root: closing.locksRoot, count: closing.locksCount }
   if (!provesAbsence(certifiedTree, certified, vote.slot, certifiedLeaf)) {
-    throw noContradiction('precommit and certified set')
+    throw noContradictionError('precommit and certified set')
   }
   const [only, ...more] = locks
   const isEarlier =
@@ -193,9 +193,9 @@ function hidLock(
     compareRounds(only.entry, vote) < 0 &&
     provesEntry(lockTree, only, lockLeaf)
   if (!isEarlier && !provesAbsence(lockTree, locks, vote.slot, lockLeaf)) {
-    throw noContradiction('precommit and locks')
+    throw noContradictionError('precommit and locks')
   }
-  verifyClosing(closing, chain, signatures)
+  verifyEpochClose(closing, chain, signatures)
   expectProven(precommit, chain, signatures)
   return closing
 }
@@ -212,7 +212,7 @@ function expectProven(
   }
 }
 
-function noContradiction(what: string): RefusedError {
+function noContradictionError(what: string): RefusedError {
   return new RefusedError('malformed', `Evidence: these ${what} do not contradict each other.`)
 }
 
@@ -231,20 +231,20 @@ function evidenceToWire(one: Evidence): wire.Evidence.$Properties {
         proposals: { first: proposalToWire(one.first), second: proposalToWire(one.second) },
       }
     case 'closings':
-      return { closings: { first: closingToWire(one.first), second: closingToWire(one.second) } }
+      return { closings: { first: epochCloseToWire(one.first), second: epochCloseToWire(one.second) } }
     case 'hidden-lock':
       return {
         hiddenLock: {
-          closing: closingToWire(one.closing),
+          closing: epochCloseToWire(one.closing),
           precommit: provenVoteToWire(one.precommit),
-          certified: one.certified.map(placedToWire),
-          locks: one.locks.map(placedToWire),
+          certified: one.certified.map(inclusionProofToWire),
+          locks: one.locks.map(inclusionProofToWire),
         },
       }
   }
 }
 
-function placedToWire<Entry extends object>({ entry, index, path }: Placed<Entry>) {
+function inclusionProofToWire<Entry extends object>({ entry, index, path }: InclusionProof<Entry>) {
   return { entry: { ...entry }, index, path: [...path] }
 }
 
@@ -264,29 +264,29 @@ export function decodeEvidence(bytes: Uint8Array): Evidence {
   }
   if (one.closings) {
     const { first, second } = one.closings
-    return { kind: 'closings', first: readClosing(first), second: readClosing(second) }
+    return { kind: 'closings', first: readEpochClose(first), second: readEpochClose(second) }
   }
   const { closing, precommit, certified, locks } = expectPresent(one.hiddenLock, 'Evidence')
   return {
     kind: 'hidden-lock',
-    closing: readClosing(closing),
+    closing: readEpochClose(closing),
     precommit: readProvenVote(precommit),
-    certified: (certified ?? []).map((placed) => readPlaced(placed, readCertifiedSlot)),
-    locks: (locks ?? []).map((placed) => readPlaced(placed, readLockEntry)),
+    certified: (certified ?? []).map((proof) => readInclusionProof(proof, readCertifiedSlot)),
+    locks: (locks ?? []).map((proof) => readInclusionProof(proof, readLockEntry)),
   }
 }
 
-function readPlaced<Wire, Entry>(
-  placed: {
+function readInclusionProof<Wire, Entry>(
+  proof: {
     readonly entry?: Wire | null
     readonly index?: number | null
     readonly path?: readonly Uint8Array[] | null
   },
   readEntry: (entry: Wire | null | undefined) => Entry,
-): Placed<Entry> {
+): InclusionProof<Entry> {
   return {
-    entry: readEntry(placed.entry),
-    index: expectInteger(placed.index, 'Index'),
-    path: expectPath(placed.path, pathLengthMax, 'Path'),
+    entry: readEntry(proof.entry),
+    index: expectInteger(proof.index, 'Index'),
+    path: expectPath(proof.path, pathLengthMax, 'Path'),
   }
 }

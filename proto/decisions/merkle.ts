@@ -18,7 +18,7 @@ function nodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
 }
 
 /** Returns the largest power of two below `count`, which must be greater than 1. */
-function splitOf(count: number): number {
+function leftSubtreeSize(count: number): number {
   let split = 1
   while (split * 2 < count) split *= 2
   return split
@@ -31,7 +31,7 @@ export function merkleRoot(leaves: readonly Uint8Array[]): Uint8Array {
 
 function rootOfRange(leaves: readonly Uint8Array[], from: number, to: number): Uint8Array {
   if (to - from === 1) return leafAt(leaves, from)
-  const split = from + splitOf(to - from)
+  const split = from + leftSubtreeSize(to - from)
   return nodeHash(rootOfRange(leaves, from, split), rootOfRange(leaves, split, to))
 }
 
@@ -45,9 +45,9 @@ function leafAt(leaves: readonly Uint8Array[], index: number): Uint8Array {
  * Computes the same root as `merkleRoot` from leaves that are added one by one. It keeps at most about twenty hashes
  * for a million leaves.
  */
-export class GrowingTree {
+export class IncrementalMerkleTree {
   /** The perfect subtrees from left to right. Their sizes are decreasing powers of two. */
-  readonly #whole: { readonly size: number; readonly root: Uint8Array }[] = []
+  readonly #subtrees: { readonly size: number; readonly root: Uint8Array }[] = []
 
   /**
    * Appends a leaf.
@@ -55,18 +55,18 @@ export class GrowingTree {
    */
   add(leaf: Uint8Array): void {
     let [size, root] = [1, leaf]
-    for (let left = this.#whole.at(-1); left?.size === size; left = this.#whole.at(-1)) {
+    for (let left = this.#subtrees.at(-1); left?.size === size; left = this.#subtrees.at(-1)) {
       root = nodeHash(left.root, root)
       size *= 2
-      this.#whole.pop()
+      this.#subtrees.pop()
     }
-    this.#whole.push({ size, root })
+    this.#subtrees.push({ size, root })
   }
 
   get root(): Uint8Array {
-    const last = this.#whole.at(-1)
+    const last = this.#subtrees.at(-1)
     if (last === undefined) return merkleRoot([])
-    return this.#whole
+    return this.#subtrees
       .slice(0, -1)
       .reduceRight((right, left) => nodeHash(left.root, right), last.root)
   }
@@ -80,7 +80,7 @@ export function merkleTree(leaves: readonly Uint8Array[]): {
   const paths = leaves.map((): Uint8Array[] => [])
   const climb = (from: number, to: number): Uint8Array => {
     if (to - from === 1) return leafAt(leaves, from)
-    const split = from + splitOf(to - from)
+    const split = from + leftSubtreeSize(to - from)
     const left = climb(from, split)
     const right = climb(split, to)
     for (let i = from; i < to; i++) paths[i]?.push(i < split ? right : left)
@@ -95,7 +95,7 @@ export function merklePath(leaves: readonly Uint8Array[], index: number): Uint8A
   const path: Uint8Array[] = []
   let [from, to] = [0, leaves.length]
   while (to - from > 1) {
-    const split = from + splitOf(to - from)
+    const split = from + leftSubtreeSize(to - from)
     path.push(index < split ? rootOfRange(leaves, split, to) : rootOfRange(leaves, from, split))
     if (index < split) to = split
     else from = split
@@ -118,7 +118,7 @@ export function rootFromPath(
   if (count === 1) return path.length === 0 ? leaf : undefined
   const sibling = path.at(-1)
   if (sibling === undefined) return undefined
-  const split = splitOf(count)
+  const split = leftSubtreeSize(count)
   const below = path.slice(0, -1)
   if (index < split) {
     const left = rootFromPath(leaf, index, split, below)
@@ -128,7 +128,7 @@ export function rootFromPath(
   return right && nodeHash(sibling, right)
 }
 
-export function pathLeadsTo(
+export function isValidMerklePath(
   root: Uint8Array,
   leaf: Uint8Array,
   index: number,

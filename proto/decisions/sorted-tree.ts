@@ -4,20 +4,20 @@
  * present and absent, which harms only that member (docs/protocol/deciding.md, "Evidence").
  */
 import { compareBytes, equalBytes } from '../basics/bytes.js'
-import { merklePath, merkleRoot, pathLeadsTo } from './merkle.js'
+import { merklePath, merkleRoot, isValidMerklePath } from './merkle.js'
 
 export interface SlotEntry {
   readonly slot: Uint8Array
 }
 
-export interface Placed<Entry> {
+export interface InclusionProof<Entry> {
   readonly entry: Entry
   readonly index: number
   readonly path: readonly Uint8Array[]
 }
 
 /** A function that computes the leaf hash of an entry, for one kind of tree. */
-export type LeafOf<Entry> = (entry: Entry) => Uint8Array
+export type LeafHasher<Entry> = (entry: Entry) => Uint8Array
 
 export interface SignedTree {
   readonly root: Uint8Array
@@ -36,11 +36,11 @@ export function isSortedBySlot(entries: readonly SlotEntry[]): boolean {
  * its neighbours, for `provesAbsence`.
  * @param entries All entries, sorted by slot.
  */
-export function placesOf<Entry extends SlotEntry>(
+export function buildSlotProofs<Entry extends SlotEntry>(
   slot: Uint8Array,
   entries: readonly Entry[],
-  leafOf: LeafOf<Entry>,
-): Placed<Entry>[] {
+  leafOf: LeafHasher<Entry>,
+): InclusionProof<Entry>[] {
   const from = entries.findIndex((entry) => compareBytes(entry.slot, slot) >= 0)
   const index = from === -1 ? entries.length : from
   const found = entries[index]
@@ -52,27 +52,27 @@ export function placesOf<Entry extends SlotEntry>(
   })
 }
 
-export function treeOf<Entry extends SlotEntry>(
+export function summariseTree<Entry extends SlotEntry>(
   entries: readonly Entry[],
-  leafOf: LeafOf<Entry>,
+  leafOf: LeafHasher<Entry>,
 ): SignedTree {
   return { root: merkleRoot(entries.map(leafOf)), count: entries.length }
 }
 
 export function provesEntry<Entry extends SlotEntry>(
   { root, count }: SignedTree,
-  { entry, index, path }: Placed<Entry>,
-  leafOf: LeafOf<Entry>,
+  { entry, index, path }: InclusionProof<Entry>,
+  leafOf: LeafHasher<Entry>,
 ): boolean {
-  return pathLeadsTo(root, leafOf(entry), index, count, path)
+  return isValidMerklePath(root, leafOf(entry), index, count, path)
 }
 
 /** Whether the inclusion proofs of these neighbours show that a sorted tree has no entry for the slot. */
 export function provesAbsence<Entry extends SlotEntry>(
   tree: SignedTree,
-  neighbours: readonly Placed<Entry>[],
+  neighbours: readonly InclusionProof<Entry>[],
   slot: Uint8Array,
-  leafOf: LeafOf<Entry>,
+  leafOf: LeafHasher<Entry>,
 ): boolean {
   if (tree.count === 0) return neighbours.length === 0 && equalBytes(tree.root, merkleRoot([]))
   if (!neighbours.every((one) => provesEntry(tree, one, leafOf))) return false

@@ -85,17 +85,17 @@ export function encodeVote(vote: Vote): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeVote(bytes: Uint8Array): Vote {
-  const one = decodeExact(wire.Vote, bytes, voteBytesMax, 'Vote')
-  if (one.phase !== wire.Phase.PREVOTE && one.phase !== wire.Phase.PRECOMMIT) {
-    throw new RefusedError('malformed', `Vote: unknown phase ${one.phase}.`)
+  const message = decodeExact(wire.Vote, bytes, voteBytesMax, 'Vote')
+  if (message.phase !== wire.Phase.PREVOTE && message.phase !== wire.Phase.PRECOMMIT) {
+    throw new RefusedError('malformed', `Vote: unknown phase ${message.phase}.`)
   }
   const vote: Vote = {
-    federationId: expectLength(one.federationId, hashBytes, 'Federation id'),
-    epoch: one.epoch,
-    slot: expectLength(one.slot, hashBytes, 'Slot'),
-    round: one.round,
-    phase: one.phase === wire.Phase.PREVOTE ? 'prevote' : 'precommit',
-    value: one.value.length === 0 ? undefined : expectLength(one.value, hashBytes, 'Value'),
+    federationId: expectLength(message.federationId, hashBytes, 'Federation id'),
+    epoch: message.epoch,
+    slot: expectLength(message.slot, hashBytes, 'Slot'),
+    round: message.round,
+    phase: message.phase === wire.Phase.PREVOTE ? 'prevote' : 'precommit',
+    value: message.value.length === 0 ? undefined : expectLength(message.value, hashBytes, 'Value'),
   }
   encodings.set(vote, bytes)
   return vote
@@ -129,7 +129,7 @@ export function signBatch(
     throw new RangeError(`A batch has 1 to ${batchVotesMax} votes, not ${votes.length}`)
   }
   const { federationId, epoch } = first
-  if (votes.some((vote) => !isOfBatch(vote, { federationId, epoch }))) {
+  if (votes.some((vote) => !belongsToBatch(vote, { federationId, epoch }))) {
     throw new RangeError('Votes of two epochs or federations')
   }
   const leaves = votes.map((vote) => leafHash('vote-leaf', encodeVote(vote)))
@@ -163,17 +163,17 @@ export function encodeBatch(batch: VoteBatch): Uint8Array {
  * @throws RefusedError `malformed`, `oversized`
  */
 export function decodeBatch(bytes: Uint8Array): VoteBatch {
-  const one = decodeExact(wire.VoteBatch, bytes, voteBatchBytesMax, 'Vote batch')
-  if (one.votes.length < 1 || one.votes.length > batchVotesMax) {
-    throw new RefusedError('malformed', `Vote batch: ${one.votes.length} votes.`)
+  const message = decodeExact(wire.VoteBatch, bytes, voteBatchBytesMax, 'Vote batch')
+  if (message.votes.length < 1 || message.votes.length > batchVotesMax) {
+    throw new RefusedError('malformed', `Vote batch: ${message.votes.length} votes.`)
   }
   return {
-    federationId: expectLength(one.federationId, hashBytes, 'Federation id'),
-    epoch: one.epoch,
-    number: expectInteger(one.number, 'Batch number'),
-    member: one.member,
-    votes: one.votes.map(decodeVote),
-    signature: expectLength(one.signature, signatureBytes, 'Batch signature'),
+    federationId: expectLength(message.federationId, hashBytes, 'Federation id'),
+    epoch: message.epoch,
+    number: expectInteger(message.number, 'Batch number'),
+    member: message.member,
+    votes: message.votes.map(decodeVote),
+    signature: expectLength(message.signature, signatureBytes, 'Batch signature'),
   }
 }
 
@@ -194,8 +194,8 @@ export function verifyBatch(
  * Returns the votes of a verified batch, each with its proof. A vote whose epoch or federation differs from the batch's
  * is left out, and the other votes still count.
  */
-export function standingVotes(batch: Verified<VoteBatch>): ProvenVote[] {
-  return votesWith(batch, merkleTree(leavesOf(batch)).paths)
+export function provenVotesOf(batch: Verified<VoteBatch>): ProvenVote[] {
+  return attachProofs(batch, merkleTree(leavesOf(batch)).paths)
 }
 
 /**
@@ -209,7 +209,7 @@ export function openBatch(
 ): ProvenVote[] {
   const { root, paths } = merkleTree(leavesOf(batch))
   expectSigned(batch, root, votingKey, signatures)
-  return votesWith(batch, paths)
+  return attachProofs(batch, paths)
 }
 
 function leavesOf({ votes }: VoteBatch): Uint8Array[] {
@@ -228,17 +228,17 @@ function expectSigned(
   throw new RefusedError('bad-signature', 'The vote batch is not signed by its member.')
 }
 
-function votesWith(batch: VoteBatch, paths: readonly (readonly Uint8Array[])[]): ProvenVote[] {
+function attachProofs(batch: VoteBatch, paths: readonly (readonly Uint8Array[])[]): ProvenVote[] {
   const { member, number, votes, signature } = batch
   return votes.flatMap((vote, leafIndex) => {
-    if (!isOfBatch(vote, batch)) return []
+    if (!belongsToBatch(vote, batch)) return []
     const path = paths[leafIndex] ?? []
     const leafCount = votes.length
     return [{ vote, proof: { member, batchNumber: number, leafCount, leafIndex, path, signature } }]
   })
 }
 
-function isOfBatch(vote: Vote, { federationId, epoch }: Pick<Vote, 'federationId' | 'epoch'>) {
+function belongsToBatch(vote: Vote, { federationId, epoch }: Pick<Vote, 'federationId' | 'epoch'>) {
   return vote.epoch === epoch && equalBytes(vote.federationId, federationId)
 }
 
@@ -278,19 +278,19 @@ export function proofToWire(proof: VoteProof): wire.VoteProof.$Properties {
  * Converts a vote proof from its wire form, without verifying it.
  * @throws RefusedError `malformed`
  */
-export function readProof(one: wire.VoteProof.$Properties): VoteProof {
-  const leafCount = one.leafCount ?? 0
-  const leafIndex = one.leafIndex ?? 0
+export function readProof(message: wire.VoteProof.$Properties): VoteProof {
+  const leafCount = message.leafCount ?? 0
+  const leafIndex = message.leafIndex ?? 0
   if (leafCount < 1 || leafCount > batchVotesMax || leafIndex >= leafCount) {
     throw new RefusedError('malformed', `Vote proof: leaf ${leafIndex} of ${leafCount}.`)
   }
   return {
-    member: one.member ?? 0,
-    batchNumber: expectInteger(one.batchNumber, 'Batch number'),
+    member: message.member ?? 0,
+    batchNumber: expectInteger(message.batchNumber, 'Batch number'),
     leafCount,
     leafIndex,
-    path: expectPath(one.path, batchPathLengthMax, 'Vote proof'),
-    signature: expectLength(one.signature ?? new Uint8Array(), signatureBytes, 'Batch signature'),
+    path: expectPath(message.path, batchPathLengthMax, 'Vote proof'),
+    signature: expectLength(message.signature ?? new Uint8Array(), signatureBytes, 'Batch signature'),
   }
 }
 
@@ -302,8 +302,8 @@ export function provenVoteToWire({ vote, proof }: ProvenVote): wire.ProvenVote.$
  * Converts a vote and its proof from their wire form, without verifying them.
  * @throws RefusedError `malformed`, `oversized`
  */
-export function readProvenVote(one: wire.ProvenVote.$Properties | null | undefined): ProvenVote {
-  const { vote, proof } = expectPresent(one, 'Proven vote')
+export function readProvenVote(message: wire.ProvenVote.$Properties | null | undefined): ProvenVote {
+  const { vote, proof } = expectPresent(message, 'Proven vote')
   return {
     vote: decodeVote(vote ?? new Uint8Array()),
     proof: readProof(expectPresent(proof, 'Vote proof')),

@@ -4,21 +4,21 @@
  */
 import { base32nopad } from '@scure/base'
 import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
-import { pastedText } from '../basics/pasted-text.js'
+import { normalisePastedText } from '../basics/pasted-text.js'
 import { RefusedError } from '../errors.js'
 import { sha256OfParts } from '../signatures/sha256.js'
 
 export type LinkKind = 'group' | 'poll'
 
-export const checkBytes = 4
+export const linkChecksumBytes = 4
 
-export function schemeOf(kind: LinkKind): string {
+export function linkSchemeOf(kind: LinkKind): string {
   return `rookery-${kind}:`
 }
 
 export function formatLink(kind: LinkKind, federationId: Uint8Array, content: Uint8Array): string {
-  const bytes = concatBytes(content, checkOf(kind, federationId, content))
-  return schemeOf(kind) + base32nopad.encode(bytes).toLowerCase()
+  const bytes = concatBytes(content, checksumOf(kind, federationId, content))
+  return linkSchemeOf(kind) + base32nopad.encode(bytes).toLowerCase()
 }
 
 /**
@@ -32,22 +32,22 @@ export function readLink(
   text: string,
   lengthOf: (letters: string) => number,
 ): Uint8Array {
-  const joined = pastedText(text).toLowerCase().replace(/\s/g, '')
-  const scheme = schemeOf(kind)
+  const joined = normalisePastedText(text).toLowerCase().replace(/\s/g, '')
+  const scheme = linkSchemeOf(kind)
   const begin = joined.indexOf(scheme)
   if (begin === -1)
     throw malformed(`This is not the link of a ${kind}. It must contain '${scheme}'.`)
   const [letters = ''] = /^[a-z2-7]*/.exec(joined.slice(begin + scheme.length)) ?? []
   const lettersMax = Math.ceil((lengthOf(letters) * 8) / 5)
   if (letters.length < lettersMax) throw malformed('This link is cut off. Copy all of it.')
-  const bytes = bytesIn(letters.slice(0, lettersMax))
-  const content = bytes.slice(0, -checkBytes)
-  if (equalBytes(checkOf(kind, federationId, content), bytes.slice(-checkBytes))) return content
+  const bytes = decodeBase32OrEmpty(letters.slice(0, lettersMax))
+  const content = bytes.slice(0, -linkChecksumBytes)
+  if (equalBytes(checksumOf(kind, federationId, content), bytes.slice(-linkChecksumBytes))) return content
   throw malformed('This link has a typo, or belongs to another community.')
 }
 
 /** Decodes base32. Invalid input gives an empty array, which then fails the checksum. */
-function bytesIn(letters: string): Uint8Array {
+function decodeBase32OrEmpty(letters: string): Uint8Array {
   try {
     return base32nopad.decode(letters.toUpperCase())
   } catch {
@@ -55,11 +55,11 @@ function bytesIn(letters: string): Uint8Array {
   }
 }
 
-function checkOf(kind: LinkKind, federationId: Uint8Array, content: Uint8Array): Uint8Array {
+function checksumOf(kind: LinkKind, federationId: Uint8Array, content: Uint8Array): Uint8Array {
   const domain = asciiBytes(`rookery ${kind} link\n`)
-  return sha256OfParts(domain, federationId, content).slice(0, checkBytes)
+  return sha256OfParts(domain, federationId, content).slice(0, linkChecksumBytes)
 }
 
-function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', sentence)
+function malformed(message: string): RefusedError {
+  return new RefusedError('malformed', message)
 }

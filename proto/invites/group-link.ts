@@ -16,7 +16,7 @@ import { RefusedError } from '../errors.js'
 import { linkSecretBytes } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import { sha256OfParts } from '../signatures/sha256.js'
-import { checkBytes, formatLink, readLink } from './checked-link.js'
+import { linkChecksumBytes, formatLink, readLink } from './checked-link.js'
 
 export interface GroupLink {
   /** The link's secret of 16 random bytes. Any user who knows it can request to join. */
@@ -36,22 +36,22 @@ const bytesMax = 255
 const alphabet = 'abcdefghijklmnopqrstuvwxyz234567'
 const markDomain = asciiBytes('rookery group\n')
 
-export function markOf(secret: Uint8Array, groupId: Uint8Array): Uint8Array {
+export function groupMarkOf(secret: Uint8Array, groupId: Uint8Array): Uint8Array {
   return sha256OfParts(markDomain, secret, groupId).slice(0, markBytes)
 }
 
 export function formatGroupLink(federationId: Uint8Array, link: GroupLink): string {
   const names = link.names.flatMap((name) => [Uint8Array.of(name.length), asciiBytes(name)])
   const head = concatBytes(link.secret, link.mark, Uint8Array.of(link.names.length), ...names)
-  const title = cutOff(link.title, bytesMax - 1 - head.length - checkBytes)
-  const length = Uint8Array.of(1 + head.length + title.length + checkBytes)
+  const title = truncateTitle(link.title, bytesMax - 1 - head.length - linkChecksumBytes)
+  const length = Uint8Array.of(1 + head.length + title.length + linkChecksumBytes)
   return formatLink('group', federationId, concatBytes(length, head, title))
 }
 
 /** Encodes as many whole characters of the title as fit into `bytesFree` bytes. */
-function cutOff(title: string, room: number): Uint8Array {
+function truncateTitle(title: string, bytesFree: number): Uint8Array {
   const characters = [...title]
-  while (encodeText(characters.join('')).length > room) characters.pop()
+  while (encodeText(characters.join('')).length > bytesFree) characters.pop()
   return encodeText(characters.join(''))
 }
 
@@ -61,10 +61,10 @@ function cutOff(title: string, room: number): Uint8Array {
  * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function parseGroupLink(federationId: Uint8Array, text: string): GroupLink {
-  return contentOf(readLink('group', federationId, text, lengthIn))
+  return decodeLinkContent(readLink('group', federationId, text, readLinkLength))
 }
 
-function contentOf(content: Uint8Array): GroupLink {
+function decodeLinkContent(content: Uint8Array): GroupLink {
   let at = 1
   const take = (length: number) => {
     if (at + length > content.length) throw malformed('This link is incomplete.')
@@ -95,11 +95,11 @@ function textOf(bytes: Uint8Array): string {
  * Reads the link's length byte from its first two base32 letters. With fewer letters it returns the maximum, so that
  * the link counts as truncated.
  */
-function lengthIn(letters: string): number {
+function readLinkLength(letters: string): number {
   const [high = -1, low = -1] = [...letters.slice(0, 2)].map((one) => alphabet.indexOf(one))
   return low === -1 ? bytesMax : (high << 3) | (low >> 2)
 }
 
-function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', sentence)
+function malformed(message: string): RefusedError {
+  return new RefusedError('malformed', message)
 }

@@ -7,10 +7,10 @@
  */
 import { quoted } from '../basics/brief.js'
 import { bytesToHex, hexToBytes } from '../basics/bytes.js'
-import { pastedText } from '../basics/pasted-text.js'
+import { normalisePastedText } from '../basics/pasted-text.js'
 import { RefusedError } from '../errors.js'
 import { hashBytes, inviteAddressesMax, mixnetAddressLengthMax } from '../limits.js'
-import { invitationCodeLength, parseInvitationCode, plainCode } from './invitation-code.js'
+import { invitationCodeLength, parseInvitationCode, normaliseInvitationCode } from './invitation-code.js'
 import { mixnetKeysOf } from './mixnet-address.js'
 import { parseShortInvite } from './short-invite.js'
 
@@ -53,39 +53,39 @@ export function withInvitationCode(invite: string, code: string): string {
  * @throws RefusedError `malformed`, with a message that says which part is wrong.
  */
 export function parseInvite(text: string): Invite {
-  const plain = pastedText(text)
+  const plain = normalisePastedText(text)
   // The text may mention "Rookery:" before the actual invite, so try each occurrence.
-  const begins = [...plain.matchAll(/rookery:/gi)].slice(0, beginningsMax)
-  if (begins.length === 0) {
+  const schemeMatches = [...plain.matchAll(/rookery:/gi)].slice(0, schemeMatchesMax)
+  if (schemeMatches.length === 0) {
     const isDevice = /rookery-device:/i.test(plain)
     throw malformed(
       `An invite begins with '${scheme}'.${isDevice ? ' This is a device code. Use: rookery devices add CODE' : ''}`,
     )
   }
-  const tails = begins.map(({ index }) => plain.slice(index + scheme.length))
+  const tails = schemeMatches.map(({ index }) => plain.slice(index + scheme.length))
   for (const tail of tails) {
-    const invite = wholeInvite(tail)
-    if (invite !== undefined) return withCodeIn(tail, invite)
+    const invite = reassembleInvite(tail)
+    if (invite !== undefined) return attachTrailingCode(tail, invite)
   }
-  return exactInvite(tails.at(-1) ?? '')
+  return parseExactInvite(tails.at(-1) ?? '')
 }
 
 /**
  * Adds the invitation code that follows an invite, if there is one.
  * @throws RefusedError if the code is incomplete. The user could otherwise join the federation but not register a name.
  */
-function withCodeIn(tail: string, invite: Invite): Invite {
+function attachTrailingCode(tail: string, invite: Invite): Invite {
   const [, gap = '', rest] =
     /^[\s/]*[0-9A-Za-z.@,\s]*?[0-9A-Za-z](\s*)-([0-9A-Za-z\s]*)/.exec(tail) ?? []
   if (rest === undefined) return invite
-  const code = plainCode(rest).slice(0, invitationCodeLength)
+  const code = normaliseInvitationCode(rest).slice(0, invitationCodeLength)
   if (parseInvitationCode(code) !== undefined) return { ...invite, code }
   // Whitespace next to the hyphen means that ordinary text follows, not a code.
   if (gap !== '' || (rest !== '' && /^\s/.test(rest))) return invite
   throw malformed('The code at the end of this invite is cut off or has a typo. Copy all of it.')
 }
 
-const beginningsMax = 20
+const schemeMatchesMax = 20
 /**
  * The length of the longest invite after its scheme: the federation id and the most addresses of the greatest length,
  * with separators.
@@ -97,29 +97,29 @@ const charactersMax = 2 * hashBytes + 1 + inviteAddressesMax * (mixnetAddressLen
  * After that, only a single line break or a comma continues the invite. A space or an empty line means that ordinary
  * text follows.
  */
-function wholeInvite(tail: string): Invite | undefined {
+function reassembleInvite(tail: string): Invite | undefined {
   const [, run = ''] = /^[\s/]*([0-9A-Za-z.@,\s]*)/.exec(tail) ?? []
   let joined = ''
   let whole: Invite | undefined
-  for (const [, gap = '', piece = ''] of run.trimEnd().matchAll(/(\s*)(\S+)/g)) {
-    const leadsOn = /^[^\n]*\n[^\n]*$/.test(gap) || joined.endsWith(',') || piece.startsWith(',')
-    if (whole !== undefined && !leadsOn) break
-    joined += piece
+  for (const [, gap = '', fragment = ''] of run.trimEnd().matchAll(/(\s*)(\S+)/g)) {
+    const continues = /^[^\n]*\n[^\n]*$/.test(gap) || joined.endsWith(',') || fragment.startsWith(',')
+    if (whole !== undefined && !continues) break
+    joined += fragment
     if (joined.length > charactersMax) break
-    const ended = withoutStops(joined)
-    whole = longInvite(ended) ?? parseShortInvite(ended) ?? whole
+    const ended = trimTrailingPunctuation(joined)
+    whole = parseLongInvite(ended) ?? parseShortInvite(ended) ?? whole
   }
   return whole
 }
 
 /** Removes trailing punctuation, since an invite may end a sentence. */
-function withoutStops(text: string): string {
+function trimTrailingPunctuation(text: string): string {
   let end = text.length
   while ('.,@'.includes(text.charAt(end - 1)) && end > 0) end--
   return text.slice(0, end)
 }
 
-function longInvite(text: string): Invite | undefined {
+function parseLongInvite(text: string): Invite | undefined {
   const [, id, rest] = /^([0-9a-fA-F]{64})@(.*)$/.exec(text) ?? []
   const addresses = rest?.split(',') ?? []
   if (id === undefined || addresses.length > inviteAddressesMax) return undefined
@@ -131,7 +131,7 @@ function longInvite(text: string): Invite | undefined {
  * Parses an invite exactly as written, accepting the addresses of any transport.
  * @throws RefusedError `malformed`
  */
-function exactInvite(whole: string): Invite {
+function parseExactInvite(whole: string): Invite {
   const code = whole.trim().slice(-invitationCodeLength)
   const hasCode =
     parseInvitationCode(code) !== undefined && whole.trim().at(-code.length - 1) === '-'
@@ -144,37 +144,37 @@ function exactInvite(whole: string): Invite {
       'This invite is shortened: dots replace a part of it. Ask for the whole invite.',
     )
   }
-  if (!/^[0-9a-f]+$/.test(id) || id.length !== 2 * hashBytes) throw malformed(idFault(text))
+  if (!/^[0-9a-f]+$/.test(id) || id.length !== 2 * hashBytes) throw malformed(describeInvalidId(text))
   const addresses = at === -1 ? [] : text.slice(at + 1).split(',')
   if (addresses.length < 1 || addresses.length > inviteAddressesMax) {
-    const sentence = `An invite must have 1 to ${inviteAddressesMax} addresses after '@'.`
-    throw malformed(at === -1 ? `${sentence} ${cutOff}` : sentence)
+    const message = `An invite must have 1 to ${inviteAddressesMax} addresses after '@'.`
+    throw malformed(at === -1 ? `${message} ${truncatedHint}` : message)
   }
   for (const address of addresses) {
-    if (isCutOff(address)) throw malformed(`${cutOff} Its last address is not complete.`)
+    if (isTruncatedAddress(address)) throw malformed(`${truncatedHint} Its last address is not complete.`)
     if (address.length > mixnetAddressLengthMax || !/^[\x21-\x2b\x2d-\x7e]+$/.test(address)) {
       throw malformed(`Not a mixnet address: ${quoted(address)}.`)
     }
   }
-  return { federationId: hexToBytes(id), addresses, ...(hasCode && { code: plainCode(code) }) }
+  return { federationId: hexToBytes(id), addresses, ...(hasCode && { code: normaliseInvitationCode(code) }) }
 }
 
-const cutOff = 'This one seems to be cut off. Copy all of it.'
+const truncatedHint = 'This one seems to be cut off. Copy all of it.'
 
-function idFault(text: string): string {
-  const sentence = `The federation id of an invite must have ${2 * hashBytes} hex digits.`
-  if (text.includes('@')) return sentence
+function describeInvalidId(text: string): string {
+  const message = `The federation id of an invite must have ${2 * hashBytes} hex digits.`
+  if (text.includes('@')) return message
   // A short invite has no '@', and more letters than a federation id has digits.
   return /^[A-Z2-7\s]{65,}$/i.test(text)
     ? 'This invite is cut off or has a typo. Copy all of it.'
-    : `${sentence} ${cutOff}`
+    : `${message} ${truncatedHint}`
 }
 
 /** Whether an address begins with a complete key, as Nym addresses do, but is not a complete Nym address. */
-function isCutOff(address: string): boolean {
+function isTruncatedAddress(address: string): boolean {
   return /^[1-9A-HJ-NP-Za-km-z]{32,44}([.@]|$)/.test(address) && mixnetKeysOf(address) === undefined
 }
 
-function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', sentence)
+function malformed(message: string): RefusedError {
+  return new RefusedError('malformed', message)
 }

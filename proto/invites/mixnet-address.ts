@@ -1,10 +1,10 @@
 /** Nym mixnet addresses as text: `<identity>.<encryption>@<gateway>`. Each part is the base58 of a 32-byte key. */
 import { base58 } from '@scure/base'
-import { pastedText } from '../basics/pasted-text.js'
+import { normalisePastedText } from '../basics/pasted-text.js'
 
 const keyBytes = 32
 const key = '([1-9A-HJ-NP-Za-km-z]{32,44})'
-const form = new RegExp(`^${key}\\.${key}@${key}$`)
+const addressPattern = new RegExp(`^${key}\\.${key}@${key}$`)
 
 export type MixnetKeys = readonly [
   identity: Uint8Array,
@@ -18,7 +18,7 @@ export type MixnetKeys = readonly [
  */
 export function mixnetKeysOf(address: string): MixnetKeys | undefined {
   const parts =
-    form
+    addressPattern
       .exec(address)
       ?.slice(1)
       .map((part) => base58.decode(part)) ?? []
@@ -35,8 +35,8 @@ export function mixnetAddressOf([identity, encryption, gateway]: MixnetKeys): st
  * Extracts a mixnet address from typed or pasted text, ignoring whitespace and surrounding quotes. Returns undefined if
  * there is no complete address.
  */
-export function pastedAddress(text: string): string | undefined {
-  const joined = pastedText(text).replace(/\s/g, '')
+export function parsePastedAddress(text: string): string | undefined {
+  const joined = normalisePastedText(text).replace(/\s/g, '')
   const [address] = /[0-9A-Za-z].*[0-9A-Za-z]/.exec(joined) ?? []
   return address !== undefined && mixnetKeysOf(address) ? address : undefined
 }

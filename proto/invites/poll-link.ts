@@ -5,10 +5,10 @@
  * A client fetches the file from any member. The hash assures it that all other voters read the same file.
  */
 import { hashBytes } from '../limits.js'
-import { checkBytes, formatLink, readLink, schemeOf } from './checked-link.js'
+import { linkChecksumBytes, formatLink, readLink, linkSchemeOf } from './checked-link.js'
 
 /** The text with which the link of a poll begins. */
-export const pollScheme = schemeOf('poll')
+export const pollScheme = linkSchemeOf('poll')
 
 /**
  * Formats the link to a poll.
@@ -25,5 +25,5 @@ export function formatPollLink(federationId: Uint8Array, fileHash: Uint8Array): 
  * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function parsePollLink(federationId: Uint8Array, text: string): Uint8Array {
-  return readLink('poll', federationId, text, () => hashBytes + checkBytes)
+  return readLink('poll', federationId, text, () => hashBytes + linkChecksumBytes)
 }

@@ -18,7 +18,7 @@ const version = 1
 const keyBytes = 32
 const addressBytes = 3 * keyBytes
 const checksumBytes = 3
-const frameBytes = 1 + hashBytes + checksumBytes
+const overheadBytes = 1 + hashBytes + checksumBytes
 const checksumDomain = utf8ToBytes('rookery short invite\n')
 
 /** Returns the short form of an invite, or undefined if one of its addresses is not a Nym address. */
@@ -46,7 +46,7 @@ export function parseShortInvite(
   if (length === undefined) return undefined
   const letters = text.toUpperCase().replace(/0/g, 'O').replace(/1/g, 'I').replace(/8/g, 'B')
   if (!/^[A-Z2-7]+$/.test(letters)) return undefined
-  const bytes = decoded(letters)
+  const bytes = tryDecodeBase32(letters)
   const content = bytes?.subarray(0, length - checksumBytes)
   if (bytes === undefined || content?.[0] !== version) return undefined
   if (!equalBytes(checksumOf(content), bytes.subarray(content.length))) return undefined
@@ -60,12 +60,12 @@ export function parseShortInvite(
 /** Returns the decoded size of a short invite with this many letters, or undefined if no invite has that length. */
 function shortInviteBytes(letters: number): number | undefined {
   const bytes = Math.floor((letters * 5) / 8)
-  const addresses = (bytes - frameBytes) / addressBytes
+  const addresses = (bytes - overheadBytes) / addressBytes
   const isWhole = Number.isInteger(addresses) && addresses >= 1 && addresses <= inviteAddressesMax
   return isWhole && Math.ceil((bytes * 8) / 5) === letters ? bytes : undefined
 }
 
-function decoded(letters: string): Uint8Array | undefined {
+function tryDecodeBase32(letters: string): Uint8Array | undefined {
   try {
     return base32nopad.decode(letters)
   } catch {

@@ -1,7 +1,7 @@
 /** Manifests, which list the members and the policy of an epoch. See docs/protocol/epochs.md, "Manifests". */
 
 import { bytesToHex, equalBytes, plainBytes, uint32Bytes } from '../basics/bytes.js'
-import { counted } from '../basics/count-with-noun.js'
+import { countWithNoun } from '../basics/count-with-noun.js'
 import { decodeExact, encode, expectLength, expectMultiaddrs, expectPresent } from '../codec.js'
 import { quorumOf } from '../decisions/quorum.js'
 import { isProven, proofToWire, readProof, type Vote, type VoteProof } from '../decisions/votes.js'
@@ -18,9 +18,9 @@ import { sha256 } from '../signatures/sha256.js'
 import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
 import { domainBytes, domainHash } from '../signatures/signing.js'
 import * as wire from '../wire.js'
-import { type Policy, policyFault, policyToWire, readPolicy } from './policy.js'
+import { type Policy, describePolicyProblem, policyToWire, readPolicy } from './policy.js'
 
-export { type Policy, policyFault }
+export { type Policy, describePolicyProblem }
 
 /** A node that a manifest lists as a member of the federation. */
 export interface Member {
@@ -266,9 +266,9 @@ export function extendChain(
   next: CertifiedManifest,
   signatures: Signatures,
 ): ManifestChain {
-  const { manifest: newest } = newestOf(chain)
+  const { manifest: newest } = newestManifestOf(chain)
   const { manifest } = next
-  if (manifest.epoch !== newest.epoch + 1) throw notFollowing(manifest, newest.epoch)
+  if (manifest.epoch !== newest.epoch + 1) throw notSuccessorError(manifest, newest.epoch)
   verifyApprovedManifest(next, chain, signatures)
   const vote: Vote = {
     federationId: newest.federationId,
@@ -294,10 +294,10 @@ export function verifyApprovedManifest(
 ): Verified<ApprovedManifest> {
   const { manifest } = one
   expectFederation(manifest.federationId, chain, 'manifest')
-  if (manifest.epoch === 0) throw notFollowing(manifest, 0)
+  if (manifest.epoch === 0) throw notSuccessorError(manifest, 0)
   const before = manifestOf(chain, manifest.epoch - 1)
   if (manifest.previous === undefined || !equalBytes(manifest.previous, before.id)) {
-    throw notFollowing(manifest, before.epoch)
+    throw notSuccessorError(manifest, before.epoch)
   }
   const earlier = new Set(
     chain.slice(0, manifest.epoch).flatMap((entry) => votingKeysOf(entry.manifest)),
@@ -309,7 +309,7 @@ export function verifyApprovedManifest(
   return verified(one)
 }
 
-function notFollowing(manifest: Manifest, epoch: number): RefusedError {
+function notSuccessorError(manifest: Manifest, epoch: number): RefusedError {
   return new RefusedError('malformed', `Manifest ${manifest.epoch} does not follow ${epoch}.`)
 }
 
@@ -372,11 +372,11 @@ function expectApprovals(
   signatures: Signatures,
 ): void {
   const message = approvalSigningBytes(approvers.federationId, one.manifest.bytes)
-  expectRising(one.approvals, 'Approvals')
+  expectSortedByMember(one.approvals, 'Approvals')
   if (one.approvals.length < count) {
     throw new RefusedError(
       'bad-signature',
-      `${counted(one.approvals.length, 'approval')} instead of ${count}.`,
+      `${countWithNoun(one.approvals.length, 'approval')} instead of ${count}.`,
     )
   }
   for (const { member, signature } of one.approvals) {
@@ -397,7 +397,7 @@ export function expectQuorum(
   epoch: Manifest,
   signatures: Signatures,
 ): void {
-  expectRising(proofs, 'Votes')
+  expectSortedByMember(proofs, 'Votes')
   if (proofs.length !== epoch.quorum) {
     throw new RefusedError('bad-signature', `${proofs.length} votes instead of ${epoch.quorum}.`)
   }
@@ -409,14 +409,14 @@ export function expectQuorum(
   }
 }
 
-function expectRising(items: readonly { readonly member: number }[], what: string): void {
+function expectSortedByMember(items: readonly { readonly member: number }[], what: string): void {
   if (items.some((item, i) => i > 0 && item.member <= (items[i - 1]?.member ?? 0))) {
     throw new RefusedError('malformed', `${what} are not by rising member.`)
   }
 }
 
 /** Returns the manifest of the newest epoch in the chain. */
-export function newestOf(chain: ManifestChain): CertifiedManifest {
+export function newestManifestOf(chain: ManifestChain): CertifiedManifest {
   return chain.at(-1) ?? chain[0]
 }
 

@@ -8,7 +8,7 @@ import {
   expectInteger,
   expectLength,
   expectPresent,
-  expectRising,
+  expectAscending,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -73,7 +73,7 @@ export function decodeNymNodeList(encoded: Uint8Array): NymNodeList {
     federationId: expectLength(one.federationId, hashBytes, 'Federation id'),
     nodeKey: expectLength(one.nodeKey, nodeKeyBytes, 'Node key'),
     number: expectInteger(one.number, 'Number of a list of nym-nodes'),
-    nodes: expectRising(
+    nodes: expectAscending(
       one.nodes.map(readNode),
       ({ identity }) => identity,
       namedNymNodesMax,

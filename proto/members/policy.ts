@@ -58,13 +58,13 @@ export function readPolicy(one: wire.Policy.$Properties | null | undefined): Pol
     retentionMs: expectInteger(policy.retentionMs, 'Retention'),
     ...(isByInvitation && { isByInvitation }),
   }
-  const fault = policyFault(read)
+  const fault = describePolicyProblem(read)
   if (fault !== undefined) throw new RefusedError('malformed', `Policy: ${fault}`)
   return read
 }
 
 /** Returns the reason why a policy is invalid, or undefined if it is valid. */
-export function policyFault({
+export function describePolicyProblem({
   names,
   admissionBits,
   quarantineMs,

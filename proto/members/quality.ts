@@ -7,7 +7,7 @@ import {
   encode,
   expectLength,
   expectPresent,
-  expectRising,
+  expectAscending,
   expectTime,
 } from '../codec.js'
 import { RefusedError } from '../errors.js'
@@ -84,7 +84,7 @@ function readNodes(
   nodes: readonly wire.MeasuredNode.$Properties[],
   countMax: number,
 ): readonly MeasuredNode[] {
-  return expectRising(nodes.map(readNode), ({ nodeKey }) => nodeKey, countMax, 'Quality report')
+  return expectAscending(nodes.map(readNode), ({ nodeKey }) => nodeKey, countMax, 'Quality report')
 }
 
 function readNode(node: wire.MeasuredNode.$Properties): MeasuredNode {

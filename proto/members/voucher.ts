@@ -10,7 +10,7 @@ import {
   signatureBytes,
   signedVoucherBytesMax,
   voucherBytesMax,
-  vouchersOfDayMax,
+  vouchersPerDayMax,
 } from '../limits.js'
 import { type Signatures, type Signer, type Verified, verified } from '../signatures/signatures.js'
 import { domainBytes } from '../signatures/signing.js'
@@ -51,8 +51,8 @@ export function decodeVoucher(encoded: Uint8Array): Voucher {
   const signed = decodeExact(wire.SignedVoucher, encoded, signedVoucherBytesMax, 'Signed voucher')
   const { voucher: bytes, signature } = signed
   const one = decodeExact(wire.Voucher, bytes, voucherBytesMax, 'Voucher')
-  if (one.number < 1 || one.number > vouchersOfDayMax) {
-    throw new RefusedError('malformed', `A voucher has a number from 1 to ${vouchersOfDayMax}.`)
+  if (one.number < 1 || one.number > vouchersPerDayMax) {
+    throw new RefusedError('malformed', `A voucher has a number from 1 to ${vouchersPerDayMax}.`)
   }
   return {
     bytes,

@@ -32,17 +32,17 @@ export interface Certificate {
   readonly precommits: readonly VoteProof[]
 }
 
-export function certificateToWire(one: Certificate): wire.Certificate.$Properties {
+export function certificateToWire(certificate: Certificate): wire.Certificate.$Properties {
   return {
-    registration: registrationToWire(one.registration),
-    epoch: one.epoch,
-    round: one.round,
-    precommits: one.precommits.map(proofToWire),
+    registration: registrationToWire(certificate.registration),
+    epoch: certificate.epoch,
+    round: certificate.round,
+    precommits: certificate.precommits.map(proofToWire),
   }
 }
 
-export function encodeCertificate(one: Certificate): Uint8Array {
-  return encode(wire.Certificate, certificateToWire(one))
+export function encodeCertificate(certificate: Certificate): Uint8Array {
+  return encode(wire.Certificate, certificateToWire(certificate))
 }
 
 /**
@@ -58,7 +58,7 @@ export function decodeCertificate(bytes: Uint8Array): Certificate {
  * encoding.
  * @throws RefusedError as `decodeCertificate` does.
  */
-export function decodeCertificateAgain(bytes: Uint8Array): Certificate {
+export function decodeTrustedCertificate(bytes: Uint8Array): Certificate {
   return readCertificate(wire.Certificate.decode(plainBytes(bytes)))
 }
 
@@ -66,8 +66,8 @@ export function decodeCertificateAgain(bytes: Uint8Array): Certificate {
  * Converts a certificate from its wire form, without verifying it.
  * @throws RefusedError as `decodeCertificate` does.
  */
-export function readCertificate(one: wire.Certificate.$Properties | null | undefined): Certificate {
-  const { registration, epoch, round, precommits } = expectPresent(one, 'Certificate')
+export function readCertificate(certificate: wire.Certificate.$Properties | null | undefined): Certificate {
+  const { registration, epoch, round, precommits } = expectPresent(certificate, 'Certificate')
   if ((precommits?.length ?? 0) > membersMax) {
     throw new RefusedError('malformed', 'Certificate: too many precommits.')
   }

@@ -57,8 +57,8 @@ export function decodeClaim(bytes: Uint8Array): Claim {
  * Converts a claim from its wire form, without verifying it.
  * @throws RefusedError as `decodeClaim` does.
  */
-export function readClaim(one: wire.Claim.$Properties | null | undefined): Claim {
-  const { registration, manifest } = expectPresent(one, 'Claim')
+export function readClaim(message: wire.Claim.$Properties | null | undefined): Claim {
+  const { registration, manifest } = expectPresent(message, 'Claim')
   if (registration) return { kind: 'registration', registration: readRegistration(registration) }
   const approved = readApprovedManifest(manifest)
   if (approved.manifest.epoch > 0) return { kind: 'manifest', ...approved }

@@ -27,7 +27,7 @@ export const widestNameGrammar: NameGrammar = {
 }
 
 /** Removes the surrounding spaces, invisible characters and leading `@` that come along when a name is copied. */
-export function copiedName(text: string): string {
+export function trimCopiedName(text: string): string {
   return text
     .replace(/\p{Cf}/gu, '')
     .trim()
@@ -35,17 +35,17 @@ export function copiedName(text: string): string {
 }
 
 /** Cleans up and lower-cases typed input, so that `@Bob` becomes `bob`. The result need not be a valid name. */
-export function meantName(text: string): string {
-  return copiedName(text).replace(/[A-Z]/g, (letter) => letter.toLowerCase())
+export function cleanTypedName(text: string): string {
+  return trimCopiedName(text).replace(/[A-Z]/g, (letter) => letter.toLowerCase())
 }
 
 /**
  * Parses typed input such as `@Bob` into a name in normal form.
  * @throws RefusedError `invalid-name` if no federation could have registered the name. The message states the rules.
  */
-export function typedName(text: string): string {
-  const name = meantName(text)
-  if (nameFault(name, widestNameGrammar) === undefined) return name
+export function parseTypedName(text: string): string {
+  const name = cleanTypedName(text)
+  if (describeNameFault(name, widestNameGrammar) === undefined) return name
   const what = text.length <= nameLengthLimit ? JSON.stringify(text) : 'This'
   throw new RefusedError(
     'invalid-name',
@@ -100,7 +100,7 @@ export function findNameFault(name: string, grammar: NameGrammar): NameFault | u
 }
 
 /** Returns an error message if a name in normal form breaks the grammar, and undefined otherwise. */
-export function nameFault(name: string, grammar: NameGrammar): string | undefined {
+export function describeNameFault(name: string, grammar: NameGrammar): string | undefined {
   const fault = findNameFault(name, grammar)
   const separators = [...grammar.separators].map((one) => `'${one}'`).join(', ')
   switch (fault?.kind) {
@@ -125,7 +125,7 @@ export function nameFault(name: string, grammar: NameGrammar): string | undefine
  * @throws RefusedError `invalid-name`, with a message that says which rule is broken.
  */
 export function expectName(name: string, grammar: NameGrammar): string {
-  const fault = nameFault(name, grammar)
+  const fault = describeNameFault(name, grammar)
   if (fault !== undefined) throw new RefusedError('invalid-name', fault)
   return name
 }

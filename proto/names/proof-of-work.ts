@@ -11,13 +11,13 @@ import { domainBytes } from '../signatures/signing.js'
 import type { RegistrationContent } from './registration.js'
 
 /** The fields of a registration that its proof of work covers. */
-export type Worked = Pick<
+export type ProofOfWorkInput = Pick<
   RegistrationContent,
   'federationId' | 'name' | 'sequence' | 'ownerKey' | 'nonce'
 >
 
-function workBytes(worked: Worked, counter: number): Uint8Array {
-  const { federationId, name, sequence, ownerKey, nonce } = worked
+function workBytes(input: ProofOfWorkInput, counter: number): Uint8Array {
+  const { federationId, name, sequence, ownerKey, nonce } = input
   const nameBytes = asciiBytes(name)
   return domainBytes(
     'admission',
@@ -32,8 +32,8 @@ function workBytes(worked: Worked, counter: number): Uint8Array {
 }
 
 /** Returns the number of leading zero bits that this counter achieves. */
-export function workBits(worked: Worked, counter: number): number {
-  return leadingZeroBits(sha256(workBytes(worked, counter)))
+export function workBits(input: ProofOfWorkInput, counter: number): number {
+  return leadingZeroBits(sha256(workBytes(input, counter)))
 }
 
 /**
@@ -42,12 +42,12 @@ export function workBits(worked: Worked, counter: number): number {
  * @param first The first counter to try, so that several workers can share the search.
  */
 export function* findWork(
-  worked: Worked,
+  input: ProofOfWorkInput,
   bits: number,
   sliceLength = 4096,
   first = 0,
 ): Generator<undefined, number, void> {
-  const bytes = workBytes(worked, 0)
+  const bytes = workBytes(input, 0)
   const counterView = new DataView(bytes.buffer, bytes.byteOffset + bytes.length - 8, 8)
   for (let counter = first; ; counter++) {
     counterView.setUint32(0, Math.floor(counter / 2 ** 32))

@@ -201,11 +201,11 @@ export function readRegistration(
 }
 
 function expectShape(one: Registration): void {
-  const fault = shapeFault(one)
+  const fault = describeShapeProblem(one)
   if (fault !== undefined) throw new RefusedError('invalid-registration', fault)
 }
 
-function shapeFault(one: Registration): string | undefined {
+function describeShapeProblem(one: Registration): string | undefined {
   if (one.devices.length > devicesMax) return `At most ${devicesMax} devices.`
   if (one.devices.some((key) => key.length !== ownerKeyBytes)) {
     return `A device key has ${ownerKeyBytes} bytes.`
@@ -214,8 +214,8 @@ function shapeFault(one: Registration): string | undefined {
   if (one.homeNodes.some((key) => key.length !== nodeKeyBytes)) {
     return `A home node's key has ${nodeKeyBytes} bytes.`
   }
-  if (repeats(one.devices)) return 'A device is listed twice.'
-  if (repeats(one.homeNodes)) return 'A home node is listed twice.'
+  if (hasDuplicates(one.devices)) return 'A device is listed twice.'
+  if (hasDuplicates(one.homeNodes)) return 'A home node is listed twice.'
   if (one.sequence === 0 && one.action !== 'claim') return 'Sequence 0 is a claim.'
   if (one.sequence === 0 && one.previous !== undefined) return 'Sequence 0 supersedes nothing.'
   if (one.sequence > 0 && one.previous?.length !== hashBytes) {
@@ -243,7 +243,7 @@ function isNymchatShape(one: Registration): boolean {
   )
 }
 
-function repeats(keys: readonly Uint8Array[]): boolean {
+function hasDuplicates(keys: readonly Uint8Array[]): boolean {
   return new Set(keys.map(bytesToHex)).size < keys.length
 }
 

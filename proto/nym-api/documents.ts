@@ -15,7 +15,7 @@ export interface ListedNode {
   readonly ipAddresses: readonly string[]
   readonly mixPort: number
   /** The endpoint that clients connect to. Only gateways have one. */
-  readonly entry?: EntryPlace | undefined
+  readonly entry?: GatewayEndpoint | undefined
   /** The node's performance score, from 0 to 1. */
   readonly performance: number
   /** The Noise key with which other nodes encrypt traffic to this node, in the form in which the node reports it. */
@@ -26,7 +26,7 @@ export interface ListedNode {
 export type NodeRole = 'gateway' | 'standby' | { readonly mixLayer: number }
 
 /** A gateway's websocket endpoint. Clients use the TLS port (wss) whenever one is offered. */
-export interface EntryPlace {
+export interface GatewayEndpoint {
   readonly hostname: string | null
   readonly port: number
   readonly tlsPort: number | null
@@ -41,7 +41,7 @@ export interface NetworkView {
 }
 
 /** The parameters of an API request. */
-export interface Asked {
+export interface NymApiQuery {
   /** The requested page, counted from 0. */
   readonly page: number
   /** The parsed request body, which has not been validated. */
@@ -52,7 +52,7 @@ export interface NymApiDocument {
   readonly method: 'GET' | 'POST'
   /** The path relative to the API's base URL. */
   readonly path: string
-  readonly answer: (view: NetworkView, asked: Asked) => unknown
+  readonly answer: (view: NetworkView, asked: NymApiQuery) => unknown
 }
 
 /**
@@ -192,7 +192,7 @@ function keyRotationInfo({ epoch, origin }: NetworkView) {
 /**
  * Maps IP addresses to node ids. A nym-node requests this before it sends packets to an address that it does not know.
  */
-function byAddresses({ nodes }: NetworkView, { body }: Asked) {
+function byAddresses({ nodes }: NetworkView, { body }: NymApiQuery) {
   const { addresses } = (body ?? {}) as { readonly addresses?: unknown }
   const asked = Array.isArray(addresses) ? addresses.map(String) : []
   const ids = new Map(

@@ -148,14 +148,14 @@ function contentText(content: MessageContent): string {
 
 /** Parses a decrypted message. As in nymCHAT, type 1 is a handshake and any other type is chat. */
 function parseContent(text: string): MessageContent {
-  const said = parseJsonObject(text)
-  const [type, message] = [said.get('type'), said.get('message')]
+  const fields = parseJsonObject(text)
+  const [type, message] = [fields.get('type'), fields.get('message')]
   if (typeof message !== 'string') throw malformed('The message holds no text.')
   const isHandshake =
     typeof type === 'object' && type !== null && 'digits' in type && type.digits === '1'
   return isHandshake ? { kind: 'handshake', address: message } : { kind: 'chat', text: message }
 }
 
-function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', sentence)
+function malformed(message: string): RefusedError {
+  return new RefusedError('malformed', message)
 }

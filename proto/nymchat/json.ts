@@ -119,11 +119,11 @@ function readValue(reader: Reader, depth: number): JsonValue {
     case '"':
       return readString(reader)
     case 't':
-      return readWord(reader, 'true', true)
+      return readLiteral(reader, 'true', true)
     case 'f':
-      return readWord(reader, 'false', false)
+      return readLiteral(reader, 'false', false)
     case 'n':
-      return readWord(reader, 'null', null)
+      return readLiteral(reader, 'null', null)
     default:
       return readNumber(reader)
   }
@@ -132,55 +132,55 @@ function readValue(reader: Reader, depth: number): JsonValue {
 function readObject(reader: Reader, depth: number): JsonObject {
   const members = new Map<string, JsonValue>()
   reader.at += 1
-  if (takes(reader, '}')) return members
+  if (consume(reader, '}')) return members
   do {
     skipSpace(reader)
     if (reader.text[reader.at] !== '"') throw malformed(reader)
     const name = readString(reader)
-    if (!takes(reader, ':')) throw malformed(reader)
+    if (!consume(reader, ':')) throw malformed(reader)
     members.set(name, readValue(reader, depth + 1))
-  } while (takes(reader, ','))
-  if (takes(reader, '}')) return members
+  } while (consume(reader, ','))
+  if (consume(reader, '}')) return members
   throw malformed(reader)
 }
 
 function readArray(reader: Reader, depth: number): JsonValue[] {
   const items: JsonValue[] = []
   reader.at += 1
-  if (takes(reader, ']')) return items
+  if (consume(reader, ']')) return items
   do items.push(readValue(reader, depth + 1))
-  while (takes(reader, ','))
-  if (takes(reader, ']')) return items
+  while (consume(reader, ','))
+  if (consume(reader, ']')) return items
   throw malformed(reader)
 }
 
 /** Skips whitespace, then consumes `character` if it comes next. Returns whether it did. */
-function takes(reader: Reader, sign: string): boolean {
+function consume(reader: Reader, character: string): boolean {
   skipSpace(reader)
-  if (reader.text[reader.at] !== sign) return false
+  if (reader.text[reader.at] !== character) return false
   reader.at += 1
   return true
 }
 
 function skipSpace(reader: Reader): void {
   for (;;) {
-    const sign = reader.text[reader.at]
-    if (sign !== ' ' && sign !== '\n' && sign !== '\r' && sign !== '\t') return
+    const character = reader.text[reader.at]
+    if (character !== ' ' && character !== '\n' && character !== '\r' && character !== '\t') return
     reader.at += 1
   }
 }
 
-function readWord<Value>(reader: Reader, word: string, value: Value): Value {
+function readLiteral<Value>(reader: Reader, word: string, value: Value): Value {
   if (!reader.text.startsWith(word, reader.at)) throw malformed(reader)
   reader.at += word.length
   return value
 }
 
-const numberForm = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y
+const numberPattern = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y
 
 function readNumber(reader: Reader): JsonNumber {
-  numberForm.lastIndex = reader.at
-  const digits = numberForm.exec(reader.text)?.[0]
+  numberPattern.lastIndex = reader.at
+  const digits = numberPattern.exec(reader.text)?.[0]
   if (digits === undefined) throw malformed(reader)
   reader.at += digits.length
   return { digits }
@@ -229,8 +229,8 @@ function readEscape(reader: Reader): string {
     reader.at += 6
     return String.fromCharCode(Number.parseInt(hex, 16))
   }
-  const sign = escapes.get(letter)
-  if (sign === undefined) throw malformed(reader)
+  const character = escapes.get(letter)
+  if (character === undefined) throw malformed(reader)
   reader.at += 2
-  return sign
+  return character
 }

@@ -7,7 +7,7 @@ import { RefusedError } from '../errors.js'
 import { envelopeBytesMax, messageIdBytes } from '../limits.js'
 import { domainHash } from '../signatures/signing.js'
 import { type JsonObject, type JsonValue, jsonObject, parseJsonObject, pythonJson } from './json.js'
-import { lowSignature, signatureOfHex } from './signature.js'
+import { normaliseToLowS, signatureOfHex } from './signature.js'
 import { textOf, utf8Of } from './text.js'
 
 export interface MessageParts {
@@ -74,13 +74,13 @@ export function isStoredMessage(envelope: Uint8Array): boolean {
  */
 export function decodeStoredMessage(envelope: Uint8Array): StoredMessage {
   const text = isStoredMessage(envelope) ? textOf(envelope.subarray(1)) : undefined
-  if (text === undefined) throw incomplete()
+  if (text === undefined) throw notNymchatMessageError()
   const outer = parseJsonObject(text)
   const [content, signature] = [outer.get('content'), outer.get('signature')]
-  if (typeof content !== 'string' || typeof signature !== 'string') throw incomplete()
+  if (typeof content !== 'string' || typeof signature !== 'string') throw notNymchatMessageError()
   const fields = parseJsonObject(content)
   const [sender, recipient] = [fields.get('sender'), fields.get('recipient')]
-  if (typeof sender !== 'string' || typeof recipient !== 'string') throw incomplete()
+  if (typeof sender !== 'string' || typeof recipient !== 'string') throw notNymchatMessageError()
   return { sender, recipient, content, fields, signature }
 }
 
@@ -91,11 +91,11 @@ export function decodeStoredMessage(envelope: Uint8Array): StoredMessage {
  */
 export function storedMessageId(content: string, signature: string): Uint8Array {
   const bytes = utf8Of(content)
-  if (bytes === undefined) throw incomplete()
-  const low = lowSignature(signatureOfHex(signature))
+  if (bytes === undefined) throw notNymchatMessageError()
+  const low = normaliseToLowS(signatureOfHex(signature))
   return domainHash('nymchat-message', low, bytes).slice(0, messageIdBytes)
 }
 
-function incomplete(): RefusedError {
+function notNymchatMessageError(): RefusedError {
   return new RefusedError('malformed', 'The envelope holds no message of nymCHAT.')
 }

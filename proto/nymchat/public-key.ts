@@ -12,7 +12,7 @@ import { base64Of, bytesOfBase64 } from './base64.js'
 const pointBytes = 65
 /** The DER bytes that precede the point: SEQUENCE { SEQUENCE { ecPublicKey, prime256v1 }, BIT STRING }. */
 const prefix = hexToBytes('3059301306072a8648ce3d020106082a8648ce3d030107034200')
-const pemForm =
+const pemPattern =
   /^-----BEGIN PUBLIC KEY-----\n([A-Za-z0-9+/]{64})\n([A-Za-z0-9+/]{58}==)\n-----END PUBLIC KEY-----\n$/
 
 /**
@@ -48,24 +48,24 @@ export function keyOfPem(pem: string): Uint8Array {
  * @throws RefusedError `malformed` unless the PEM is in canonical form.
  */
 export function pointOfPem(pem: string): Uint8Array {
-  const match = pemForm.exec(pem)
+  const match = pemPattern.exec(pem)
   const der = bytesOfBase64(`${match?.[1] ?? ''}${match?.[2] ?? ''}`)
   const point = der?.subarray(prefix.length)
-  if (der === undefined || point === undefined) throw noKey()
-  if (!equalBytes(der.subarray(0, prefix.length), prefix)) throw noKey()
-  if (point.length !== pointBytes) throw noKey()
+  if (der === undefined || point === undefined) throw invalidKeyError()
+  if (!equalBytes(der.subarray(0, prefix.length), prefix)) throw invalidKeyError()
+  if (point.length !== pointBytes) throw invalidKeyError()
   return point
 }
 
 function pointOf(bytes: Uint8Array, length: number) {
-  if (bytes.length !== length) throw noKey()
+  if (bytes.length !== length) throw invalidKeyError()
   try {
     return p256.Point.fromBytes(bytes)
   } catch {
-    throw noKey()
+    throw invalidKeyError()
   }
 }
 
-function noKey(): RefusedError {
+function invalidKeyError(): RefusedError {
   return new RefusedError('malformed', 'This is no P-256 key in the PEM of nymCHAT.')
 }

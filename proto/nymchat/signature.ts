@@ -13,7 +13,7 @@ import { utf8Of } from './text.js'
  * Matches the hex of a DER SEQUENCE { INTEGER, INTEGER }, from the smallest possible one to one with two 33-byte
  * numbers.
  */
-const derForm = /^(?:[0-9a-fA-F]{2}){8,72}$/
+const derPattern = /^(?:[0-9a-fA-F]{2}){8,72}$/
 
 /**
  * Converts a signature to DER in lower-case hex.
@@ -29,7 +29,7 @@ export function hexOfSignature(signature: Uint8Array): string {
  * @throws RefusedError `bad-signature` if the text is not a well-formed signature.
  */
 export function signatureOfHex(text: JsonValue | undefined): Uint8Array {
-  if (typeof text === 'string' && derForm.test(text)) {
+  if (typeof text === 'string' && derPattern.test(text)) {
     try {
       return p256.Signature.fromBytes(hexToBytes(text), 'der').toBytes('compact')
     } catch {
@@ -40,7 +40,7 @@ export function signatureOfHex(text: JsonValue | undefined): Uint8Array {
 }
 
 /** Normalises a signature to low s. The signatures (r, s) and (r, n - s) are equivalent. */
-export function lowSignature(signature: Uint8Array): Uint8Array {
+export function normaliseToLowS(signature: Uint8Array): Uint8Array {
   const one = p256.Signature.fromBytes(signature, 'compact')
   if (!one.hasHighS()) return signature
   return new p256.Signature(one.r, p256.Point.Fn.ORDER - one.s).toBytes('compact')

@@ -56,15 +56,15 @@ export function ticketToWire({ key, day, signers, signature }: Ticket): wire.Tic
  * Converts a ticket from its wire form, without verifying it.
  * @throws RefusedError `malformed`
  */
-export function readTicket(one: wire.Ticket.$Properties | null | undefined): Ticket {
-  const { key, day, signers, signature } = expectPresent(one, 'Ticket')
+export function readTicket(message: wire.Ticket.$Properties | null | undefined): Ticket {
+  const { key, day, signers, signature } = expectPresent(message, 'Ticket')
   const none = new Uint8Array()
   const bits = expectLength(signers ?? none, signersBytes, 'Signers of a ticket')
-  const places = Array.from({ length: membersMax }, (_, i) => i)
+  const indices = Array.from({ length: membersMax }, (_, i) => i)
   return {
     key: expectLength(key ?? none, nodeKeyBytes, 'Key of a ticket'),
     day: day ?? 0,
-    signers: places.filter((i) => hasBit(bits, i)),
+    signers: indices.filter((i) => hasBit(bits, i)),
     signature: expectLength(signature ?? none, blsSignatureBytes, 'Signature of a ticket'),
   }
 }
@@ -97,8 +97,8 @@ export function ballotToWire({ ticket, choice, signature }: Ballot): wire.Ballot
  * Converts a ballot from its wire form, without verifying it.
  * @throws RefusedError `malformed`
  */
-export function readBallot(one: wire.Ballot.$Properties | null | undefined): Ballot {
-  const { ticket, choice, signature } = expectPresent(one, 'Ballot')
+export function readBallot(message: wire.Ballot.$Properties | null | undefined): Ballot {
+  const { ticket, choice, signature } = expectPresent(message, 'Ballot')
   return {
     ticket: readTicket(ticket),
     choice: choice ?? 0,
@@ -137,7 +137,7 @@ export function receiptSigningBytes({ hash }: Pick<PollFile, 'hash'>, id: Uint8A
  * Returns the bytes that a member signs after the poll has ended, to list all ballots that it holds.
  * @param ids The ballot ids in ascending order.
  */
-export function heldSigningBytes(
+export function ballotListSigningBytes(
   { hash }: Pick<PollFile, 'hash'>,
   ids: readonly Uint8Array[],
 ): Uint8Array {
@@ -150,7 +150,7 @@ export function heldSigningBytes(
  * Splits concatenated ballot ids. It does not check their order.
  * @throws RefusedError `malformed`
  */
-export function readIds(joined: Uint8Array): readonly Uint8Array[] {
+export function readBallotIds(joined: Uint8Array): readonly Uint8Array[] {
   if (joined.length % hashBytes !== 0) {
     throw new RefusedError('malformed', 'Ids of ballots have 32 bytes each.')
   }

@@ -38,10 +38,10 @@ export function blindSigner(...seeds: readonly [Uint8Array, ...Uint8Array[]]): B
 
 /** Derives a non-zero scalar from a seed. */
 function scalarOf(seed: Uint8Array): bigint {
-  return (numberOf(expectLength(seed, scalarSeedBytes, 'Seed')) % (Fr.ORDER - 1n)) + 1n
+  return (bytesToBigInt(expectLength(seed, scalarSeedBytes, 'Seed')) % (Fr.ORDER - 1n)) + 1n
 }
 
-function numberOf(bytes: Uint8Array): bigint {
+function bytesToBigInt(bytes: Uint8Array): bigint {
   return bytes.reduce((sum, byte) => (sum << 8n) | BigInt(byte), 0n)
 }
 
@@ -73,7 +73,7 @@ export function isKeyProven(
   if (proof.length !== keyProofBytes) return false
   const key = keyPoint(publicKey)
   const commitment = keyPoint(proof.subarray(0, blsKeyBytes))
-  const answer = numberOf(proof.subarray(blsKeyBytes))
+  const answer = bytesToBigInt(proof.subarray(blsKeyBytes))
   if (key === undefined || commitment === undefined || answer === 0n || answer >= Fr.ORDER) {
     return false
   }
@@ -84,7 +84,7 @@ export function isKeyProven(
 }
 
 function challengeOf(context: Uint8Array, key: Uint8Array, commitment: Uint8Array): bigint {
-  return numberOf(domainHash('poll-key', context, key, commitment)) % Fr.ORDER
+  return bytesToBigInt(domainHash('poll-key', context, key, commitment)) % Fr.ORDER
 }
 
 // ---------------------------------------------------------------- blind signing
@@ -102,7 +102,7 @@ export interface Blinded {
  */
 export function blind(message: Uint8Array, seed: Uint8Array): Blinded {
   const factor = scalarOf(seed)
-  return { point: hashed(message).multiply(factor).toBytes(), factor: Fr.toBytes(factor) }
+  return { point: hashToPoint(message).multiply(factor).toBytes(), factor: Fr.toBytes(factor) }
 }
 
 /**
@@ -128,9 +128,9 @@ function blindedPoint(point: Uint8Array): SignaturePoint {
 }
 
 /** Whether `answer` is the blind signature of `point` under this public key. */
-export function isAnswerOf(publicKey: Uint8Array, point: Uint8Array, answer: Uint8Array): boolean {
+export function isValidBlindSignature(publicKey: Uint8Array, point: Uint8Array, answer: Uint8Array): boolean {
   const blinded = signaturePoint(point)
-  return blinded !== undefined && isPaired([publicKey], blinded, answer)
+  return blinded !== undefined && verifyPairing([publicKey], blinded, answer)
 }
 
 /**
@@ -139,7 +139,7 @@ export function isAnswerOf(publicKey: Uint8Array, point: Uint8Array, answer: Uin
  */
 export function unblind(answers: readonly Uint8Array[], { factor }: Blinded): Uint8Array {
   return sumOf(answers)
-    .multiply(Fr.inv(numberOf(factor)))
+    .multiply(Fr.inv(bytesToBigInt(factor)))
     .toBytes()
 }
 
@@ -174,10 +174,10 @@ export function isSignedBy(
   message: Uint8Array,
   signature: Uint8Array,
 ): boolean {
-  return isPaired(publicKeys, hashed(message), signature)
+  return verifyPairing(publicKeys, hashToPoint(message), signature)
 }
 
-function isPaired(
+function verifyPairing(
   publicKeys: readonly Uint8Array[],
   message: SignaturePoint,
   signature: Uint8Array,
@@ -193,20 +193,20 @@ function isPaired(
   return bls.longSignatures.verify(signed, message, sum)
 }
 
-function hashed(message: Uint8Array): SignaturePoint {
+function hashToPoint(message: Uint8Array): SignaturePoint {
   return bls.G2.hashToCurve(message, { DST })
 }
 
 /** Decodes a public key. Returns undefined if it is the identity, or is not a point of the subgroup. */
 function keyPoint(bytes: Uint8Array): KeyPoint | undefined {
-  return bytes.length === blsKeyBytes ? pointIn(() => keys.fromBytes(bytes)) : undefined
+  return bytes.length === blsKeyBytes ? tryDecodePoint(() => keys.fromBytes(bytes)) : undefined
 }
 
 function signaturePoint(bytes: Uint8Array): SignaturePoint | undefined {
-  return bytes.length === blsSignatureBytes ? pointIn(() => signatures.fromBytes(bytes)) : undefined
+  return bytes.length === blsSignatureBytes ? tryDecodePoint(() => signatures.fromBytes(bytes)) : undefined
 }
 
-function pointIn<Point extends { is0(): boolean; isTorsionFree(): boolean }>(
+function tryDecodePoint<Point extends { is0(): boolean; isTorsionFree(): boolean }>(
   read: () => Point,
 ): Point | undefined {
   try {

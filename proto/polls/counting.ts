@@ -7,13 +7,13 @@ import { faultsTolerated } from '../decisions/quorum.js'
 import { type Ballot, ballotId } from './ballot.js'
 
 /** The list of ballots that one member held when the poll ended. Its signature has been verified. */
-export interface HeldBallots {
+export interface BallotList {
   /** The member's index in the manifest. */
   readonly member: number
   readonly ids: readonly Uint8Array[]
 }
 
-export interface Count {
+export interface BallotCount {
   /** The number of votes for each choice. */
   readonly votes: readonly number[]
   /** The ids of the counted ballots, in hex. */
@@ -47,15 +47,15 @@ export function countBallots(
   choices: number,
   members: number,
   ballots: readonly Ballot[],
-  lists: readonly HeldBallots[],
+  lists: readonly BallotList[],
   rules: CountRules = countRules,
-): Count {
+): BallotCount {
   const holders = new Map<string, Set<number>>()
   for (const { member, ids } of lists) {
     for (const id of ids) {
       const key = bytesToHex(id)
-      const those = holders.get(key) ?? new Set()
-      holders.set(key, those.add(member))
+      const holdersOfId = holders.get(key) ?? new Set()
+      holders.set(key, holdersOfId.add(member))
     }
   }
   const inTime = new Map<string, Ballot>()

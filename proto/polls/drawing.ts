@@ -13,7 +13,7 @@ import type { Signatures } from '../signatures/signatures.js'
 import { domainBytes } from '../signatures/signing.js'
 
 /** A name's request for a ticket. */
-export interface Draw {
+export interface TicketRequest {
   readonly pollId: Uint8Array
   /** For a pass, the number of days since its first day. For a vote it is 0. */
   readonly day: number
@@ -23,7 +23,7 @@ export interface Draw {
 }
 
 /** A member's signed acknowledgement that this is the only ticket it has seen for the name. */
-export interface DrawNote {
+export interface TicketAck {
   /** The member's index in the manifest. */
   readonly member: number
   /** The signature of the member's node key over `ticketAckSigningBytes`. */
@@ -31,18 +31,18 @@ export interface DrawNote {
 }
 
 /** The fields of a manifest that are needed to verify acknowledgements. */
-export interface NotingMembers {
+export interface AcknowledgingMembers {
   readonly members: readonly Pick<Member, 'nodeKey'>[]
   readonly quorum: number
 }
 
-export function drawBytes({ pollId, day, name, blinded }: Draw): Uint8Array {
+export function ticketRequestBytes({ pollId, day, name, blinded }: TicketRequest): Uint8Array {
   const nameBytes = asciiBytes(name)
   return concatBytes(pollId, uint32Bytes(day), Uint8Array.of(nameBytes.length), nameBytes, blinded)
 }
 
-export function noteSigningBytes(draw: Draw): Uint8Array {
-  return domainBytes('draw-note', drawBytes(draw))
+export function ticketAckSigningBytes(request: TicketRequest): Uint8Array {
+  return domainBytes('draw-note', ticketRequestBytes(request))
 }
 
 /**
@@ -51,18 +51,18 @@ export function noteSigningBytes(draw: Draw): Uint8Array {
  * @param acks The acknowledgements, sorted by member index.
  * @param manifest The manifest of the poll's epoch.
  */
-export function isNoted(
-  draw: Draw,
-  notes: readonly DrawNote[],
-  { members, quorum }: NotingMembers,
+export function isAcknowledgedByQuorum(
+  request: TicketRequest,
+  acks: readonly TicketAck[],
+  { members, quorum }: AcknowledgingMembers,
   signatures: Signatures,
 ): boolean {
-  const signed = noteSigningBytes(draw)
-  const isRising = notes.every(({ member }, i) => member > (notes[i - 1]?.member ?? -1))
+  const signed = ticketAckSigningBytes(request)
+  const isAscending = acks.every(({ member }, i) => member > (acks[i - 1]?.member ?? -1))
   return (
-    isRising &&
-    notes.length >= quorum &&
-    notes.every(({ member, signature }) => {
+    isAscending &&
+    acks.length >= quorum &&
+    acks.every(({ member, signature }) => {
       const nodeKey = members[member]?.nodeKey
       return nodeKey !== undefined && signatures.verifyEd25519(nodeKey, signed, signature)
     })

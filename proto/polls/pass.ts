@@ -6,7 +6,7 @@
  */
 import { base64urlnopad } from '@scure/base'
 import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
-import { pastedText } from '../basics/pasted-text.js'
+import { normalisePastedText } from '../basics/pasted-text.js'
 import { RefusedError } from '../errors.js'
 import { sha256OfParts } from '../signatures/sha256.js'
 import { readTicket, type Ticket, ticketToWire } from './ballot.js'
@@ -20,10 +20,10 @@ export interface Pass {
 
 const scheme = 'rookery-pass:'
 const markBytes = 5
-const checkBytes = 5
+const checksumBytes = 5
 /** The number of base64url characters that encode the 147 bytes of a pass. */
 const letterCount = 196
-const checkDomain = asciiBytes('rookery pass\n')
+const checksumDomain = asciiBytes('rookery pass\n')
 
 export function serviceMark({ hash }: Pick<PollFile, 'hash'>): Uint8Array {
   return hash.slice(0, markBytes)
@@ -39,7 +39,7 @@ export function formatPass(file: Pick<PollFile, 'hash'>, ticket: Ticket): string
     signers ?? none,
     signature ?? none,
   )
-  return scheme + base64urlnopad.encode(concatBytes(content, checkOf(content)))
+  return scheme + base64urlnopad.encode(concatBytes(content, checksumOf(content)))
 }
 
 /**
@@ -48,13 +48,13 @@ export function formatPass(file: Pick<PollFile, 'hash'>, ticket: Ticket): string
  * @throws RefusedError `malformed`, with a message that says what is wrong.
  */
 export function parsePass(text: string): Pass {
-  const joined = pastedText(text).replace(/\s/g, '')
+  const joined = normalisePastedText(text).replace(/\s/g, '')
   const [, letters] = /rookery-pass:([\w-]*)/i.exec(joined) ?? []
   if (letters === undefined) throw malformed(`A pass begins with '${scheme}'.`)
   if (letters.length < letterCount) throw malformed('This pass is cut off. Copy all of it.')
   const bytes = base64urlnopad.decode(letters.slice(0, letterCount))
-  const content = bytes.subarray(0, -checkBytes)
-  if (!equalBytes(checkOf(content), bytes.subarray(-checkBytes))) {
+  const content = bytes.subarray(0, -checksumBytes)
+  if (!equalBytes(checksumOf(content), bytes.subarray(-checksumBytes))) {
     throw malformed('This pass has a typo. Copy it again.')
   }
   let at = 0
@@ -68,10 +68,10 @@ export function parsePass(text: string): Pass {
   return { mark, ticket: readTicket({ key, day, signers, signature }) }
 }
 
-function checkOf(content: Uint8Array): Uint8Array {
-  return sha256OfParts(checkDomain, content).slice(0, checkBytes)
+function checksumOf(content: Uint8Array): Uint8Array {
+  return sha256OfParts(checksumDomain, content).slice(0, checksumBytes)
 }
 
-function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', sentence)
+function malformed(message: string): RefusedError {
+  return new RefusedError('malformed', message)
 }

@@ -7,7 +7,7 @@ import { type Ballot, type Ticket, ticketMessage, voteSigningBytes } from './bal
 import { isKeyProven, isSignedBy } from './blind-signatures.js'
 import {
   keyContext,
-  keysOf,
+  keysPerMember,
   type PollFile,
   type PollHead,
   type PollKey,
@@ -25,7 +25,7 @@ export type CheckSigners = typeof isSignedBy
  * Whether a poll key is signed with this node key and has a valid proof of its secret.
  * @param day For a pass, the number of days since its first day.
  */
-export function isKeyOf(
+export function isValidPollKey(
   nodeKey: Uint8Array,
   poll: Pick<PollHead, 'id'>,
   day: number,
@@ -64,7 +64,7 @@ export function verifyPollFile(
   manifest: ManifestOfPoll,
   signatures: Signatures,
 ): Verified<PollFile> {
-  const steps = verifyingPollFile(file, manifest, signatures)
+  const steps = verifyPollFileInSteps(file, manifest, signatures)
   for (;;) {
     const { done, value } = steps.next()
     if (done) return value
@@ -72,7 +72,7 @@ export function verifyPollFile(
 }
 
 /** Like `verifyPollFile`, but yields after each key, so that the caller can serve other requests meanwhile. */
-export function* verifyingPollFile(
+export function* verifyPollFileInSteps(
   file: PollFile,
   manifest: ManifestOfPoll,
   signatures: Signatures,
@@ -89,16 +89,16 @@ export function* verifyingPollFile(
   for (const { member, key, day } of keys) {
     const nodeKey = manifest.members[member]?.nodeKey
     const isSigned = nodeKey !== undefined && isKeySigned(nodeKey, head, day, key, signatures)
-    if (!isSigned) throw foreignKey()
+    if (!isSigned) throw invalidKeyError()
   }
   for (const { key, day } of keys) {
-    if (!isKeyProvenFor(head, day, key)) throw foreignKey()
+    if (!isKeyProvenFor(head, day, key)) throw invalidKeyError()
     yield
   }
   return verified(file)
 }
 
-function foreignKey(): RefusedError {
+function invalidKeyError(): RefusedError {
   return new RefusedError('bad-signature', 'A key of this poll is not its member’s.')
 }
 
@@ -106,14 +106,14 @@ function foreignKey(): RefusedError {
  * Whether a quorum of the poll's members has signed the ticket.
  * @param quorum The quorum size of the poll's epoch.
  */
-export function isTicketOf(
+export function isValidTicket(
   file: PollFile,
   ticket: Ticket,
   quorum: number,
   check: CheckSigners = isSignedBy,
 ): boolean {
   const { day, signers, signature } = ticket
-  if (signers.length !== quorum || day >= keysOf(file.head)) return false
+  if (signers.length !== quorum || day >= keysPerMember(file.head)) return false
   const keys: Uint8Array[] = []
   for (const signer of signers) {
     const key = file.members.find(({ member }) => member === signer)?.keys[day]?.key
@@ -127,7 +127,7 @@ export function isTicketOf(
  * Whether a ballot is valid for this poll. To be counted, it must also have arrived in time, and its key must vote only
  * once.
  */
-export function isBallotOf(
+export function isValidBallot(
   file: PollFile,
   { ticket, choice, signature }: Ballot,
   quorum: number,
@@ -137,9 +137,9 @@ export function isBallotOf(
   if (file.head.kind !== 'vote' || choice >= file.head.choices.length) return false
   const signed = voteSigningBytes(file, choice)
   if (!signatures.verifyEd25519(ticket.key, signed, signature)) return false
-  return isTicketOf(file, ticket, quorum, check)
+  return isValidTicket(file, ticket, quorum, check)
 }
 
-function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', sentence)
+function malformed(message: string): RefusedError {
+  return new RefusedError('malformed', message)
 }

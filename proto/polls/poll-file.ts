@@ -5,7 +5,7 @@
 
 import { plainBytes, uint32Bytes } from '../basics/bytes.js'
 import { dayMs } from '../basics/days.js'
-import { decodeExact, encode, expectLength, expectRising } from '../codec.js'
+import { decodeExact, encode, expectLength, expectAscending } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import {
   ageDaysMax,
@@ -84,7 +84,7 @@ export interface PollFile extends SignedPollHead {
 }
 
 /** Returns the time at which voting ends or the last passes expire, in milliseconds since 1970. */
-export function endOf({ lastDay }: Pick<PollHeadContent, 'lastDay'>): number {
+export function pollEndMs({ lastDay }: Pick<PollHeadContent, 'lastDay'>): number {
   return (lastDay + 1) * dayMs
 }
 
@@ -106,7 +106,7 @@ export function hasKeysIn({ members }: Pick<PollFile, 'members'>, member: number
 }
 
 /** Returns the number of keys that each member generates: one for a vote, and one per day for a pass. */
-export function keysOf({ kind, firstDay, lastDay }: PollHeadContent): number {
+export function keysPerMember({ kind, firstDay, lastDay }: PollHeadContent): number {
   return kind === 'vote' ? 1 : lastDay - firstDay + 1
 }
 
@@ -129,14 +129,14 @@ export function decodePollHead(received: Uint8Array): PollHead {
   const bytes = plainBytes(received)
   const one = decodeExact(wire.PollHead, bytes, pollHeadBytesMax, 'Poll')
   const { isPass, question, choices, firstDay, lastDay, ageDays } = one
-  const fault = questionFault(question) ?? (isPass ? undefined : choicesFault(choices))
+  const fault = describeQuestionProblem(question) ?? (isPass ? undefined : describeChoicesProblem(choices))
   if (fault !== undefined) throw malformed(fault)
   if (isPass && choices.length > 0) throw malformed('A pass has no choices.')
   const days = lastDay - firstDay + 1
   const daysMax = isPass ? passDaysMax : pollDaysMax
   if (days < 1 || days > daysMax) throw malformed(`A poll can be open for 1 to ${daysMax} days.`)
   // Formatting a date this late would throw.
-  if (endOf(one) > timeMsMax) throw malformed('This date does not exist.')
+  if (pollEndMs(one) > timeMsMax) throw malformed('This date does not exist.')
   if (ageDays > ageDaysMax)
     throw malformed(`The minimum age of names must be 0 to ${ageDaysMax} days.`)
   return {
@@ -157,13 +157,13 @@ export function decodePollHead(received: Uint8Array): PollHead {
 }
 
 /** Returns an error message if a poll's question is invalid. Open (non-anonymous) polls follow the same rule. */
-export function questionFault(question: string): string | undefined {
-  const isOne = question.trim() !== '' && question.length <= questionLengthMax
-  return isOne ? undefined : `The question must have 1 to ${questionLengthMax} characters.`
+export function describeQuestionProblem(question: string): string | undefined {
+  const isValid = question.trim() !== '' && question.length <= questionLengthMax
+  return isValid ? undefined : `The question must have 1 to ${questionLengthMax} characters.`
 }
 
 /** Returns an error message if a poll's choices are invalid. Open (non-anonymous) polls follow the same rule. */
-export function choicesFault(choices: readonly string[]): string | undefined {
+export function describeChoicesProblem(choices: readonly string[]): string | undefined {
   if (choices.length < choicesMin || choices.length > choicesMax) {
     return `A poll must have ${choicesMin} to ${choicesMax} choices.`
   }
@@ -250,11 +250,11 @@ export function decodePollFile(received: Uint8Array): PollFile {
   const head = decodePollHead(one.head)
   const members = one.members.map((entry): PollMember => {
     const keys = (entry.keys ?? []).map(readPollKey)
-    if (keys.length !== keysOf(head)) throw malformed('A member has another number of keys.')
+    if (keys.length !== keysPerMember(head)) throw malformed('A member has another number of keys.')
     return { member: entry.member ?? 0, keys }
   })
-  const places = expectRising(members, ({ member }) => uint32Bytes(member), membersMax, 'Members')
-  if (places.some(({ member }) => member >= membersMax)) throw malformed('There is no such member.')
+  const sorted = expectAscending(members, ({ member }) => uint32Bytes(member), membersMax, 'Members')
+  if (sorted.some(({ member }) => member >= membersMax)) throw malformed('There is no such member.')
   return {
     bytes,
     hash: domainHash('poll-file', bytes),
@@ -264,6 +264,6 @@ export function decodePollFile(received: Uint8Array): PollFile {
   }
 }
 
-function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', sentence)
+function malformed(message: string): RefusedError {
+  return new RefusedError('malformed', message)
 }

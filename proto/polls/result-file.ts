@@ -15,17 +15,17 @@ import {
   extendChain,
   type Manifest,
   type ManifestChain,
-  newestOf,
+  newestManifestOf,
   openGenesis,
 } from '../members/manifest.js'
 import type { Signatures } from '../signatures/signatures.js'
-import { type Ballot, ballotId, decodeBallot, encodeBallot, heldSigningBytes } from './ballot.js'
-import type { HeldBallots } from './counting.js'
+import { type Ballot, ballotId, decodeBallot, encodeBallot, ballotListSigningBytes } from './ballot.js'
+import type { BallotList } from './counting.js'
 import { verifyPollFile } from './poll-checks.js'
 import { decodePollFile, type PollFile } from './poll-file.js'
 
 /** A member's list of ballots, with its signature over all the ids. */
-export interface SignedList extends HeldBallots {
+export interface SignedBallotList extends BallotList {
   readonly signature: Uint8Array
 }
 
@@ -36,22 +36,22 @@ export interface PollResult {
   /** The ballots, sorted by id. */
   readonly ballots: readonly Ballot[]
   /** The members' lists. Every id in them has its ballot in `ballots`. */
-  readonly lists: readonly SignedList[]
+  readonly lists: readonly SignedBallotList[]
 }
 
 const format = 'rookery-poll-result'
 const version = 1
 
-interface Written {
+interface ResultJson {
   readonly format: string
   readonly version: number
   readonly manifests: readonly string[]
   readonly poll: string
   readonly ballots: readonly string[]
-  readonly members: readonly WrittenList[]
+  readonly members: readonly BallotListJson[]
 }
 
-interface WrittenList {
+interface BallotListJson {
   readonly member: number
   /**
    * A base64 bit set with one bit per ballot, set if the member held it. The first ballot is the lowest bit of the
@@ -62,17 +62,17 @@ interface WrittenList {
 }
 
 export function writePollResult({ manifests, file, ballots, lists }: PollResult): string {
-  const places = new Map(ballots.map((one, i) => [bytesToHex(ballotId(one)), i]))
-  const members = lists.map(({ member, ids, signature }): WrittenList => {
-    const those = ids.map((id) => {
-      const place = places.get(bytesToHex(id))
-      if (place === undefined) throw new RangeError('A ballot of a list is missing.')
-      return place
+  const indexById = new Map(ballots.map((one, i) => [bytesToHex(ballotId(one)), i]))
+  const members = lists.map(({ member, ids, signature }): BallotListJson => {
+    const indices = ids.map((id) => {
+      const index = indexById.get(bytesToHex(id))
+      if (index === undefined) throw new RangeError('A ballot of a list is missing.')
+      return index
     })
-    const held = bitsOf(those, ballots.length)
+    const held = bitsOf(indices, ballots.length)
     return { member, held: base64.encode(held), signature: base64.encode(signature) }
   })
-  const written: Written = {
+  const json: ResultJson = {
     format,
     version,
     manifests: manifests.map((one) => base64.encode(encodeCertifiedManifest(one))),
@@ -80,7 +80,7 @@ export function writePollResult({ manifests, file, ballots, lists }: PollResult)
     ballots: ballots.map((one) => base64.encode(encodeBallot(one))),
     members,
   }
-  return `${JSON.stringify(written, undefined, 1)}\n`
+  return `${JSON.stringify(json, undefined, 1)}\n`
 }
 
 /**
@@ -88,31 +88,31 @@ export function writePollResult({ manifests, file, ballots, lists }: PollResult)
  * @throws RefusedError `malformed`, `oversized`, `unsupported-version`
  */
 export function readPollResult(text: string): PollResult {
-  const written = jsonIn(text)
-  if (written.format !== format) throw malformed('This is not the result file of a poll.')
-  if (written.version !== version) {
-    const sentence = 'This result file was written by a newer version of Rookery. Update Rookery.'
-    throw new RefusedError('unsupported-version', sentence)
+  const json = parseResultJson(text)
+  if (json.format !== format) throw malformed('This is not the result file of a poll.')
+  if (json.version !== version) {
+    const message = 'This result file was written by a newer version of Rookery. Update Rookery.'
+    throw new RefusedError('unsupported-version', message)
   }
-  const ballots = listIn(written.ballots, 'ballots').map((one) =>
-    decodeBallot(bytesIn(one, 'A ballot')),
+  const ballots = expectArray(json.ballots, 'ballots').map((one) =>
+    decodeBallot(decodeBase64Field(one, 'A ballot')),
   )
   const ids = ballots.map(ballotId)
   if (ids.some((id, i) => i > 0 && compareBytes(ids[i - 1] ?? id, id) >= 0)) {
     throw malformed('The ballots are not by rising id.')
   }
-  const lists = listIn(written.members, 'members').map((one) => listOf(one, ids))
+  const lists = expectArray(json.members, 'members').map((one) => readBallotList(one, ids))
   return {
-    manifests: listIn(written.manifests, 'manifests').map((one) =>
-      decodeCertifiedManifest(bytesIn(one, 'A manifest')),
+    manifests: expectArray(json.manifests, 'manifests').map((one) =>
+      decodeCertifiedManifest(decodeBase64Field(one, 'A manifest')),
     ),
-    file: decodePollFile(bytesIn(written.poll, 'The poll')),
+    file: decodePollFile(decodeBase64Field(json.poll, 'The poll')),
     ballots,
     lists,
   }
 }
 
-function jsonIn(text: string): Partial<Record<keyof Written, unknown>> {
+function parseResultJson(text: string): Partial<Record<keyof ResultJson, unknown>> {
   try {
     const value: unknown = JSON.parse(text)
     if (typeof value === 'object' && value !== null) return value
@@ -122,12 +122,12 @@ function jsonIn(text: string): Partial<Record<keyof Written, unknown>> {
   throw malformed('This is not the result file of a poll.')
 }
 
-function listIn(value: unknown, what: string): readonly unknown[] {
+function expectArray(value: unknown, what: string): readonly unknown[] {
   if (Array.isArray(value)) return value
   throw malformed(`The list of ${what} is missing.`)
 }
 
-function bytesIn(value: unknown, what: string): Uint8Array {
+function decodeBase64Field(value: unknown, what: string): Uint8Array {
   try {
     if (typeof value === 'string') return base64.decode(value)
   } catch {
@@ -136,9 +136,9 @@ function bytesIn(value: unknown, what: string): Uint8Array {
   throw malformed(`${what} in this result is damaged.`)
 }
 
-function listOf(value: unknown, ids: readonly Uint8Array[]): SignedList {
-  const one = (value ?? {}) as Partial<Record<keyof WrittenList, unknown>>
-  const held = bytesIn(one.held, 'The list of a member')
+function readBallotList(value: unknown, ids: readonly Uint8Array[]): SignedBallotList {
+  const one = (value ?? {}) as Partial<Record<keyof BallotListJson, unknown>>
+  const held = decodeBase64Field(one.held, 'The list of a member')
   const isHeld = (i: number) => hasBit(held, i)
   const { member } = one
   const isMember = typeof member === 'number' && Number.isInteger(member) && member >= 0
@@ -150,7 +150,7 @@ function listOf(value: unknown, ids: readonly Uint8Array[]): SignedList {
   return {
     member,
     ids: ids.filter((_, i) => isHeld(i)),
-    signature: bytesIn(one.signature, 'The signature of a member'),
+    signature: decodeBase64Field(one.signature, 'The signature of a member'),
   }
 }
 
@@ -161,53 +161,53 @@ function listOf(value: unknown, ids: readonly Uint8Array[]): SignedList {
  */
 export function verifyPollResult(result: PollResult, signatures: Signatures): Manifest {
   const { manifests, file, lists } = result
-  const { manifest } = newestOf(chainOf(manifests, signatures))
+  const { manifest } = newestManifestOf(verifyManifestChain(manifests, signatures))
   verifyPollFile(file, manifest, signatures)
   for (const list of lists) {
-    if (isSignedList(file, manifest, list, signatures)) continue
-    const sentence = `The list of member ${list.member} is not what it has signed.`
-    throw new RefusedError('bad-signature', sentence)
+    if (isBallotListSigned(file, manifest, list, signatures)) continue
+    const message = `The list of member ${list.member} is not what it has signed.`
+    throw new RefusedError('bad-signature', message)
   }
   return manifest
 }
 
-function chainOf(manifests: readonly CertifiedManifest[], signatures: Signatures): ManifestChain {
+function verifyManifestChain(manifests: readonly CertifiedManifest[], signatures: Signatures): ManifestChain {
   const [genesis, ...others] = manifests
   if (genesis === undefined) throw malformed('The manifests are missing.')
   const first = openGenesis(genesis, genesis.manifest.federationId, signatures)
   return others.reduce((chain, next) => extendChain(chain, next, signatures), first)
 }
 
-export function isSignedList(
+export function isBallotListSigned(
   file: Pick<PollFile, 'hash'>,
   { members }: Pick<Manifest, 'members'>,
-  { member, ids, signature }: SignedList,
+  { member, ids, signature }: SignedBallotList,
   signatures: Signatures,
 ): boolean {
   const key = members[member]?.nodeKey
-  return key !== undefined && signatures.verifyEd25519(key, heldSigningBytes(file, ids), signature)
+  return key !== undefined && signatures.verifyEd25519(key, ballotListSigningBytes(file, ids), signature)
 }
 
 /**
  * Merges several results of the same poll.
  * @throws RefusedError `malformed` if they belong to different polls, or none is given.
  */
-export function joinPollResults(results: readonly PollResult[]): PollResult {
+export function mergePollResults(results: readonly PollResult[]): PollResult {
   const [first, ...others] = results
   if (first === undefined) throw malformed('No result file given.')
   if (others.some(({ file }) => !equalBytes(file.hash, first.file.hash))) {
     throw malformed('These result files are from different polls.')
   }
   const ballots = new Map<string, Ballot>()
-  const lists = new Map<string, SignedList>()
+  const lists = new Map<string, SignedBallotList>()
   for (const result of results) {
     for (const one of result.ballots) ballots.set(bytesToHex(ballotId(one)), one)
     for (const one of result.lists) lists.set(`${one.member} ${bytesToHex(one.signature)}`, one)
   }
-  const rising = [...ballots].sort(([a], [b]) => (a < b ? -1 : 1))
-  return { ...first, ballots: rising.map(([, one]) => one), lists: [...lists.values()] }
+  const sorted = [...ballots].sort(([a], [b]) => (a < b ? -1 : 1))
+  return { ...first, ballots: sorted.map(([, one]) => one), lists: [...lists.values()] }
 }
 
-function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', sentence)
+function malformed(message: string): RefusedError {
+  return new RefusedError('malformed', message)
 }

@@ -6,7 +6,7 @@ import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { asciiBytes, concatBytes, equalBytes } from '../basics/bytes.js'
 import { fileIdBytes } from '../limits.js'
-import type { ContactWord } from './contact-words.js'
+import type { ContactToken } from './contact-words.js'
 
 const label = asciiBytes('rookery file of a contact\n')
 /** The rest of the id stays random, so other holders of the contact token cannot guess it. */
@@ -20,7 +20,7 @@ const tagBytes = 16
 export function contactFileId(
   randomId: Uint8Array,
   name: string,
-  token: ContactWord | undefined,
+  token: ContactToken | undefined,
 ): Uint8Array {
   if (token === undefined) return randomId
   const nonce = randomId.subarray(0, fileIdBytes - tagBytes)
@@ -29,11 +29,11 @@ export function contactFileId(
 }
 
 /** Whether `name` has contact tokens and the id was made with none of them. */
-export function isFileOfStranger(
+export function isFileFromStranger(
   fileId: Uint8Array,
   name: string,
-  tokens: readonly ContactWord[],
+  tokens: readonly ContactToken[],
 ): boolean {
-  const fits = (token: ContactWord) => equalBytes(contactFileId(fileId, name, token), fileId)
+  const fits = (token: ContactToken) => equalBytes(contactFileId(fileId, name, token), fileId)
   return tokens.length > 0 && !tokens.some(fits)
 }

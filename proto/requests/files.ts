@@ -6,12 +6,12 @@
 import { bitsOf, hasBit } from '../basics/bits.js'
 import { expectLength, expectTime } from '../codec.js'
 import { RefusedError } from '../errors.js'
-import { fileIdBytes, filePiecesMax, pieceBytesMax } from '../limits.js'
+import { fileIdBytes, fileChunksMax, fileChunkBytesMax } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
 import type * as wire from '../wire.js'
 
 /** Uploads one chunk of a file to the blob store. */
-export interface ShelveBody {
+export interface UploadChunkBody {
   readonly kind: 'shelve'
   /** The name whose storage quota the file counts against. */
   readonly name: string
@@ -25,7 +25,7 @@ export interface ShelveBody {
   readonly piece: Uint8Array
 }
 
-export interface TakePieceBody {
+export interface DownloadChunkBody {
   readonly kind: 'take-piece'
   readonly fileId: Uint8Array
   readonly number: number
@@ -33,14 +33,14 @@ export interface TakePieceBody {
   readonly bytesMax: number
 }
 
-export interface ShelfStateBody {
+export interface FileStateBody {
   readonly kind: 'shelf-state'
   readonly fileId: Uint8Array
 }
 
-export type FileRequestBody = ShelveBody | TakePieceBody | ShelfStateBody
+export type FileRequestBody = UploadChunkBody | DownloadChunkBody | FileStateBody
 
-export interface FileOnShelf {
+export interface StoredFileState {
   /** For each chunk, whether the node has it. */
   readonly isThere: readonly boolean[]
   /** The time until which the node keeps the file, by its own clock. */
@@ -52,7 +52,7 @@ export type FileResponseBody =
   /** `piece` is undefined if this chunk has not been uploaded yet, although others of the file have. */
   | { readonly kind: 'take-piece'; readonly piece?: Uint8Array | undefined }
   /** `file` is undefined if the node has no file with this id. */
-  | { readonly kind: 'shelf-state'; readonly file?: FileOnShelf | undefined }
+  | { readonly kind: 'shelf-state'; readonly file?: StoredFileState | undefined }
 
 // ---------------------------------------------------------------- requests, to and from the wire
 
@@ -76,13 +76,13 @@ export function fileRequestToWire(body: FileRequestBody): Omit<wire.Request.$Pro
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
 export function readFileRequest(one: wire.Request): FileRequestBody | undefined {
-  if (one.shelve) return readShelve(one.shelve)
+  if (one.shelve) return readUploadChunk(one.shelve)
   if (one.takePiece) {
     const { fileId, number, bytesMax } = one.takePiece
     return {
       kind: 'take-piece',
       fileId: readFileId(fileId),
-      number: readNumber(number, filePiecesMax),
+      number: readChunkIndex(number, fileChunksMax),
       bytesMax: readBytesMax(bytesMax),
     }
   }
@@ -90,15 +90,15 @@ export function readFileRequest(one: wire.Request): FileRequestBody | undefined 
   return undefined
 }
 
-function readShelve(one: wire.ShelveRequest.$Properties): ShelveBody {
-  const pieces = readPieces(one.pieces)
+function readUploadChunk(one: wire.ShelveRequest.$Properties): UploadChunkBody {
+  const pieces = readChunkCount(one.pieces)
   return {
     kind: 'shelve',
     name: expectNormalName(one.name ?? ''),
     fileId: readFileId(one.fileId),
-    number: readNumber(one.number, pieces),
+    number: readChunkIndex(one.number, pieces),
     pieces,
-    piece: readPiece(one.piece),
+    piece: readChunk(one.piece),
   }
 }
 
@@ -125,22 +125,22 @@ export function fileResponseToWire(
  * @throws RefusedError `malformed`, `oversized`
  */
 export function readFileResponse(one: wire.Response): FileResponseBody | undefined {
-  if (one.shelve) return { kind: 'shelve', untilMs: readUntil(one.shelve.untilMs) }
+  if (one.shelve) return { kind: 'shelve', untilMs: readExpiry(one.shelve.untilMs) }
   if (one.takePiece) {
     const { piece } = one.takePiece
-    return { kind: 'take-piece', piece: piece?.length ? readPiece(piece) : undefined }
+    return { kind: 'take-piece', piece: piece?.length ? readChunk(piece) : undefined }
   }
-  if (one.shelfState) return { kind: 'shelf-state', file: readFileOnShelf(one.shelfState) }
+  if (one.shelfState) return { kind: 'shelf-state', file: readStoredFileState(one.shelfState) }
   return undefined
 }
 
-function readFileOnShelf(one: wire.ShelfStateAnswer.$Properties): FileOnShelf | undefined {
+function readStoredFileState(one: wire.ShelfStateAnswer.$Properties): StoredFileState | undefined {
   const bits = one.isThere ?? new Uint8Array()
   if (!one.pieces) {
     if (bits.length === 0 && !one.untilMs) return undefined
     throw new RefusedError('malformed', 'Of a file that is not there nothing is said.')
   }
-  return { isThere: fromBits(bits, readPieces(one.pieces)), untilMs: readUntil(one.untilMs) }
+  return { isThere: fromBits(bits, readChunkCount(one.pieces)), untilMs: readExpiry(one.untilMs) }
 }
 
 function toBits(all: readonly boolean[]): Uint8Array {
@@ -167,28 +167,28 @@ function readFileId(bytes: Uint8Array | null | undefined): Uint8Array {
   return expectLength(bytes ?? new Uint8Array(), fileIdBytes, 'File id')
 }
 
-function readPieces(pieces: number | null | undefined): number {
-  if (pieces && pieces <= filePiecesMax) return pieces
-  throw new RefusedError('malformed', `A file has 1 to ${filePiecesMax} pieces.`)
+function readChunkCount(pieces: number | null | undefined): number {
+  if (pieces && pieces <= fileChunksMax) return pieces
+  throw new RefusedError('malformed', `A file has 1 to ${fileChunksMax} pieces.`)
 }
 
-function readNumber(number: number | null | undefined, pieces: number): number {
+function readChunkIndex(number: number | null | undefined, pieces: number): number {
   const read = number ?? 0
   if (read < pieces) return read
   throw new RefusedError('malformed', `The last of ${pieces} pieces has number ${pieces - 1}.`)
 }
 
-function readPiece(piece: Uint8Array | null | undefined): Uint8Array {
+function readChunk(piece: Uint8Array | null | undefined): Uint8Array {
   if (!piece?.length) throw new RefusedError('malformed', 'Piece of a file: missing.')
-  if (piece.length <= pieceBytesMax) return piece
-  throw new RefusedError('oversized', `A piece has at most ${pieceBytesMax} bytes.`)
+  if (piece.length <= fileChunkBytesMax) return piece
+  throw new RefusedError('oversized', `A piece has at most ${fileChunkBytesMax} bytes.`)
 }
 
 function readBytesMax(bytesMax: number | null | undefined): number {
-  if (bytesMax && bytesMax <= pieceBytesMax) return bytesMax
-  throw new RefusedError('malformed', `A piece has 1 to ${pieceBytesMax} bytes.`)
+  if (bytesMax && bytesMax <= fileChunkBytesMax) return bytesMax
+  throw new RefusedError('malformed', `A piece has 1 to ${fileChunkBytesMax} bytes.`)
 }
 
-function readUntil(untilMs: number | null | undefined): number {
+function readExpiry(untilMs: number | null | undefined): number {
   return expectTime(untilMs, 'Time until which a file is kept')
 }

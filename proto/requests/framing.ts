@@ -12,7 +12,7 @@ import { challengeBytesMax } from '../limits.js'
  */
 export const protocolVersion = 1
 
-export function versioned(bytes: Uint8Array): Uint8Array {
+export function addVersionByte(bytes: Uint8Array): Uint8Array {
   return concatBytes(Uint8Array.of(protocolVersion), bytes)
 }
 
@@ -20,7 +20,7 @@ export function versioned(bytes: Uint8Array): Uint8Array {
  * Checks and removes the version byte.
  * @throws RefusedError `unsupported-version`
  */
-export function unversioned(bytes: Uint8Array): Uint8Array {
+export function stripVersionByte(bytes: Uint8Array): Uint8Array {
   if (bytes[0] !== protocolVersion) {
     throw new RefusedError('unsupported-version', `Only version ${protocolVersion} is spoken here.`)
   }

@@ -3,7 +3,7 @@
  */
 import { expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
-import { hashBytes, invitationSecretBytes, invitationsOfMonthMax } from '../limits.js'
+import { hashBytes, invitationSecretBytes, invitationsPerMonthMax } from '../limits.js'
 import { decodeVoucher, encodeVoucher, type Voucher } from '../members/voucher.js'
 import { type Registration, readRegistration, registrationToWire } from '../names/registration.js'
 import type * as wire from '../wire.js'
@@ -20,13 +20,13 @@ export interface VouchBody {
 }
 
 /** Deposits the hashes of new invitation codes at a name's home node. It requires a session. */
-export interface LeaveInvitationsBody {
+export interface DepositInvitationsBody {
   readonly kind: 'leave-invitations'
   /** The hashes of the codes, 32 bytes each. An empty list only asks how many the name may still deposit. */
   readonly hashes: readonly Uint8Array[]
 }
 
-export type InvitationRequestBody = VouchBody | LeaveInvitationsBody
+export type InvitationRequestBody = VouchBody | DepositInvitationsBody
 
 export type InvitationResponseBody =
   | { readonly kind: 'vouch'; readonly voucher: Voucher }
@@ -61,8 +61,8 @@ export function readInvitationRequest(one: wire.Request): InvitationRequestBody 
   }
   if (!one.leaveInvitations) return undefined
   const hashes = one.leaveInvitations.hashes ?? []
-  if (hashes.length > invitationsOfMonthMax) {
-    throw new RefusedError('malformed', `A name leaves up to ${invitationsOfMonthMax} invitations.`)
+  if (hashes.length > invitationsPerMonthMax) {
+    throw new RefusedError('malformed', `A name leaves up to ${invitationsPerMonthMax} invitations.`)
   }
   return { kind: 'leave-invitations', hashes: hashes.map((one) => readHash(one, 'Hash of a code')) }
 }

@@ -21,10 +21,10 @@ import {
 import { expectNormalName } from '../names/names.js'
 import type * as wire from '../wire.js'
 import {
-  type ContactWordsAnswer,
-  type ContactWordsBody,
-  readContactWords,
-  wordsToWire,
+  type ContactTokensAnswer,
+  type ContactTokensBody,
+  readContactTokens,
+  contactTokensToWire,
 } from './contact-words.js'
 
 /**
@@ -97,7 +97,7 @@ export type MessageRequestBody =
   | StatusBody
   | PublishKeyPackagesBody
   | TakeKeyPackageBody
-  | ContactWordsBody
+  | ContactTokensBody
 
 // ---------------------------------------------------------------- answers
 
@@ -148,7 +148,7 @@ export type MessageResponseBody =
   | { readonly kind: 'status'; readonly state: DeliveryState }
   | { readonly kind: 'publish-key-packages'; readonly available: number }
   | { readonly kind: 'take-key-package'; readonly packages: readonly DeviceKeyPackage[] }
-  | ContactWordsAnswer
+  | ContactTokensAnswer
   /** The node pushes this when a message arrives. If `message` is undefined, the client must fetch it. */
   | {
       readonly kind: 'arrived'
@@ -188,7 +188,7 @@ export function messageRequestToWire(body: MessageRequestBody): RequestFields {
     case 'take-key-package':
       return { takeKeyPackage: { name: body.name, device: body.device ?? new Uint8Array() } }
     case 'contact-words':
-      return { contactWords: { words: wordsToWire(body.words) } }
+      return { contactWords: { words: contactTokensToWire(body.words) } }
   }
 }
 
@@ -221,7 +221,7 @@ export function readMessageRequest(one: wire.Request): MessageRequestBody | unde
     }
   }
   if (one.contactWords) {
-    return { kind: 'contact-words', words: readContactWords(one.contactWords.words) }
+    return { kind: 'contact-words', words: readContactTokens(one.contactWords.words) }
   }
   return undefined
 }
@@ -264,8 +264,8 @@ function readPublish(one: wire.PublishKeyPackagesRequest.$Properties): PublishKe
   }
   const lifetimeSeconds = one.lifetimeSeconds ?? 0
   if (lifetimeSeconds < 1 || lifetimeSeconds > keyPackageLifetimeSecondsMax) {
-    const sentence = `Key packages live 1 to ${keyPackageLifetimeSecondsMax} seconds.`
-    throw new RefusedError('malformed', sentence)
+    const reason = `Key packages live 1 to ${keyPackageLifetimeSecondsMax} seconds.`
+    throw new RefusedError('malformed', reason)
   }
   return {
     kind: 'publish-key-packages',
@@ -305,7 +305,7 @@ export function messageResponseToWire(body: MessageResponseBody): ResponseFields
       }
     case 'contact-words': {
       const { words, isFlooded } = body
-      return { contactWords: { words: wordsToWire(words), flooded: isFlooded } }
+      return { contactWords: { words: contactTokensToWire(words), flooded: isFlooded } }
     }
     case 'arrived': {
       const { message, waiting } = body
@@ -326,7 +326,7 @@ function sendOutcomeToWire(body: SendOutcome): wire.SendAnswer.$Properties {
 export function readMessageResponse(one: wire.Response): MessageResponseBody | undefined {
   if (one.send) return { kind: 'send', ...readSendOutcome(one.send) }
   if (one.fetch) {
-    const messages = (one.fetch.messages ?? []).map(readWaiting)
+    const messages = (one.fetch.messages ?? []).map(readWaitingMessage)
     if (messages.some(({ place }, i) => i > 0 && place <= (messages[i - 1]?.place ?? 0))) {
       throw new RefusedError('malformed', 'The places of fetched messages rise.')
     }
@@ -345,12 +345,12 @@ export function readMessageResponse(one: wire.Response): MessageResponseBody | u
   if (one.publishKeyPackages) {
     return { kind: 'publish-key-packages', available: one.publishKeyPackages.available ?? 0 }
   }
-  if (one.takeKeyPackage) return readTaken(one.takeKeyPackage)
+  if (one.takeKeyPackage) return readKeyPackagesAnswer(one.takeKeyPackage)
   if (one.contactWords) {
     const { words, flooded } = one.contactWords
     return {
       kind: 'contact-words',
-      words: readContactWords(words),
+      words: readContactTokens(words),
       isFlooded: flooded ?? false,
     }
   }
@@ -358,7 +358,7 @@ export function readMessageResponse(one: wire.Response): MessageResponseBody | u
     const { message, waiting } = one.arrived
     return {
       kind: 'arrived',
-      message: message ? readWaiting(message) : undefined,
+      message: message ? readWaitingMessage(message) : undefined,
       waiting: waiting ?? 0,
     }
   }
@@ -378,7 +378,7 @@ function readSendOutcome(one: wire.SendAnswer.$Properties): SendOutcome {
   return { outcome, untilMs: expectTime(untilMs, 'Time until which a message is kept') }
 }
 
-function readWaiting(one: wire.WaitingMessage.$Properties): WaitingMessage {
+function readWaitingMessage(one: wire.WaitingMessage.$Properties): WaitingMessage {
   return {
     place: expectInteger(one.place, 'Place in the queue'),
     messageId: readMessageId(one.messageId),
@@ -387,7 +387,7 @@ function readWaiting(one: wire.WaitingMessage.$Properties): WaitingMessage {
   }
 }
 
-function readTaken(one: wire.TakeKeyPackageAnswer.$Properties): MessageResponseBody {
+function readKeyPackagesAnswer(one: wire.TakeKeyPackageAnswer.$Properties): MessageResponseBody {
   const packages = (one.packages ?? []).map((each) => ({
     device: readBytes(each.device, ownerKeyBytes, 'Device key'),
     package: readKeyPackage(each.package),

@@ -1,6 +1,6 @@
 /** Requests and responses for polls and passes. See docs/protocol/polls.md. */
 import { concatBytes, uint32Bytes } from '../basics/bytes.js'
-import { expectLength, expectRising } from '../codec.js'
+import { expectLength, expectAscending } from '../codec.js'
 import { quorumOf } from '../decisions/quorum.js'
 import { RefusedError } from '../errors.js'
 import {
@@ -14,8 +14,8 @@ import {
   signatureBytes,
 } from '../limits.js'
 import { expectNormalName } from '../names/names.js'
-import { type Ballot, ballotToWire, readBallot, readIds } from '../polls/ballot.js'
-import { type Draw, type DrawNote, drawBytes } from '../polls/drawing.js'
+import { type Ballot, ballotToWire, readBallot, readBallotIds } from '../polls/ballot.js'
+import { type TicketRequest, type TicketAck, ticketRequestBytes } from '../polls/drawing.js'
 import {
   decodePollFile,
   decodePollHead,
@@ -32,7 +32,7 @@ import type * as wire from '../wire.js'
  * The maximum number of acknowledgements in a request: the largest quorum. More would make it larger than other
  * requests.
  */
-const notesMax = quorumOf(membersMax)
+const ticketAcksMax = quorumOf(membersMax)
 
 /** Asks a member for its keys for a new poll. Repeating the request returns the same keys. */
 export interface OpenPollBody {
@@ -45,7 +45,7 @@ export interface OpenPollBody {
 }
 
 /** Stores the finished poll file at a member, which serves it to all who have its link. */
-export interface KeepPollBody {
+export interface StorePollBody {
   readonly kind: 'keep-poll'
   readonly file: PollFile
 }
@@ -59,7 +59,7 @@ export interface ReadPollBody {
  * Asks a member to acknowledge a name's blinded ticket. Repeating the request returns the same acknowledgement, and a
  * different ticket is refused.
  */
-export interface DrawBallotBody extends Draw {
+export interface RequestTicketBody extends TicketRequest {
   readonly kind: 'draw-ballot'
   /**
    * The first device in the name's registration. If two devices could ask, they could split the members so that neither
@@ -74,10 +74,10 @@ export interface DrawBallotBody extends Draw {
  * Asks a member to sign a blinded ticket that a quorum has acknowledged (see `isAcknowledgedByQuorum`). The request
  * needs no further authentication, because only the device that blinded the ticket can use the answer.
  */
-export interface SignTicketBody extends Draw {
+export interface SignTicketBody extends TicketRequest {
   readonly kind: 'sign-ticket'
   /** The members' acknowledgements, sorted by member index. `notes` is their wire name. */
-  readonly notes: readonly DrawNote[]
+  readonly notes: readonly TicketAck[]
   /** Asks for a signature with the receiver's share of this member's key, instead of its own key. */
   readonly absentMember?: number
 }
@@ -100,9 +100,9 @@ export interface ReadBallotsBody {
 
 export type PollRequestBody =
   | OpenPollBody
-  | KeepPollBody
+  | StorePollBody
   | ReadPollBody
-  | DrawBallotBody
+  | RequestTicketBody
   | SignTicketBody
   | CastBallotBody
   | ReadBallotsBody
@@ -131,8 +131,8 @@ export interface BallotPage {
 }
 
 /** Returns the bytes that a device signs to request its name's ticket. */
-export function drawSigningBytes(body: Omit<DrawBallotBody, 'kind' | 'signature'>): Uint8Array {
-  return domainBytes('draw-ballot', drawBytes(body), body.device)
+export function ticketRequestSigningBytes(body: Omit<RequestTicketBody, 'kind' | 'signature'>): Uint8Array {
+  return domainBytes('draw-ballot', ticketRequestBytes(body), body.device)
 }
 
 // ---------------------------------------------------------------- requests, to and from the wire
@@ -170,9 +170,9 @@ export function pollRequestToWire(body: PollRequestBody): Omit<wire.Request.$Pro
  * Converts a poll request from its wire form. Returns undefined for any other kind of request.
  * @throws RefusedError `malformed`, `oversized`, `invalid-name`
  */
-export function readPollRequest(one: wire.Request): PollRequestBody | undefined {
-  if (one.openPoll) {
-    const { head, signature, day } = one.openPoll
+export function readPollRequest(message: wire.Request): PollRequestBody | undefined {
+  if (message.openPoll) {
+    const { head, signature, day } = message.openPoll
     return {
       kind: 'open-poll',
       head: decodePollHead(head ?? new Uint8Array()),
@@ -180,43 +180,43 @@ export function readPollRequest(one: wire.Request): PollRequestBody | undefined 
       day: day ?? 0,
     }
   }
-  if (one.keepPoll) {
-    return { kind: 'keep-poll', file: decodePollFile(one.keepPoll.file ?? new Uint8Array()) }
+  if (message.keepPoll) {
+    return { kind: 'keep-poll', file: decodePollFile(message.keepPoll.file ?? new Uint8Array()) }
   }
-  if (one.readPoll) return { kind: 'read-poll', fileHash: readHash(one.readPoll.fileHash) }
-  if (one.drawBallot) return readDrawBallot(one.drawBallot)
-  if (one.signTicket) return readSignTicket(one.signTicket)
-  if (one.castBallot) {
-    const { fileHash, ballot } = one.castBallot
+  if (message.readPoll) return { kind: 'read-poll', fileHash: readHash(message.readPoll.fileHash) }
+  if (message.drawBallot) return readRequestTicketBody(message.drawBallot)
+  if (message.signTicket) return readSignTicket(message.signTicket)
+  if (message.castBallot) {
+    const { fileHash, ballot } = message.castBallot
     return { kind: 'cast-ballot', fileHash: readHash(fileHash), ballot: readBallot(ballot) }
   }
-  return one.readBallots ? readReadBallots(one.readBallots) : undefined
+  return message.readBallots ? readReadBallots(message.readBallots) : undefined
 }
 
-function readDrawBallot(one: wire.DrawBallotRequest.$Properties): DrawBallotBody {
+function readRequestTicketBody(message: wire.DrawBallotRequest.$Properties): RequestTicketBody {
   return {
     kind: 'draw-ballot',
-    ...readDraw(one),
-    device: expectLength(one.device ?? new Uint8Array(), ownerKeyBytes, 'Device key'),
-    signature: readSignature(one.signature),
+    ...readTicketRequest(message),
+    device: expectLength(message.device ?? new Uint8Array(), ownerKeyBytes, 'Device key'),
+    signature: readSignature(message.signature),
   }
 }
 
-function readSignTicket(one: wire.SignTicketRequest.$Properties): SignTicketBody {
-  const notes = (one.notes ?? []).map(({ member, signature }) => {
+function readSignTicket(message: wire.SignTicketRequest.$Properties): SignTicketBody {
+  const notes = (message.notes ?? []).map(({ member, signature }) => {
     return { member: member ?? 0, signature: readSignature(signature) }
   })
-  expectRising(notes, ({ member }) => uint32Bytes(member), notesMax, 'Notes of a ticket')
-  const absentMember = one.absentMember ?? undefined
+  expectAscending(notes, ({ member }) => uint32Bytes(member), ticketAcksMax, 'Notes of a ticket')
+  const absentMember = message.absentMember ?? undefined
   return {
     kind: 'sign-ticket',
-    ...readDraw(one),
+    ...readTicketRequest(message),
     notes,
     ...(absentMember !== undefined && { absentMember }),
   }
 }
 
-function readDraw({ pollId, day, name, blinded }: wire.SignTicketRequest.$Properties): Draw {
+function readTicketRequest({ pollId, day, name, blinded }: wire.SignTicketRequest.$Properties): TicketRequest {
   return {
     pollId: readHash(pollId),
     day: day ?? 0,
@@ -225,8 +225,8 @@ function readDraw({ pollId, day, name, blinded }: wire.SignTicketRequest.$Proper
   }
 }
 
-function readReadBallots(one: wire.ReadBallotsRequest.$Properties): ReadBallotsBody {
-  const { fileHash, after, count = 0, isIdsOnly } = one
+function readReadBallots(message: wire.ReadBallotsRequest.$Properties): ReadBallotsBody {
+  const { fileHash, after, count = 0, isIdsOnly } = message
   const countMax = isIdsOnly ? ballotIdsReadMax : ballotsReadMax
   if (!count || count > countMax) {
     throw new RefusedError('malformed', `1 to ${countMax} ballots are read at once.`)
@@ -270,32 +270,32 @@ export function pollResponseToWire(
  * Converts the response to a poll request from its wire form. Returns undefined for any other kind of response.
  * @throws RefusedError `malformed`, `oversized`
  */
-export function readPollResponse(one: wire.Response): PollResponseBody | undefined {
-  if (one.openPoll) {
-    const keys = one.openPoll.keys ?? []
+export function readPollResponse(message: wire.Response): PollResponseBody | undefined {
+  if (message.openPoll) {
+    const keys = message.openPoll.keys ?? []
     if (keys.length > pollKeysMax) throw new RefusedError('malformed', 'Too many keys for a poll.')
     return { kind: 'open-poll', keys: keys.map(readPollKey) }
   }
-  if (one.keepPoll) return { kind: 'keep-poll' }
-  if (one.readPoll) {
-    return { kind: 'read-poll', file: decodePollFile(one.readPoll.file ?? new Uint8Array()) }
+  if (message.keepPoll) return { kind: 'keep-poll' }
+  if (message.readPoll) {
+    return { kind: 'read-poll', file: decodePollFile(message.readPoll.file ?? new Uint8Array()) }
   }
-  if (one.drawBallot) return { kind: 'draw-ballot', note: readSignature(one.drawBallot.note) }
-  if (one.signTicket) {
-    const signed = one.signTicket.signed ?? new Uint8Array()
+  if (message.drawBallot) return { kind: 'draw-ballot', note: readSignature(message.drawBallot.note) }
+  if (message.signTicket) {
+    const signed = message.signTicket.signed ?? new Uint8Array()
     return {
       kind: 'sign-ticket',
       signed: expectLength(signed, blsSignatureBytes, 'Signed ticket'),
     }
   }
-  if (one.castBallot) {
-    return { kind: 'cast-ballot', receipt: readSignature(one.castBallot.receipt) }
+  if (message.castBallot) {
+    return { kind: 'cast-ballot', receipt: readSignature(message.castBallot.receipt) }
   }
-  if (!one.readBallots) return undefined
-  const { ids, ballots, total, signature } = one.readBallots
+  if (!message.readBallots) return undefined
+  const { ids, ballots, total, signature } = message.readBallots
   return {
     kind: 'read-ballots',
-    ids: readIds(ids ?? new Uint8Array()),
+    ids: readBallotIds(ids ?? new Uint8Array()),
     ballots: (ballots ?? []).map(readBallot),
     total: total ?? 0,
     signature: readSignature(signature),

@@ -55,33 +55,33 @@ export function encodeRelayFrame(federationId: Uint8Array, frame: RelayFrame): U
  * @throws RefusedError `oversized`, `malformed`, `wrong-federation`, `invalid-name`
  */
 export function decodeRelayFrame(bytes: Uint8Array, federationId: Uint8Array): RelayFrame {
-  const one = decodeExact(wire.RelayFrame, bytes, relayFrameBytesMax, 'Relay frame')
-  if (one.message) return { kind: 'message', message: readMessage(one.message, federationId) }
-  if (one.outcome) return { kind: 'outcome', outcome: readOutcome(one.outcome) }
+  const decoded = decodeExact(wire.RelayFrame, bytes, relayFrameBytesMax, 'Relay frame')
+  if (decoded.message) return { kind: 'message', message: readMessage(decoded.message, federationId) }
+  if (decoded.outcome) return { kind: 'outcome', outcome: readOutcome(decoded.outcome) }
   throw new RefusedError('malformed', 'A relay frame says something.')
 }
 
 function readMessage(
-  one: wire.RelayedMessage.$Properties,
+  decoded: wire.RelayedMessage.$Properties,
   federationId: Uint8Array,
 ): RelayedMessage {
-  if (!equalBytes(one.federationId ?? new Uint8Array(), federationId)) {
+  if (!equalBytes(decoded.federationId ?? new Uint8Array(), federationId)) {
     throw new RefusedError('wrong-federation', 'The message is of another federation.')
   }
   return {
-    recipient: expectNormalName(one.recipient ?? ''),
-    messageId: readMessageId(one.messageId),
-    envelope: readEnvelope(one.envelope),
-    receiptHash: expectLength(one.receiptHash ?? new Uint8Array(), hashBytes, 'Receipt hash'),
-    sentAtMs: expectTime(one.sentAtMs, 'Time of sending'),
-    ...(one.carried && { carried: true }),
+    recipient: expectNormalName(decoded.recipient ?? ''),
+    messageId: readMessageId(decoded.messageId),
+    envelope: readEnvelope(decoded.envelope),
+    receiptHash: expectLength(decoded.receiptHash ?? new Uint8Array(), hashBytes, 'Receipt hash'),
+    sentAtMs: expectTime(decoded.sentAtMs, 'Time of sending'),
+    ...(decoded.carried && { carried: true }),
   }
 }
 
-function readOutcome(one: wire.RelayOutcome.$Properties): RelayOutcome {
+function readOutcome(decoded: wire.RelayOutcome.$Properties): RelayOutcome {
   return {
-    recipient: expectNormalName(one.recipient ?? ''),
-    messageId: readMessageId(one.messageId),
-    refusal: one.refusal ? readRefusal(one.refusal) : undefined,
+    recipient: expectNormalName(decoded.recipient ?? ''),
+    messageId: readMessageId(decoded.messageId),
+    refusal: decoded.refusal ? readRefusal(decoded.refusal) : undefined,
   }
 }

@@ -5,6 +5,6 @@ import { replyPacketBytes } from '../limits.js'
  * Returns the number of packets, and so of reply blocks, that a response needs.
  * @param bytes The size of the response, including all framing.
  */
-export function replyPackets(bytes: number): number {
+export function countReplyPackets(bytes: number): number {
   return Math.max(1, Math.ceil(bytes / replyPacketBytes))
 }

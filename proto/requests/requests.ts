@@ -21,7 +21,7 @@ import { type Registration, readRegistration, registrationToWire } from '../name
 import { domainBytes } from '../signatures/signing.js'
 import * as wire from '../wire.js'
 import { type FileRequestBody, fileRequestToWire, readFileRequest } from './files.js'
-import { readChallenge, unversioned, versioned } from './framing.js'
+import { readChallenge, stripVersionByte, addVersionByte } from './framing.js'
 import {
   type InvitationRequestBody,
   invitationRequestToWire,
@@ -29,7 +29,7 @@ import {
 } from './invitations.js'
 import { type MessageRequestBody, messageRequestToWire, readMessageRequest } from './messages.js'
 import { type PollRequestBody, pollRequestToWire, readPollRequest } from './polls.js'
-import { type RingRequestBody, readRingRequest, ringRequestToWire } from './rings.js'
+import { type PushRequestBody, readPushRequest, pushRequestToWire } from './rings.js'
 
 export * from './files.js'
 // Re-exported because code that uses requests also uses responses.
@@ -86,7 +86,7 @@ export type RequestBody =
   | { readonly kind: 'ping' }
   | MessageRequestBody
   | FileRequestBody
-  | RingRequestBody
+  | PushRequestBody
   | InvitationRequestBody
   | PollRequestBody
 
@@ -144,7 +144,7 @@ export function sessionSigningBytes(
 // ---------------------------------------------------------------- requests
 
 export function encodeRequest({ id, body }: Request): Uint8Array {
-  return versioned(encode(wire.Request, { id, ...requestBodyToWire(body) }))
+  return addVersionByte(encode(wire.Request, { id, ...requestBodyToWire(body) }))
 }
 
 function requestBodyToWire(body: RequestBody): Omit<wire.Request.$Properties, 'id'> {
@@ -180,7 +180,7 @@ function requestBodyToWire(body: RequestBody): Omit<wire.Request.$Properties, 'i
     case 'ring-key':
     case 'leave-push-address':
     case 'leave-ring-number':
-      return ringRequestToWire(body)
+      return pushRequestToWire(body)
     case 'vouch':
     case 'leave-invitations':
       return invitationRequestToWire(body)
@@ -222,56 +222,56 @@ export function decodeRequest(bytes: Uint8Array): Request {
   if (bytes.length > requestBytesMax) {
     throw new RefusedError('oversized', `A request has at most ${requestBytesMax} bytes.`)
   }
-  const body = unversioned(bytes)
-  const one = decodeExact(wire.Request, body, requestBytesMax, 'Request')
-  const isLarge = one.send || one.publishKeyPackages || one.shelve || one.openPoll || one.keepPoll
+  const body = stripVersionByte(bytes)
+  const message = decodeExact(wire.Request, body, requestBytesMax, 'Request')
+  const isLarge = message.send || message.publishKeyPackages || message.shelve || message.openPoll || message.keepPoll
   if (!isLarge && bytes.length > smallRequestBytesMax) {
-    const sentence = `A request of its kind has at most ${smallRequestBytesMax} bytes.`
-    throw new RefusedError('oversized', sentence)
+    const reason = `A request of its kind has at most ${smallRequestBytesMax} bytes.`
+    throw new RefusedError('oversized', reason)
   }
-  const id = expectLength(one.id, requestIdBytes, 'Request id')
-  return { id, body: readRequestBody(one) }
+  const id = expectLength(message.id, requestIdBytes, 'Request id')
+  return { id, body: readRequestBody(message) }
 }
 
-function readRequestBody(one: wire.Request): RequestBody {
-  if (one.hello) {
-    const { versions, knownEpoch } = one.hello
+function readRequestBody(message: wire.Request): RequestBody {
+  if (message.hello) {
+    const { versions, knownEpoch } = message.hello
     return { kind: 'hello', versions: readVersions(versions), knownEpoch: knownEpoch ?? undefined }
   }
-  if (one.presence) {
-    const { after } = one.presence
+  if (message.presence) {
+    const { after } = message.presence
     return {
       kind: 'presence',
       after: after?.length ? expectLength(after, nodeKeyBytes, 'Node key') : undefined,
     }
   }
-  if (one.challenge) {
-    const purpose = purposes[one.challenge.purpose ?? 0]
+  if (message.challenge) {
+    const purpose = purposes[message.challenge.purpose ?? 0]
     return { kind: 'challenge', purpose: expectPresent(purpose, 'Purpose of a challenge') }
   }
-  if (one.register) {
+  if (message.register) {
     return {
       kind: 'register',
-      registration: readRegistration(one.register.registration),
-      challenge: readChallenge(one.register.challenge),
+      registration: readRegistration(message.register.registration),
+      challenge: readChallenge(message.register.challenge),
       signature: expectLength(
-        one.register.signature ?? new Uint8Array(),
+        message.register.signature ?? new Uint8Array(),
         signatureBytes,
         'Signature',
       ),
-      ...(one.register.voucher?.length && { voucher: decodeVoucher(one.register.voucher) }),
+      ...(message.register.voucher?.length && { voucher: decodeVoucher(message.register.voucher) }),
     }
   }
-  if (one.lookup) return { kind: 'lookup', ...readNames(one.lookup.names) }
-  if (one.login) return { kind: 'login', ...readDeviceProof(one.login) }
-  if (one.logout) return { kind: 'logout', ...readDeviceProof(one.logout) }
-  if (one.ping) return { kind: 'ping' }
+  if (message.lookup) return { kind: 'lookup', ...readNames(message.lookup.names) }
+  if (message.login) return { kind: 'login', ...readDeviceProof(message.login) }
+  if (message.logout) return { kind: 'logout', ...readDeviceProof(message.logout) }
+  if (message.ping) return { kind: 'ping' }
   const body =
-    readMessageRequest(one) ??
-    readFileRequest(one) ??
-    readRingRequest(one) ??
-    readInvitationRequest(one) ??
-    readPollRequest(one)
+    readMessageRequest(message) ??
+    readFileRequest(message) ??
+    readPushRequest(message) ??
+    readInvitationRequest(message) ??
+    readPollRequest(message)
   if (body !== undefined) return body
   throw new RefusedError('malformed', 'A request asks for something.')
 }
@@ -300,11 +300,11 @@ function readNames(names: readonly string[] | null | undefined) {
   return more.length === 0 ? { name: first } : { name: first, more: more.map(expectNormalName) }
 }
 
-function readDeviceProof(one: wire.LoginRequest.$Properties): DeviceProof {
+function readDeviceProof(message: wire.LoginRequest.$Properties): DeviceProof {
   return {
-    name: expectNormalName(one.name ?? ''),
-    device: expectLength(one.device ?? new Uint8Array(), ownerKeyBytes, 'Device key'),
-    challenge: readChallenge(one.challenge),
-    signature: expectLength(one.signature ?? new Uint8Array(), signatureBytes, 'Signature'),
+    name: expectNormalName(message.name ?? ''),
+    device: expectLength(message.device ?? new Uint8Array(), ownerKeyBytes, 'Device key'),
+    challenge: readChallenge(message.challenge),
+    signature: expectLength(message.signature ?? new Uint8Array(), signatureBytes, 'Signature'),
   }
 }

@@ -7,7 +7,7 @@ import {
   lookupNamesMax,
   requestIdBytes,
   responseBytesMax,
-  sentenceLengthMax,
+  refusalMessageLengthMax,
 } from '../limits.js'
 import {
   type CertifiedManifest,
@@ -19,7 +19,7 @@ import { type Absence, absenceToWire, readAbsence } from '../names/absence.js'
 import { type Certificate, certificateToWire, readCertificate } from '../names/certificate.js'
 import * as wire from '../wire.js'
 import { type FileResponseBody, fileResponseToWire, readFileResponse } from './files.js'
-import { readChallenge, unversioned, versioned } from './framing.js'
+import { readChallenge, stripVersionByte, addVersionByte } from './framing.js'
 import {
   type InvitationResponseBody,
   invitationResponseToWire,
@@ -27,7 +27,7 @@ import {
 } from './invitations.js'
 import { type MessageResponseBody, messageResponseToWire, readMessageResponse } from './messages.js'
 import { type PollResponseBody, pollResponseToWire, readPollResponse } from './polls.js'
-import { type RingResponseBody, readRingResponse, ringResponseToWire } from './rings.js'
+import { type PushResponseBody, readPushResponse, pushResponseToWire } from './rings.js'
 
 export interface ServiceLimits {
   readonly requestBytesMax: number
@@ -116,7 +116,7 @@ export type ResponseBody =
   | { readonly kind: 'expiring'; readonly sessionSeconds: number }
   | MessageResponseBody
   | FileResponseBody
-  | RingResponseBody
+  | PushResponseBody
   | InvitationResponseBody
   | PollResponseBody
 
@@ -127,7 +127,7 @@ export interface Response {
 }
 
 export function encodeResponse({ requestId, body }: Response): Uint8Array {
-  return versioned(
+  return addVersionByte(
     encode(wire.Response, {
       requestId: requestId ?? new Uint8Array(),
       ...responseBodyToWire(body),
@@ -184,7 +184,7 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
     case 'ring-key':
     case 'leave-push-address':
     case 'leave-ring-number':
-      return ringResponseToWire(body)
+      return pushResponseToWire(body)
     case 'vouch':
     case 'leave-invitations':
       return invitationResponseToWire(body)
@@ -201,8 +201,8 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
   }
 }
 
-export function refusalToWire(one: Refusal): wire.Refusal.$Properties {
-  const { code, sentence, retry, retryAfterMs } = one
+export function refusalToWire(message: Refusal): wire.Refusal.$Properties {
+  const { code, sentence, retry, retryAfterMs } = message
   return { code: refusalKinds[code].wire, sentence, retry, retryAfterMs }
 }
 
@@ -236,86 +236,86 @@ export function decodeResponse(bytes: Uint8Array): Response {
   if (bytes.length > responseBytesMax) {
     throw new RefusedError('oversized', `A response has at most ${responseBytesMax} bytes.`)
   }
-  const one = decodeExact(wire.Response, unversioned(bytes), responseBytesMax, 'Response')
+  const message = decodeExact(wire.Response, stripVersionByte(bytes), responseBytesMax, 'Response')
   return {
     requestId:
-      one.requestId.length === 0
+      message.requestId.length === 0
         ? undefined
-        : expectLength(one.requestId, requestIdBytes, 'Request id'),
-    body: readResponseBody(one),
+        : expectLength(message.requestId, requestIdBytes, 'Request id'),
+    body: readResponseBody(message),
   }
 }
 
-function readResponseBody(one: wire.Response): ResponseBody {
-  if (one.hello) return readHello(one.hello)
-  if (one.presence) {
-    const { nodes, more } = one.presence
+function readResponseBody(message: wire.Response): ResponseBody {
+  if (message.hello) return readHello(message.hello)
+  if (message.presence) {
+    const { nodes, more } = message.presence
     return { kind: 'presence', nodes: (nodes ?? []).map(readPresence), more: more ?? false }
   }
-  if (one.challenge) {
+  if (message.challenge) {
     return {
       kind: 'challenge',
-      challenge: readChallenge(one.challenge.challenge),
-      validMs: one.challenge.validMs ?? 0,
-      admissionBits: one.challenge.admissionBits ?? 0,
+      challenge: readChallenge(message.challenge.challenge),
+      validMs: message.challenge.validMs ?? 0,
+      admissionBits: message.challenge.admissionBits ?? 0,
     }
   }
-  if (one.register) return { kind: 'register', ...readRegisterOutcome(one.register) }
-  if (one.lookup) return readLookup(one.lookup)
-  if (one.login) {
-    const { waiting, sessionSeconds } = one.login
+  if (message.register) return { kind: 'register', ...readRegisterOutcome(message.register) }
+  if (message.lookup) return readLookup(message.lookup)
+  if (message.login) {
+    const { waiting, sessionSeconds } = message.login
     return { kind: 'login', waiting: waiting ?? 0, sessionSeconds: sessionSeconds ?? 0 }
   }
-  if (one.logout) return { kind: 'logout' }
-  if (one.ping) {
-    const { timeMs, sessionSeconds } = one.ping
+  if (message.logout) return { kind: 'logout' }
+  if (message.ping) {
+    const { timeMs, sessionSeconds } = message.ping
     return {
       kind: 'ping',
       timeMs: expectTime(timeMs, 'Time'),
       sessionSeconds: sessionSeconds ?? 0,
     }
   }
-  if (one.refusal) return { kind: 'refusal', ...readRefusal(one.refusal) }
-  if (one.decided) {
-    return { kind: 'decided', certificate: readCertificate(one.decided.certificate) }
+  if (message.refusal) return { kind: 'refusal', ...readRefusal(message.refusal) }
+  if (message.decided) {
+    return { kind: 'decided', certificate: readCertificate(message.decided.certificate) }
   }
-  if (one.expiring) return { kind: 'expiring', sessionSeconds: one.expiring.sessionSeconds ?? 0 }
+  if (message.expiring) return { kind: 'expiring', sessionSeconds: message.expiring.sessionSeconds ?? 0 }
   const body =
-    readMessageResponse(one) ??
-    readFileResponse(one) ??
-    readRingResponse(one) ??
-    readInvitationResponse(one) ??
-    readPollResponse(one)
+    readMessageResponse(message) ??
+    readFileResponse(message) ??
+    readPushResponse(message) ??
+    readInvitationResponse(message) ??
+    readPollResponse(message)
   if (body !== undefined) return body
   throw new RefusedError('malformed', 'A response says something.')
 }
 
-function readHello(one: wire.HelloAnswer.$Properties): ResponseBody {
-  const limits = expectPresent(one.limits, 'Service limits')
+function readHello(message: wire.HelloAnswer.$Properties): ResponseBody {
+  const limits = expectPresent(message.limits, 'Service limits')
   return {
     kind: 'hello',
-    version: one.version ?? 0,
-    manifests: (one.manifests ?? []).map(readCertifiedManifest),
-    more: one.more ?? false,
+    version: message.version ?? 0,
+    manifests: (message.manifests ?? []).map(readCertifiedManifest),
+    more: message.more ?? false,
     limits: {
       requestBytesMax: limits.requestBytesMax ?? 0,
       requestsPerMinute: limits.requestsPerMinute ?? 0,
       sessionSeconds: limits.sessionSeconds ?? 0,
     },
-    timeMs: expectTime(one.timeMs, 'Time'),
-    self: readPresence(one.self),
+    timeMs: expectTime(message.timeMs, 'Time'),
+    self: readPresence(message.self),
   }
 }
 
-function readRegisterOutcome(one: wire.RegisterAnswer.$Properties): RegisterOutcome {
-  if (one.certified) return { outcome: 'certified', certificate: readCertificate(one.certified) }
-  if (one.taken) return { outcome: 'taken', certificate: readCertificate(one.taken) }
-  return { outcome: 'pending', id: readPending(one.pending) }
+function readRegisterOutcome(message: wire.RegisterAnswer.$Properties): RegisterOutcome {
+  if (message.certified) return { outcome: 'certified', certificate: readCertificate(message.certified) }
+  if (message.taken) return { outcome: 'taken', certificate: readCertificate(message.taken) }
+  return { outcome: 'pending', id: readPending(message.pending) }
 }
 
-function readLookup(one: wire.LookupAnswer.$Properties): ResponseBody {
-  const first = readLookupOutcome(one)
-  const more = one.more ?? []
+function readLookup(message: wire.LookupAnswer.$Properties): ResponseBody {
+  const first = readLookupOutcome(message)
+  const more = message.more ?? []
   if (more.length >= lookupNamesMax) {
     throw new RefusedError('malformed', `A Lookup has at most ${lookupNamesMax} outcomes.`)
   }
@@ -323,11 +323,11 @@ function readLookup(one: wire.LookupAnswer.$Properties): ResponseBody {
   return { kind: 'lookup', ...first, more: more.map(readLookupOutcome) }
 }
 
-function readLookupOutcome(one: wire.LookupOutcome.$Properties): LookupOutcome {
-  const epoch = one.epoch ?? 0
-  const settled = one.settled ?? false
-  if (one.certificate) {
-    return { outcome: 'found', certificate: readCertificate(one.certificate), epoch, settled }
+function readLookupOutcome(message: wire.LookupOutcome.$Properties): LookupOutcome {
+  const epoch = message.epoch ?? 0
+  const settled = message.settled ?? false
+  if (message.certificate) {
+    return { outcome: 'found', certificate: readCertificate(message.certificate), epoch, settled }
   }
   if (settled) {
     throw new RefusedError(
@@ -335,15 +335,15 @@ function readLookupOutcome(one: wire.LookupOutcome.$Properties): LookupOutcome {
       'Only beside a certificate a node says that it has settled.',
     )
   }
-  if (one.absence && epoch !== 0) {
+  if (message.absence && epoch !== 0) {
     throw new RefusedError('malformed', 'An absence names its epoch itself.')
   }
-  if (one.absence) return { outcome: 'absent', absence: readAbsence(one.absence) }
-  return { outcome: 'pending', id: readPending(one.pending), epoch }
+  if (message.absence) return { outcome: 'absent', absence: readAbsence(message.absence) }
+  return { outcome: 'pending', id: readPending(message.pending), epoch }
 }
 
-function readPending(one: wire.Pending.$Properties | null | undefined): Uint8Array {
-  const { id } = expectPresent(one, 'Outcome')
+function readPending(message: wire.Pending.$Properties | null | undefined): Uint8Array {
+  const { id } = expectPresent(message, 'Outcome')
   return expectLength(id ?? new Uint8Array(), hashBytes, 'Pending id')
 }
 
@@ -351,22 +351,22 @@ function readPending(one: wire.Pending.$Properties | null | undefined): Uint8Arr
  * Matches characters that move the cursor, colour a terminal, break a line or change the writing direction. They are
  * forbidden in a refusal's message, which may quote untrusted input.
  */
-const unshowable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u
+const unsafeCharacters = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u
 
 /**
  * Converts a refusal from its wire form, in which `sentence` is the error message.
  * @throws RefusedError `malformed`
  */
-export function readRefusal(one: wire.Refusal.$Properties): Refusal {
-  const sentence = one.sentence ?? ''
-  if (sentence.length > sentenceLengthMax || sentence.search(unshowable) !== -1) {
+export function readRefusal(message: wire.Refusal.$Properties): Refusal {
+  const sentence = message.sentence ?? ''
+  if (sentence.length > refusalMessageLengthMax || sentence.search(unsafeCharacters) !== -1) {
     throw new RefusedError('malformed', 'A refusal is one sentence.')
   }
   return {
-    code: expectPresent(refusalCode(one.code ?? 0), 'Refusal code'),
+    code: expectPresent(refusalCode(message.code ?? 0), 'Refusal code'),
     sentence,
-    retry: one.retry ?? false,
-    retryAfterMs: one.retryAfterMs ?? 0,
+    retry: message.retry ?? false,
+    retryAfterMs: message.retryAfterMs ?? 0,
   }
 }
 
@@ -374,14 +374,14 @@ export function readRefusal(one: wire.Refusal.$Properties): Refusal {
 export function refusalOf(error: RefusedError): Refusal {
   return {
     code: error.code,
-    sentence: showable(error.message),
+    sentence: sanitiseRefusalMessage(error.message),
     retry: error.retry,
     retryAfterMs: error.retryAfterMs,
   }
 }
 
-function showable(sentence: string): string {
-  const plain = sentence.replace(new RegExp(unshowable, 'gu'), '?')
+function sanitiseRefusalMessage(sentence: string): string {
+  const plain = sentence.replace(new RegExp(unsafeCharacters, 'gu'), '?')
   // Drop a trailing half of a surrogate pair. It is not valid text, so the receiver would refuse it.
-  return plain.slice(0, sentenceLengthMax).replace(/[\ud800-\udbff]$/, '')
+  return plain.slice(0, refusalMessageLengthMax).replace(/[\ud800-\udbff]$/, '')
 }

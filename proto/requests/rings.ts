@@ -7,9 +7,9 @@ import { decodeExact, encode, expectLength, expectLine, expectTime } from '../co
 import {
   nodeKeyBytes,
   pushAddressLengthMax,
-  ringFrameBytes,
-  ringKeyBytes,
-  ringNumberBytes,
+  pushFrameBytes,
+  vapidKeyBytes,
+  pushTokenBytes,
 } from '../limits.js'
 import * as wire from '../wire.js'
 
@@ -23,7 +23,7 @@ export interface RingPlace {
   readonly number: Uint8Array
 }
 
-export type RingRequestBody =
+export type PushRequestBody =
   /** Asks whether a node is a push relay, and for the VAPID key by which push services know it. */
   | { readonly kind: 'ring-key' }
   | {
@@ -39,7 +39,7 @@ export type RingRequestBody =
       readonly place?: RingPlace | undefined
     }
 
-export type RingResponseBody =
+export type PushResponseBody =
   /** `key` is the node's VAPID public key. It is undefined if the node is not a push relay. */
   | { readonly kind: 'ring-key'; readonly key?: Uint8Array | undefined }
   /** `untilMs` is the time until which the node keeps the address. It is undefined if the address was removed. */
@@ -48,7 +48,7 @@ export type RingResponseBody =
 
 // ---------------------------------------------------------------- requests, to and from the wire
 
-export function ringRequestToWire(body: RingRequestBody): Omit<wire.Request.$Properties, 'id'> {
+export function pushRequestToWire(body: PushRequestBody): Omit<wire.Request.$Properties, 'id'> {
   switch (body.kind) {
     case 'ring-key':
       return { ringKey: {} }
@@ -65,37 +65,37 @@ export function ringRequestToWire(body: RingRequestBody): Omit<wire.Request.$Pro
  * Converts a push request from its wire form. Returns undefined for any other kind of request.
  * @throws RefusedError `malformed`
  */
-export function readRingRequest(one: wire.Request): RingRequestBody | undefined {
-  if (one.ringKey) return { kind: 'ring-key' }
-  if (one.leavePushAddress) {
-    const { secret, address } = one.leavePushAddress
+export function readPushRequest(message: wire.Request): PushRequestBody | undefined {
+  if (message.ringKey) return { kind: 'ring-key' }
+  if (message.leavePushAddress) {
+    const { secret, address } = message.leavePushAddress
     return {
       kind: 'leave-push-address',
-      secret: expectLength(secret ?? new Uint8Array(), ringNumberBytes, 'Secret of a push address'),
+      secret: expectLength(secret ?? new Uint8Array(), pushTokenBytes, 'Secret of a push address'),
       address: address ? expectLine(address, pushAddressLengthMax, 'Push address') : undefined,
     }
   }
-  if (one.leaveRingNumber)
-    return { kind: 'leave-ring-number', place: readPlace(one.leaveRingNumber) }
+  if (message.leaveRingNumber)
+    return { kind: 'leave-ring-number', place: readPushTarget(message.leaveRingNumber) }
   return undefined
 }
 
-function readPlace(one: wire.LeaveRingNumberRequest.$Properties): RingPlace | undefined {
-  if (!one.node?.length && !one.number?.length) return undefined
+function readPushTarget(message: wire.LeaveRingNumberRequest.$Properties): RingPlace | undefined {
+  if (!message.node?.length && !message.number?.length) return undefined
   return {
-    node: expectLength(one.node ?? new Uint8Array(), nodeKeyBytes, 'Node key'),
-    number: readNumber(one.number),
+    node: expectLength(message.node ?? new Uint8Array(), nodeKeyBytes, 'Node key'),
+    number: readPushToken(message.number),
   }
 }
 
-function readNumber(number: Uint8Array | null | undefined): Uint8Array {
-  return expectLength(number ?? new Uint8Array(), ringNumberBytes, 'Number of a ring')
+function readPushToken(number: Uint8Array | null | undefined): Uint8Array {
+  return expectLength(number ?? new Uint8Array(), pushTokenBytes, 'Number of a ring')
 }
 
 // ---------------------------------------------------------------- answers, to and from the wire
 
-export function ringResponseToWire(
-  body: RingResponseBody,
+export function pushResponseToWire(
+  body: PushResponseBody,
 ): Omit<wire.Response.$Properties, 'requestId'> {
   switch (body.kind) {
     case 'ring-key':
@@ -111,25 +111,25 @@ export function ringResponseToWire(
  * Converts the response to a push request from its wire form. Returns undefined for any other kind of response.
  * @throws RefusedError `malformed`
  */
-export function readRingResponse(one: wire.Response): RingResponseBody | undefined {
-  if (one.ringKey) {
-    const { key } = one.ringKey
+export function readPushResponse(message: wire.Response): PushResponseBody | undefined {
+  if (message.ringKey) {
+    const { key } = message.ringKey
     return {
       kind: 'ring-key',
-      key: key?.length ? expectLength(key, ringKeyBytes, 'Key') : undefined,
+      key: key?.length ? expectLength(key, vapidKeyBytes, 'Key') : undefined,
     }
   }
-  if (one.leavePushAddress) {
-    const untilMs = expectTime(one.leavePushAddress.untilMs, 'Time until which an address is kept')
+  if (message.leavePushAddress) {
+    const untilMs = expectTime(message.leavePushAddress.untilMs, 'Time until which an address is kept')
     return { kind: 'leave-push-address', untilMs: untilMs || undefined }
   }
-  if (one.leaveRingNumber) return { kind: 'leave-ring-number' }
+  if (message.leaveRingNumber) return { kind: 'leave-ring-number' }
   return undefined
 }
 
 // ---------------------------------------------------------------- between nodes
 
-export function encodeRing(number: Uint8Array): Uint8Array {
+export function encodePushFrame(number: Uint8Array): Uint8Array {
   return encode(wire.Ring, { number })
 }
 
@@ -137,6 +137,6 @@ export function encodeRing(number: Uint8Array): Uint8Array {
  * Decodes the frame with which a home node asks a push relay for a notification, and returns its push token.
  * @throws RefusedError `oversized`, `malformed`
  */
-export function decodeRing(bytes: Uint8Array): Uint8Array {
-  return readNumber(decodeExact(wire.Ring, bytes, ringFrameBytes, 'Ring').number)
+export function decodePushFrame(bytes: Uint8Array): Uint8Array {
+  return readPushToken(decodeExact(wire.Ring, bytes, pushFrameBytes, 'Ring').number)
 }

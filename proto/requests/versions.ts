@@ -5,11 +5,11 @@
 import { protocolVersion } from './framing.js'
 
 /** From this version on, the node has a blob store for files. */
-export const shelfVersion = 2
+export const blobStoreVersion = 2
 /** From this version on, the node understands requests for push notifications. */
-export const ringVersion = 3
+export const pushVersion = 3
 /** From this version on, the node accepts contact tokens, and reserves mailbox space for contacts. */
-export const contactWordsVersion = 4
+export const contactTokensVersion = 4
 /** From this version on, the node takes part in polls. */
 export const pollVersion = 5
 /** From this version on, the node can sign tickets with its share of an absent member's key. */
@@ -17,9 +17,9 @@ export const keySharesVersion = 6
 /** The versions that a client offers in its Hello. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
-  shelfVersion,
-  ringVersion,
-  contactWordsVersion,
+  blobStoreVersion,
+  pushVersion,
+  contactTokensVersion,
   pollVersion,
   keySharesVersion,
 ]

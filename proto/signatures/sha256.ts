@@ -17,24 +17,24 @@ export const sha256: Sha256 = (bytes) => implementation(bytes)
  * A reusable buffer in which parts are joined for hashing. Allocating an array of more than 64 bytes costs as much as
  * hashing it.
  */
-const joined = new Uint8Array(512)
+const scratch = new Uint8Array(512)
 /** Cached views of the start of `scratch`, indexed by length. */
-const beginnings: Uint8Array[] = []
+const scratchViews: Uint8Array[] = []
 
 /** Returns the SHA-256 of the concatenated parts, which has 32 bytes. */
 export function sha256OfParts(...parts: readonly Uint8Array[]): Uint8Array {
   let length = 0
   for (const part of parts) length += part.length
-  if (length > joined.length) return sha256(concatBytes(...parts))
+  if (length > scratch.length) return sha256(concatBytes(...parts))
   let at = 0
   for (const part of parts) {
-    joined.set(part, at)
+    scratch.set(part, at)
     at += part.length
   }
-  let all = beginnings[length]
+  let all = scratchViews[length]
   if (all === undefined) {
-    all = joined.subarray(0, length)
-    beginnings[length] = all
+    all = scratch.subarray(0, length)
+    scratchViews[length] = all
   }
   return sha256(all)
 }

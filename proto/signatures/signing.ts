@@ -6,7 +6,7 @@
 import { asciiBytes, concatBytes } from '../basics/bytes.js'
 import { sha256OfParts } from './sha256.js'
 
-const kinds = [
+const domains = [
   'registration', // the owner's signature, and the id of a registration
   'nymchat', // the hash of a registration that a nymCHAT client signs as its nonce
   'nymchat-message', // the id of a message between nymCHAT users
@@ -45,10 +45,10 @@ const kinds = [
   'ballots', // a member's list of all ballots that it holds
 ] as const
 
-export type Domain = (typeof kinds)[number]
+export type Domain = (typeof domains)[number]
 
 const prefixes = new Map<Domain, Uint8Array>(
-  kinds.map((kind) => [
+  domains.map((kind) => [
     kind,
     concatBytes(Uint8Array.of(0xff), asciiBytes(`rookery/1/${kind}`), Uint8Array.of(0)),
   ]),

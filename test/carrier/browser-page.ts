@@ -1,8 +1,8 @@
 /** The code that is bundled and run inside the page of browser.slow.test.ts. */
 import { openBrowserCarrier } from '../../client/mixnet/browser-carrier.js'
-import type { Asker, CarrierState } from '../../client/mixnet/carrier.js'
+import type { ClientTransport, TransportState } from '../../client/mixnet/carrier.js'
 import { openSeparateBrowserCarrier } from '../../client/mixnet/separate-browser-carrier.js'
-import { askerCases } from './conformance.js'
+import { clientCases } from './conformance.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 
 export interface PageOptions {
@@ -13,20 +13,20 @@ export interface PageOptions {
 }
 
 interface Kept {
-  readonly asker: Asker
+  readonly asker: ClientTransport
   readonly inbox: Inbox
 }
 
 let kept: Kept | undefined
 
-function open(options: PageOptions, inbox: Inbox): Promise<Asker> {
+function open(options: PageOptions, inbox: Inbox): Promise<ClientTransport> {
   const { peerAddress, ...asked } = options
   return openBrowserCarrier({ ...asked, workerUrl: 'worker.js', averageHopDelayMs: 0 }, inbox)
 }
 
 async function runCase(index: number, options: PageOptions): Promise<void> {
   const { peerAddress, messageBytesMax } = options
-  await askerCases[index]?.run({
+  await clientCases[index]?.run({
     open: (events) => open(options, events as Inbox),
     peerAddress,
     messageBytesMax,
@@ -67,7 +67,7 @@ async function echoOf({ asker, inbox }: Kept, { peerAddress }: PageOptions, text
   return new TextDecoder().decode(echo.bytes.subarray(1))
 }
 
-async function untilState(state: CarrierState, from: number): Promise<readonly CarrierState[]> {
+async function untilState(state: TransportState, from: number): Promise<readonly TransportState[]> {
   await kept?.inbox.state(state, from)
   return kept?.inbox.states ?? []
 }
@@ -99,7 +99,7 @@ function keptAddress(): string {
   return kept?.asker.address ?? ''
 }
 
-async function closeKept(): Promise<readonly CarrierState[]> {
+async function closeKept(): Promise<readonly TransportState[]> {
   await kept?.asker.close()
   return kept?.inbox.states ?? []
 }

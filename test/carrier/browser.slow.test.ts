@@ -8,11 +8,11 @@ import { build } from 'esbuild'
 import { chromium, type Page } from 'playwright-core'
 import t from 'tap'
 import { gatewayOf } from '../../client/mixnet/address.js'
-import type { Answerer } from '../../client/mixnet/carrier.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import type { ServerTransport } from '../../client/mixnet/carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { browserOptions, skip } from '../support/chromium.js'
 import type { PageApi, PageOptions } from './browser-page.js'
-import { askerCases } from './conformance.js'
+import { clientCases } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { Inbox } from './inbox.js'
 import { muteGateway } from './mute-gateway.js'
@@ -57,7 +57,7 @@ t.test('the transport works in Chromium', { skip }, async (t) => {
   const network = await startTestNetwork({ gateways: 2 })
   const [peersGateway, pagesGateway] = network.gateways
   if (peersGateway === undefined || pagesGateway === undefined) throw new Error('two gateways')
-  const peer: Answerer = await openNymWasmCarrier(
+  const peer: ServerTransport = await openNymWasmTransport(
     {
       apiUrl: network.apiUrl,
       preferredGateway: peersGateway.identity,
@@ -79,7 +79,7 @@ t.test('the transport works in Chromium', { skip }, async (t) => {
   await page.goto(url)
 
   await t.test('passes the conformance suite as a client', async (t) => {
-    for (const [index, { name }] of askerCases.entries()) {
+    for (const [index, { name }] of clientCases.entries()) {
       await t.test(name, async (t) => {
         const run = page.evaluate(([at, given]) => pageApi.runCase(at, given), [
           index,

@@ -1,16 +1,16 @@
 /** Opens transports on a local mixnet, for tests of how they handle network faults. */
 import type { Test } from 'tap'
-import type { Answerer } from '../../client/mixnet/carrier.js'
+import type { ServerTransport } from '../../client/mixnet/carrier.js'
 import {
-  type NymWasmCarrierOptions,
-  openNymWasmCarrier,
+  type NymWasmTransportOptions,
+  openNymWasmTransport,
 } from '../../client/mixnet/nym-wasm-carrier.js'
 import type { LocalnetOptions } from '../../tools/localnet/index.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork } from './test-network.js'
 
-export interface OpenedCarrier {
-  readonly carrier: Answerer
+export interface OpenedTransport {
+  readonly carrier: ServerTransport
   readonly inbox: Inbox
   /** Sends a message from the transport to itself, and resolves when it arrives. */
   hears(text: string): Promise<void>
@@ -21,20 +21,20 @@ export async function startNetwork(t: Test, options: LocalnetOptions = {}) {
   const network = await startTestNetwork({ gateways: 1, ...options })
   t.teardown(() => network.close())
   const open = async (
-    more: Partial<NymWasmCarrierOptions> = {},
+    more: Partial<NymWasmTransportOptions> = {},
     inbox = new Inbox(),
-  ): Promise<OpenedCarrier> => {
+  ): Promise<OpenedTransport> => {
     const options = { apiUrl: network.apiUrl, coverTraffic: false, averageHopDelayMs: 0, ...more }
-    const carrier = await openNymWasmCarrier(options, inbox)
+    const carrier = await openNymWasmTransport(options, inbox)
     t.teardown(() => carrier.close())
-    return { carrier, inbox, hears: (text) => arrives(carrier, carrier.address, inbox, text) }
+    return { carrier, inbox, hears: (text) => sendUntilReceived(carrier, carrier.address, inbox, text) }
   }
   return { network, open }
 }
 
 /** Resends a message until it arrives, because a connection that drops loses the data written to it. */
-export async function arrives(
-  from: Answerer,
+export async function sendUntilReceived(
+  from: ServerTransport,
   address: string,
   inbox: Inbox,
   text: string,

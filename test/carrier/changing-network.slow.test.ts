@@ -10,10 +10,10 @@ import t from 'tap'
 import { awaitGateway } from '../../client/mixnet/gateway-choice.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import { certificate, certificateKey } from '../localnet/localhost-certificate.js'
-import { arrives, startNetwork } from './carriers.js'
-import { refusal } from './conformance.js'
+import { sendUntilReceived, startNetwork } from './carriers.js'
+import { expectTransportError } from './conformance.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
-import { keptInMemory } from './kept-in-memory.js'
+import { createInMemoryIdentityStore } from './kept-in-memory.js'
 import { muteGateway } from './mute-gateway.js'
 
 /**
@@ -28,7 +28,7 @@ t.test('clients of a badly rated gateway stay reachable', async (t) => {
   const answerer = await open({ preferredGateway: bad?.identity ?? '' })
   network.faults.ratePerformance(1, 0.2)
   const asker = await open({ preferredGateway: good?.identity ?? '' })
-  await arrives(asker.carrier, answerer.carrier.address, answerer.inbox, 'are you well?')
+  await sendUntilReceived(asker.carrier, answerer.carrier.address, answerer.inbox, 'are you well?')
   await answerer.hears('it can send, too')
 
   await t.test('new identities avoid that gateway', async (t) => {
@@ -72,19 +72,19 @@ t.test('uses the first of several nym-apis that responds', async (t) => {
   const apiUrl = ['http://127.0.0.1:9/api', `${network.apiUrl}/elsewhere`, network.apiUrl]
   await (await open({ apiUrl })).hears('through the third')
   const none = open({ apiUrl: apiUrl.slice(0, 2), connectTimeoutMs: 10_000 })
-  t.match((await refusal(none, 'disconnected')).message, /127\.0\.0\.1:9.*; .*elsewhere.*404/)
+  t.match((await expectTransportError(none, 'disconnected')).message, /127\.0\.0\.1:9.*; .*elsewhere.*404/)
 })
 
 t.test('waits for a gateway that is missing from the list', async (t) => {
   const { network, open } = await startNetwork(t, { gateways: 2, ...hasty })
-  const identityStore = keptInMemory()
+  const identityStore = createInMemoryIdentityStore()
   const preferredGateway = network.gateways[0]?.identity ?? ''
   const before = await open({ preferredGateway, identityStore })
   const asker = await open({ preferredGateway: network.gateways[1]?.identity ?? '' })
   network.faults.hideGateway(0, true)
   await pause(topologyEndsMs)
   await before.hears('who is there stays there')
-  await arrives(asker.carrier, before.carrier.address, before.inbox, 'and is still found')
+  await sendUntilReceived(asker.carrier, before.carrier.address, before.inbox, 'and is still found')
   await before.carrier.close()
 
   const waiting = new Inbox()
@@ -110,7 +110,7 @@ t.test('a client with mayMove leaves a gateway that stays down', async (t) => {
 
 t.test('a client with mayMove tries a silent gateway only once', async (t) => {
   const { network, open } = await startNetwork(t, { gateways: 2 })
-  const identityStore = keptInMemory()
+  const identityStore = createInMemoryIdentityStore()
   const preferredGateway = network.gateways[0]?.identity ?? ''
   const before = await open({ preferredGateway, identityStore })
   await before.carrier.close()
@@ -148,7 +148,7 @@ t.test('uses wss where a gateway offers it, and never falls back to ws with forc
   const { network, open } = await startNetwork(t, { tls })
   await (await open()).hears('without, since nobody here trusts the certificate')
   const strict = open({ forceTls: true, connectTimeoutMs: 3_000 })
-  await refusal(strict, 'disconnected')
+  await expectTransportError(strict, 'disconnected')
 
   const folder = await mkdtemp(join(tmpdir(), 'certificate-'))
   t.teardown(() => rm(folder, { recursive: true }))

@@ -1,10 +1,10 @@
 import { parseAddress } from '../../client/mixnet/address.js'
 import {
-  type Answerer,
-  type Asker,
+  type ServerTransport,
+  type ClientTransport,
   CarrierError,
   type CarrierErrorCode,
-  type CarrierEvents,
+  type TransportEvents,
   type SenderTag,
 } from '../../client/mixnet/carrier.js'
 import { beginningBytes } from './echo-peer.js'
@@ -20,19 +20,19 @@ export interface ConformanceCase<Subject> {
 }
 
 /** A transport under test in the client role, with an echo peer (echo-peer.ts) on the same network. */
-export interface AskerSubject {
-  open(events: CarrierEvents): Promise<Asker>
+export interface ClientSubject {
+  open(events: TransportEvents): Promise<ClientTransport>
   readonly peerAddress: string
   readonly messageBytesMax: number
 }
 
 /** A transport under test in the server role. `openAsker` opens any client transport on the same network. */
-export interface AnswererSubject {
-  open(events: CarrierEvents): Promise<Answerer>
-  openAsker(events: CarrierEvents): Promise<Asker>
+export interface ServerSubject {
+  open(events: TransportEvents): Promise<ServerTransport>
+  openAsker(events: TransportEvents): Promise<ClientTransport>
   readonly messageBytesMax: number
   /** Opens a transport with the same stored identity on every call. Absent if the transport stores no identity. */
-  readonly openKept?: (events: CarrierEvents) => Promise<Answerer>
+  readonly openKept?: (events: TransportEvents) => Promise<ServerTransport>
 }
 
 const absentAddress =
@@ -51,7 +51,7 @@ const wrongAddresses = [
 /** Message sizes in bytes: empty, one byte, every byte value, one packet, several packets, many packets. */
 const sizes = [0, 1, 256, 1_400, 5_000, 64 * 1024]
 
-export const askerCases: readonly ConformanceCase<AskerSubject>[] = [
+export const clientCases: readonly ConformanceCase<ClientSubject>[] = [
   {
     name: 'opens connected, with an address of the right form, and tells so',
     run: (subject) =>
@@ -86,7 +86,7 @@ export const askerCases: readonly ConformanceCase<AskerSubject>[] = [
   },
   ...sizes.map((size) => ({
     name: `carries ${size} bytes of every value there and back unchanged`,
-    run: (subject: AskerSubject) =>
+    run: (subject: ClientSubject) =>
       withAsker(subject, async (asker, inbox) => {
         const bytes = Uint8Array.from({ length: size }, (_, index) => (index * 7) & 0xff)
         await exchange(asker, inbox, subject.peerAddress, bytes, 5)
@@ -120,7 +120,7 @@ export const askerCases: readonly ConformanceCase<AskerSubject>[] = [
     run: (subject) =>
       withAsker(subject, async (asker) => {
         for (const address of wrongAddresses) {
-          await refusal(asker.send(address, utf8('x'), 1), 'invalid-address')
+          await expectTransportError(asker.send(address, utf8('x'), 1), 'invalid-address')
         }
       }),
   },
@@ -138,7 +138,7 @@ export const askerCases: readonly ConformanceCase<AskerSubject>[] = [
     run: (subject) =>
       withAsker(subject, async (asker, inbox) => {
         const tooLarge = new Uint8Array(subject.messageBytesMax + 1)
-        await refusal(asker.send(subject.peerAddress, tooLarge, 1), 'oversized')
+        await expectTransportError(asker.send(subject.peerAddress, tooLarge, 1), 'oversized')
         const largest = tooLarge.subarray(1).fill(0xa5)
         await asker.send(subject.peerAddress, largest, 2)
         const beginning = largest.subarray(0, beginningBytes)
@@ -156,12 +156,12 @@ export const askerCases: readonly ConformanceCase<AskerSubject>[] = [
       expect(asker.state === 'closed', `state is ${asker.state}`)
       expect(inbox.states.at(-1) === 'closed', `told states: ${inbox.states}`)
       expect(inbox.states.filter((state) => state === 'closed').length === 1, 'told closed twice')
-      await refusal(asker.send(subject.peerAddress, utf8('x'), 1), 'closed')
+      await expectTransportError(asker.send(subject.peerAddress, utf8('x'), 1), 'closed')
     },
   },
 ]
 
-export const answererCases: readonly ConformanceCase<AnswererSubject>[] = [
+export const serverCases: readonly ConformanceCase<ServerSubject>[] = [
   {
     name: 'tells its askers apart and answers each, repeatedly',
     run: (subject) =>
@@ -228,16 +228,16 @@ export const answererCases: readonly ConformanceCase<AnswererSubject>[] = [
     run: (subject) =>
       withAnswerer(subject, async (answerer, inbox) => {
         for (const tag of ['', 'x', '4kxH3rHSx5s4mBooQjQG1d', '0'.repeat(22), 'a'.repeat(10_000)]) {
-          await refusal(answerer.reply(tag as SenderTag, utf8('x')), 'unknown-tag')
+          await expectTransportError(answerer.reply(tag as SenderTag, utf8('x')), 'unknown-tag')
         }
         const asker = await subject.openAsker(new Inbox())
         try {
           await asker.send(answerer.address, utf8('knock'), 3)
           const tag = await tagOf(inbox, 'knock')
           const tooLarge = new Uint8Array(subject.messageBytesMax + 1)
-          await refusal(answerer.reply(tag, tooLarge), 'oversized')
+          await expectTransportError(answerer.reply(tag, tooLarge), 'oversized')
           await answerer.close()
-          await refusal(answerer.reply(tag, utf8('x')), 'closed')
+          await expectTransportError(answerer.reply(tag, utf8('x')), 'closed')
         } finally {
           await asker.close()
         }
@@ -276,7 +276,7 @@ export const answererCases: readonly ConformanceCase<AnswererSubject>[] = [
 
 /** Sends a message and waits for its echo. Returns the fingerprint of the sender tag that the peer saw. */
 async function exchange(
-  asker: Asker,
+  asker: ClientTransport,
   inbox: Inbox,
   peerAddress: string,
   bytes: Uint8Array,
@@ -304,8 +304,8 @@ async function arrived(inbox: Inbox, text: (turn: number) => string, turns: numb
 }
 
 async function withAsker(
-  subject: AskerSubject,
-  run: (asker: Asker, inbox: Inbox) => Promise<void>,
+  subject: ClientSubject,
+  run: (asker: ClientTransport, inbox: Inbox) => Promise<void>,
 ): Promise<void> {
   const inbox = new Inbox()
   const asker = await subject.open(inbox)
@@ -317,8 +317,8 @@ async function withAsker(
 }
 
 async function withAnswerer(
-  subject: AnswererSubject,
-  run: (answerer: Answerer, inbox: Inbox) => Promise<void>,
+  subject: ServerSubject,
+  run: (answerer: ServerTransport, inbox: Inbox) => Promise<void>,
 ): Promise<void> {
   const inbox = new Inbox()
   const answerer = await subject.open(inbox)
@@ -330,7 +330,7 @@ async function withAnswerer(
 }
 
 /** Asserts that the call fails with the given code and a descriptive message, and returns the error. */
-export async function refusal(call: Promise<unknown>, code: CarrierErrorCode): Promise<Error> {
+export async function expectTransportError(call: Promise<unknown>, code: CarrierErrorCode): Promise<Error> {
   const outcome = await call.then(
     () => undefined,
     (error: unknown) => error,

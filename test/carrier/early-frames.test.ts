@@ -1,14 +1,14 @@
 import t from 'tap'
-import type { CarrierState } from '../../client/mixnet/carrier.js'
-import { holdEarlyFrames } from '../../client/mixnet/early-frames.js'
+import type { TransportState } from '../../client/mixnet/carrier.js'
+import { bufferEarlyFrames } from '../../client/mixnet/early-frames.js'
 import { earlyBytesMax, earlyFramesMax } from '../../client/mixnet/settings.js'
 import { Inbox, utf8 } from './inbox.js'
 
-const connected: { readonly state: CarrierState } = { state: 'connected' }
+const connected: { readonly state: TransportState } = { state: 'connected' }
 
 t.test('early frames are buffered in order until the release, and later ones pass directly', async (t) => {
   const inbox = new Inbox()
-  const early = holdEarlyFrames(inbox)
+  const early = bufferEarlyFrames(inbox)
   for (const text of ['a', 'b']) early.events.onFrame({ bytes: utf8(text) })
   t.equal(inbox.frames.length, 0)
   early.releaseTo(connected)
@@ -23,7 +23,7 @@ t.test('early frames are buffered in order until the release, and later ones pas
 
 t.test('the buffer is bounded, and drops the newest frames when it is full', async (t) => {
   const many = new Inbox()
-  const byCount = holdEarlyFrames(many)
+  const byCount = bufferEarlyFrames(many)
   for (let i = 0; i < earlyFramesMax + 10; i++) byCount.events.onFrame({ bytes: utf8(`${i}`) })
   byCount.releaseTo(connected)
   await many.until(() => many.frames.length > 0, 'the frames')
@@ -31,7 +31,7 @@ t.test('the buffer is bounded, and drops the newest frames when it is full', asy
   t.strictSame(many.frames[0]?.bytes, utf8('0'))
 
   const large = new Inbox()
-  const byBytes = holdEarlyFrames(large)
+  const byBytes = bufferEarlyFrames(large)
   const quarter = new Uint8Array(earlyBytesMax / 4)
   for (let i = 0; i < 5; i++) byBytes.events.onFrame({ bytes: quarter })
   byBytes.releaseTo(connected)

@@ -1,4 +1,4 @@
-import type { Answerer, Frame } from '../../client/mixnet/carrier.js'
+import type { ServerTransport, Frame } from '../../client/mixnet/carrier.js'
 
 /** The largest message that is echoed in full. For a larger one, only the beginning is echoed. */
 const echoBytesMax = 64 * 1024
@@ -9,7 +9,7 @@ export const beginningBytes = 32
  * page too. The peer replies by reply block with the fingerprint of the sender tag, followed by the bytes it received.
  * For a message without a sender tag, it sends a notice to the address that the message contains.
  */
-export function answerEchoes(peer: () => Answerer): (frame: Frame) => void {
+export function answerEchoes(peer: () => ServerTransport): (frame: Frame) => void {
   const tags: string[] = []
   return ({ bytes, senderTag }) => {
     if (senderTag === undefined) {

@@ -1,8 +1,8 @@
 /** Tests which gateway a client chooses, depending on the gateways that nym-api lists. */
 import t from 'tap'
-import { awaitGateway, type GatewayWish } from '../../client/mixnet/gateway-choice.js'
+import { awaitGateway, type GatewayCriteria } from '../../client/mixnet/gateway-choice.js'
 import { watchOutage } from '../../client/mixnet/gateway-outage.js'
-import { gatewayRoute } from '../../client/mixnet/gateway-route.js'
+import { createGatewayUrlResolver } from '../../client/mixnet/gateway-route.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import { matches } from '../support/matches.js'
 import { type NymApi, startNymApi } from './nym-api.js'
@@ -14,13 +14,13 @@ function directoryOf({ apiUrl }: NymApi): NetworkDirectory {
 }
 
 /** Returns the gateway that a newly started client chooses. */
-async function choice(api: NymApi, wish: Partial<GatewayWish>, attempt = 0): Promise<string> {
+async function choice(api: NymApi, wish: Partial<GatewayCriteria>, attempt = 0): Promise<string> {
   const wished = { tls: false, ...wish }
   return (await awaitGateway(directoryOf(api), wished, attempt, nobody)).identity
 }
 
 /** Returns the reason that a client reports while it waits for a gateway. */
-async function waitsFor(api: NymApi, wish: GatewayWish): Promise<string> {
+async function waitsFor(api: NymApi, wish: GatewayCriteria): Promise<string> {
   const ending = new AbortController()
   const reason = await new Promise<string>((resolve) => {
     awaitGateway(directoryOf(api), wish, 0, resolve, ending.signal).catch(nobody)
@@ -72,7 +72,7 @@ t.test('a page served over https never connects without wss', async (t) => {
   api.withTls = []
   await directory.refresh()
   const urls = (tls: boolean) => {
-    const url = gatewayRoute(directory, gateway, { wish: { tls }, attempt: 0 })
+    const url = createGatewayUrlResolver(directory, gateway, { wish: { tls }, attempt: 0 })
     return [0, 1, 2].map(url)
   }
   t.strictSame(urls(true), Array(3).fill('wss://one:443/'))

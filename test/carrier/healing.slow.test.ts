@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Worker } from 'node:worker_threads'
 import t from 'tap'
-import type { Answerer, CarrierEvents } from '../../client/mixnet/carrier.js'
+import type { ServerTransport, TransportEvents } from '../../client/mixnet/carrier.js'
 import {
-  type NymWasmCarrierOptions,
-  openNymWasmCarrier,
+  type NymWasmTransportOptions,
+  openNymWasmTransport,
 } from '../../client/mixnet/nym-wasm-carrier.js'
-import { refusal } from './conformance.js'
+import { expectTransportError } from './conformance.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork, type TestNetwork } from './test-network.js'
 
@@ -15,9 +15,9 @@ import { startTestNetwork, type TestNetwork } from './test-network.js'
  * the data that the gateway had written to it, so each request is repeated until its response arrives.
  */
 interface Conversation {
-  readonly asker: Answerer
+  readonly asker: ServerTransport
   readonly askerInbox: Inbox
-  readonly answerer: Answerer
+  readonly answerer: ServerTransport
   readonly answererInbox: Inbox
   /**
    * Sends requests continuously until `stop`, which resolves with the number of requests that the transport accepted.
@@ -33,8 +33,8 @@ const roundsMax = 20
 const repeatMs = 3_000
 
 function opener(network: TestNetwork) {
-  return (events: CarrierEvents, more: Partial<NymWasmCarrierOptions> = {}) =>
-    openNymWasmCarrier(
+  return (events: TransportEvents, more: Partial<NymWasmTransportOptions> = {}) =>
+    openNymWasmTransport(
       { apiUrl: network.apiUrl, coverTraffic: false, averageHopDelayMs: 0, ...more },
       events,
     )
@@ -47,7 +47,7 @@ async function converse(network: TestNetwork): Promise<Conversation> {
   const answererInbox = new Inbox(({ bytes, senderTag }) => {
     if (senderTag !== undefined) void answerer.reply(senderTag, utf8(`re ${text(bytes)}`))
   })
-  const answerer: Answerer = await open(answererInbox, {
+  const answerer: ServerTransport = await open(answererInbox, {
     preferredGateway: answerersGateway.identity,
   })
   const askerInbox = new Inbox()
@@ -154,11 +154,11 @@ t.test('sends fail with an error after waitMsMax offline, and later sends succee
   await network.stopGateway(0)
   await inbox.state('reconnecting')
   const started = performance.now()
-  const error = await refusal(carrier.send(carrier.address, utf8('too late'), 0), 'disconnected')
+  const error = await expectTransportError(carrier.send(carrier.address, utf8('too late'), 0), 'disconnected')
   t.match(error.message, /400 ms/)
   t.ok(performance.now() - started >= 399, 'it did wait')
   const waiting = carrier.send(carrier.address, utf8('also too late'), 0)
-  await refusal(waiting, 'disconnected')
+  await expectTransportError(waiting, 'disconnected')
   await network.startGateway(0)
   await inbox.state('connected', inbox.states.indexOf('reconnecting'))
   await carrier.send(carrier.address, utf8('in time'), 0)
@@ -174,7 +174,7 @@ t.test('closing while the gateway is down completes, and rejects waiting sends',
   const carrier = await opener(network)(inbox)
   await network.stopGateway(0)
   await inbox.state('reconnecting')
-  const waiting = refusal(carrier.send(carrier.address, utf8('x'), 0), 'closed')
+  const waiting = expectTransportError(carrier.send(carrier.address, utf8('x'), 0), 'closed')
   await carrier.close()
   await waiting
   await network.close()
@@ -266,7 +266,7 @@ t.test('replies that were waiting when the client crashed are rejected, not sile
   if (senderTag === undefined) throw new Error('it came without a tag')
   await network.stopGateway(0)
   await inbox.state('reconnecting')
-  const waiting = refusal(answerer.reply(senderTag, utf8('too late')), 'unknown-tag')
+  const waiting = expectTransportError(answerer.reply(senderTag, utf8('too late')), 'unknown-tag')
   const message = answerer.send(asker.address, utf8('waits on'), 0)
   void workers[0]?.terminate()
   await waiting
@@ -288,7 +288,7 @@ t.test('a client that keeps crashing ends in the state failed', async (t) => {
   const brokenInbox = new Inbox()
   const broken = await opener(network)(brokenInbox)
   await brokenInbox.state('failed')
-  const error = await refusal(broken.send(broken.address, utf8('x'), 0), 'failed')
+  const error = await expectTransportError(broken.send(broken.address, utf8('x'), 0), 'failed')
   t.match(error.message, /crashed 5 times within a minute/)
   process.off('worker', onWorker)
   await broken.close()

@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import t from 'tap'
 import { type RawData, WebSocket, WebSocketServer } from 'ws'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork, type TestNetwork } from './test-network.js'
 
@@ -88,7 +88,7 @@ t.test('no frame from a gateway stops the transport from receiving', async (t) =
   const network = await startTestNetwork({ gateways: 1 })
   const between = await standBetween(network)
   const inbox = new Inbox()
-  const carrier = await openNymWasmCarrier(
+  const carrier = await openNymWasmTransport(
     { apiUrl: between.apiUrl, coverTraffic: false, averageHopDelayMs: 0 },
     inbox,
   )

@@ -9,9 +9,9 @@ import {
   encodeIdentity,
 } from '../../client/mixnet/identity-content.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { containing, matches } from '../support/matches.js'
-import { refusal } from './conformance.js'
+import { expectTransportError } from './conformance.js'
 import { Inbox, utf8 } from './inbox.js'
 import { startTestNetwork } from './test-network.js'
 
@@ -102,11 +102,11 @@ t.test('a corrupt identity stops the transport, and its file is left unchanged',
   const folder = await mkdtemp(join(tmpdir(), 'identity-'))
   const path = join(folder, 'identity')
   await writeFile(path, 'rookery mixnet identity 1\nbut not really\n')
-  const opening = openNymWasmCarrier(
+  const opening = openNymWasmTransport(
     { apiUrl: 'http://127.0.0.1:9/api', identityStore: fileIdentityStore(path) },
     new Inbox(),
   )
-  const error = await refusal(opening, 'identity')
+  const error = await expectTransportError(opening, 'identity')
   t.match(error.message, /corrupt: its checksum is wrong; restore a backup/)
   t.match(await readFile(path, 'utf8'), /but not really/)
   await rm(folder, { recursive: true })
@@ -117,7 +117,7 @@ t.test('an identity waits for its gateway, and is kept if the gateway never appe
   const identityStore = fileIdentityStore(join(folder, 'identity'))
   const connectTimeoutMs = 3_600_000
   const open = (apiUrl: string, inbox = new Inbox()) =>
-    openNymWasmCarrier(
+    openNymWasmTransport(
       { apiUrl, identityStore, connectTimeoutMs, coverTraffic: false, averageHopDelayMs: 0 },
       inbox,
     )
@@ -130,7 +130,7 @@ t.test('an identity waits for its gateway, and is kept if the gateway never appe
   // The deadline passes only after the client has read the list of gateways, however long that takes.
   const timers = t.capture(globalThis, 'setTimeout', setTimeout)
   const inbox = new Inbox()
-  const refused = refusal(open(stranger.apiUrl, inbox), 'disconnected')
+  const refused = expectTransportError(open(stranger.apiUrl, inbox), 'disconnected')
   await inbox.reason(/not in the network's list/)
   timers.restore()
   const deadline = timers.calls.findLast(({ args }) => Number(args[1]) > connectTimeoutMs / 2)
@@ -163,7 +163,7 @@ t.test('an identity that cannot be saved stops the transport', async (t) => {
     },
   }
   const options = { apiUrl: network.apiUrl, coverTraffic: false, averageHopDelayMs: 0 }
-  await t.rejects(openNymWasmCarrier({ ...options, identityStore: full }, inbox), {
+  await t.rejects(openNymWasmTransport({ ...options, identityStore: full }, inbox), {
     message: 'the disk is full',
   })
   t.strictSame(inbox.states, ['closed'])

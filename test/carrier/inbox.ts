@@ -1,12 +1,12 @@
-import type { CarrierEvents, CarrierState, Frame } from '../../client/mixnet/carrier.js'
+import type { TransportEvents, TransportState, Frame } from '../../client/mixnet/carrier.js'
 
 /** A generous timeout: it only determines how long a test takes to fail if the transport is broken. */
 const patienceMs = 45_000
 
 /** Collects the events of a transport, and lets a test wait for them. */
-export class Inbox implements CarrierEvents {
+export class Inbox implements TransportEvents {
   readonly frames: Frame[] = []
-  readonly states: CarrierState[] = []
+  readonly states: TransportState[] = []
   readonly reasons: string[] = []
   readonly #watchers = new Set<() => void>()
   #answer: ((frame: Frame) => void) | undefined
@@ -26,7 +26,7 @@ export class Inbox implements CarrierEvents {
   }
 
   /** Records a state change. A state that is reported again with another reason is not recorded twice. */
-  onState(state: CarrierState, reason?: string): void {
+  onState(state: TransportState, reason?: string): void {
     if (reason !== undefined) this.reasons.push(reason)
     if (state !== (this.states.at(-1) ?? 'connecting')) this.states.push(state)
     this.#tell()
@@ -37,7 +37,7 @@ export class Inbox implements CarrierEvents {
     return this.#until(() => this.frames.find(fits), what)
   }
 
-  state(wanted: CarrierState, from = 0): Promise<CarrierState> {
+  state(wanted: TransportState, from = 0): Promise<TransportState> {
     return this.#until(
       () => this.states.slice(from).find((state) => state === wanted),
       `state ${wanted}`,

@@ -1,12 +1,12 @@
 import type { IdentityStore } from '../../client/mixnet/carrier.js'
 
-export interface KeptInMemory extends IdentityStore {
+export interface InMemoryIdentityStore extends IdentityStore {
   content: Uint8Array | undefined
   saves: number
 }
 
 /** Creates an in-memory identity store, for tests that need no file. */
-export function keptInMemory(content?: Uint8Array): KeptInMemory {
+export function createInMemoryIdentityStore(content?: Uint8Array): InMemoryIdentityStore {
   return {
     content,
     saves: 0,

@@ -1,17 +1,17 @@
 import t from 'tap'
-import type { Answerer } from '../../client/mixnet/carrier.js'
+import type { ServerTransport } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { messageBytesMaxDefault } from '../../client/mixnet/settings.js'
 import { matches } from '../support/matches.js'
-import { answererCases, askerCases, refusal } from './conformance.js'
+import { serverCases, clientCases, expectTransportError } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
-import { keptInMemory } from './kept-in-memory.js'
+import { createInMemoryIdentityStore } from './kept-in-memory.js'
 
 t.test('passes the conformance suite as a client', async (t) => {
   const network = createMemoryNetwork()
-  const peer: Answerer = await network.open(new Inbox(answerEchoes(() => peer)))
-  for (const { name, run } of askerCases) {
+  const peer: ServerTransport = await network.open(new Inbox(answerEchoes(() => peer)))
+  for (const { name, run } of clientCases) {
     await t.test(name, () =>
       run({
         open: (events) => network.open(events),
@@ -25,8 +25,8 @@ t.test('passes the conformance suite as a client', async (t) => {
 
 t.test('passes the conformance suite as a server', async (t) => {
   const network = createMemoryNetwork()
-  const store = keptInMemory()
-  for (const { name, run } of answererCases) {
+  const store = createInMemoryIdentityStore()
+  for (const { name, run } of serverCases) {
     await t.test(name, () =>
       run({
         open: (events) => network.open(events),
@@ -72,7 +72,7 @@ t.test('while the network is interrupted, sends wait, and then fail or leave onc
   const sender = await network.open(senderInbox)
   network.interrupt()
   t.equal(sender.state, 'reconnecting')
-  await refusal(sender.send(receiver.address, utf8('too late'), 0), 'disconnected')
+  await expectTransportError(sender.send(receiver.address, utf8('too late'), 0), 'disconnected')
   const waiting = sender.send(receiver.address, utf8('in time'), 0)
   network.restore()
   await waiting
@@ -104,7 +104,7 @@ t.test('the reply blocks of a client that has restarted are unusable', async (t)
   const network = createMemoryNetwork()
   const inbox = new Inbox()
   const answerer = await network.open(inbox)
-  const store = keptInMemory()
+  const store = createInMemoryIdentityStore()
   const before = await network.open(new Inbox(), store)
   await before.send(answerer.address, utf8('question'), 5)
   const { senderTag } = await inbox.frame(() => true, 'the question')
@@ -129,7 +129,7 @@ t.test('a renewed client keeps its address, and forgets earlier sender tags', as
   if (senderTag === undefined) throw new Error('no tag')
   answerer.renew?.()
   t.equal(answerer.state, 'reconnecting')
-  await refusal(answerer.reply(senderTag, utf8('too late')), 'unknown-tag')
+  await expectTransportError(answerer.reply(senderTag, utf8('too late')), 'unknown-tag')
   await inbox.state('connected', 1)
   await asker.send(answerer.address, utf8('after'), 5)
   await inbox.frame(({ bytes }) => sameBytes(bytes, utf8('after')), 'the next question')

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import { parseAddress } from '../../client/mixnet/address.js'
-import { openNymClientCarrier } from '../../client/mixnet/nym-client-carrier.js'
+import { openNymClientTransport } from '../../client/mixnet/nym-client-carrier.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork } from './test-network.js'
 
@@ -49,7 +49,7 @@ t.test('the command serves until it gets a signal, and keeps its address across 
     const { child, output, until } = run('--api', network.apiUrl, '--port', '0', '--data', data)
     const url = await until(/listening on (\S+)\n/)
     const inbox = new Inbox()
-    const carrier = await openNymClientCarrier({ url }, inbox)
+    const carrier = await openNymClientTransport({ url }, inbox)
     addresses.push(output.stdout.trim())
     t.equal(output.stdout, `${carrier.address}\n`, 'stdout is the address and nothing else')
     parseAddress(carrier.address)

@@ -5,21 +5,21 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t from 'tap'
 import { WebSocket, WebSocketServer } from 'ws'
-import type { Answerer, CarrierEvents } from '../../client/mixnet/carrier.js'
-import { openNymClientCarrier } from '../../client/mixnet/nym-client-carrier.js'
+import type { ServerTransport, TransportEvents } from '../../client/mixnet/carrier.js'
+import { openNymClientTransport } from '../../client/mixnet/nym-client-carrier.js'
 import {
   decodeRequest,
   decodeResponse,
   encodeResponse,
 } from '../../client/mixnet/nym-client-frames.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import {
   type NymClientWebsocket,
   type NymClientWebsocketOptions,
   startNymClientWebsocket,
 } from '../../tools/nym-client/nym-client-websocket.js'
 import { matches } from '../support/matches.js'
-import { answererCases, askerCases, refusal } from './conformance.js'
+import { serverCases, clientCases, expectTransportError } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork, type TestNetwork } from './test-network.js'
@@ -33,8 +33,8 @@ function startClient(
   return startNymClientWebsocket({ apiUrl: network.apiUrl, port: 0, ...more })
 }
 
-function openWasm(network: TestNetwork, events: CarrierEvents): Promise<Answerer> {
-  return openNymWasmCarrier(
+function openWasm(network: TestNetwork, events: TransportEvents): Promise<ServerTransport> {
+  return openNymWasmTransport(
     { apiUrl: network.apiUrl, coverTraffic: false, averageHopDelayMs: 0, messageBytesMax },
     events,
   )
@@ -43,11 +43,11 @@ function openWasm(network: TestNetwork, events: CarrierEvents): Promise<Answerer
 /** Opens a transport with its own nym-client, which is closed together with it. */
 async function openWithClient(
   network: TestNetwork,
-  events: CarrierEvents,
+  events: TransportEvents,
   more: Partial<NymClientWebsocketOptions> = {},
-): Promise<Answerer> {
+): Promise<ServerTransport> {
   const client = await startClient(network, more)
-  const carrier = await openNymClientCarrier({ url: client.url, messageBytesMax }, events)
+  const carrier = await openNymClientTransport({ url: client.url, messageBytesMax }, events)
   return {
     address: carrier.address,
     get state() {
@@ -95,16 +95,16 @@ async function speakText(url: string) {
 
 t.test('the nym-client transport passes the conformance suite on the drop-in nym-client', async (t) => {
   const network = await startTestNetwork({ gateways: 1 })
-  const open = (events: CarrierEvents) => openWithClient(network, events)
-  const peer: Answerer = await openWasm(network, new Inbox(answerEchoes(() => peer)))
+  const open = (events: TransportEvents) => openWithClient(network, events)
+  const peer: ServerTransport = await openWasm(network, new Inbox(answerEchoes(() => peer)))
   const peerAddress = peer.address
-  for (const { name, run } of askerCases) {
+  for (const { name, run } of clientCases) {
     await t.test(`as a client: ${name}`, () => run({ open, peerAddress, messageBytesMax }))
   }
   const dataDirectory = await mkdtemp(join(tmpdir(), 'nym-client-'))
-  const openKept = (events: CarrierEvents) => openWithClient(network, events, { dataDirectory })
-  const openAsker = (events: CarrierEvents) => openWasm(network, events)
-  for (const { name, run } of answererCases) {
+  const openKept = (events: TransportEvents) => openWithClient(network, events, { dataDirectory })
+  const openAsker = (events: TransportEvents) => openWasm(network, events)
+  for (const { name, run } of serverCases) {
     await t.test(`as a server: ${name}`, () => run({ open, openAsker, openKept, messageBytesMax }))
   }
   await rm(dataDirectory, { recursive: true })
@@ -210,9 +210,9 @@ t.test('serves one application at a time, and the transport reconnects once the 
   const client = await startClient(network, { dataDirectory })
   const { url } = client
   const inbox = new Inbox()
-  const carrier = await openNymClientCarrier({ url, messageBytesMax, waitMsMax: 20_000 }, inbox)
-  const second = openNymClientCarrier({ url, connectTimeoutMs: 600 }, new Inbox())
-  t.match((await refusal(second, 'disconnected')).message, /no nym-client at ws:/)
+  const carrier = await openNymClientTransport({ url, messageBytesMax, waitMsMax: 20_000 }, inbox)
+  const second = openNymClientTransport({ url, connectTimeoutMs: 600 }, new Inbox())
+  t.match((await expectTransportError(second, 'disconnected')).message, /no nym-client at ws:/)
 
   await client.close()
   await inbox.state('reconnecting')
@@ -228,7 +228,7 @@ t.test('serves one application at a time, and the transport reconnects once the 
   await rm(dataDirectory, { recursive: true })
   const other = await startClient(network, { port })
   await inbox.state('failed')
-  t.match((await refusal(carrier.send(other.address, utf8('x'), 0), 'failed')).message, /address/)
+  t.match((await expectTransportError(carrier.send(other.address, utf8('x'), 0), 'failed')).message, /address/)
   await Promise.all([carrier.close(), other.close()])
   await network.close()
 })
@@ -254,7 +254,7 @@ t.test('reconnects to a nym-client that stops responding', async (t) => {
   })
   const inbox = new Inbox()
   const url = `ws://127.0.0.1:${port}`
-  const carrier = await openNymClientCarrier({ url, answerMsMax: 3_000 }, inbox)
+  const carrier = await openNymClientTransport({ url, answerMsMax: 3_000 }, inbox)
   await carrier.send(address, utf8('is anybody there?'), 0)
   t.ok(connections >= 3, `${connections} connections`)
   t.ok(sent.length >= 2, 'the message went again')

@@ -1,13 +1,13 @@
 import t from 'tap'
-import type { Answerer, CarrierEvents } from '../../client/mixnet/carrier.js'
+import type { ServerTransport, TransportEvents } from '../../client/mixnet/carrier.js'
 import {
-  type NymWasmCarrierOptions,
-  openNymWasmCarrier,
+  type NymWasmTransportOptions,
+  openNymWasmTransport,
 } from '../../client/mixnet/nym-wasm-carrier.js'
-import { answererCases, askerCases } from './conformance.js'
+import { serverCases, clientCases } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { Inbox } from './inbox.js'
-import { keptInMemory } from './kept-in-memory.js'
+import { createInMemoryIdentityStore } from './kept-in-memory.js'
 import { startTestNetwork } from './test-network.js'
 
 /** A message size limit that is far above Nym's packet sizes, but still quick to transmit. */
@@ -15,8 +15,8 @@ const messageBytesMax = 128 * 1024
 
 t.test('the Nym WASM transport passes the conformance suite', async (t) => {
   const network = await startTestNetwork({ gateways: 2 })
-  const open = (events: CarrierEvents, more: Partial<NymWasmCarrierOptions> = {}) =>
-    openNymWasmCarrier(
+  const open = (events: TransportEvents, more: Partial<NymWasmTransportOptions> = {}) =>
+    openNymWasmTransport(
       {
         apiUrl: network.apiUrl,
         coverTraffic: false,
@@ -26,18 +26,18 @@ t.test('the Nym WASM transport passes the conformance suite', async (t) => {
       },
       events,
     )
-  const peer: Answerer = await open(new Inbox(answerEchoes(() => peer)))
+  const peer: ServerTransport = await open(new Inbox(answerEchoes(() => peer)))
 
   await t.test('as a client', async (t) => {
-    for (const { name, run } of askerCases) {
+    for (const { name, run } of clientCases) {
       const peerAddress = peer.address
       await t.test(name, () => run({ open, peerAddress, messageBytesMax }))
     }
   })
   await t.test('as a server', async (t) => {
-    const identityStore = keptInMemory()
-    for (const { name, run } of answererCases) {
-      const openKept = (events: CarrierEvents) => open(events, { identityStore })
+    const identityStore = createInMemoryIdentityStore()
+    for (const { name, run } of serverCases) {
+      const openKept = (events: TransportEvents) => open(events, { identityStore })
       await t.test(name, () => run({ open, openAsker: open, openKept, messageBytesMax }))
     }
     t.equal(identityStore.saves, 1, 'the identity was saved once, after the first connection')

@@ -9,7 +9,7 @@ import {
 import { startNymClientWebsocket } from '../../tools/nym-client/nym-client-websocket.js'
 import { containing, matches } from '../support/matches.js'
 import { until } from '../support/until.js'
-import { refusal } from './conformance.js'
+import { expectTransportError } from './conformance.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 import { startTestNetwork } from './test-network.js'
 
@@ -97,7 +97,7 @@ t.test('if nothing responds, opening fails with the reason after the timeout', a
     apiUrl: 'http://127.0.0.1:9/api',
     connectTimeoutMs: 5_000,
   } as const
-  const error = await refusal(openCarrier(nowhere, events), 'disconnected')
+  const error = await expectTransportError(openCarrier(nowhere, events), 'disconnected')
   t.match(error.message, /127\.0\.0\.1:9/)
   t.strictSame(events.states, ['closed'])
 })
@@ -113,7 +113,7 @@ t.test(
     ] as const
     for (const [more, said] of wishes) {
       const opening = openCarrier({ kind: 'local', apiUrl, ...more }, new Inbox())
-      matches(t, (await refusal(opening, 'configuration')).message, containing(said))
+      matches(t, (await expectTransportError(opening, 'configuration')).message, containing(said))
     }
     await network.close()
   },
@@ -144,8 +144,8 @@ t.test('an aborted opening ends immediately', async (t) => {
     const opening = openCarrier(configuration, events)
     await pause(200)
     ending.abort()
-    await refusal(opening, 'closed')
-    await refusal(openCarrier(configuration, events), 'closed')
+    await expectTransportError(opening, 'closed')
+    await expectTransportError(openCarrier(configuration, events), 'closed')
   }
   t.notOk(process.getActiveResourcesInfo().includes('Timeout'), 'nothing keeps the program')
 })

@@ -2,7 +2,7 @@ import t from 'tap'
 import { closedError } from '../../client/mixnet/checks.js'
 import { Outbox } from '../../client/mixnet/outbox.js'
 import { queueBytesMax, queueMessagesMax } from '../../client/mixnet/settings.js'
-import { refusal } from './conformance.js'
+import { expectTransportError } from './conformance.js'
 
 interface Job {
   readonly bytes: Uint8Array
@@ -34,7 +34,7 @@ t.test('dispatches jobs in order, one window at a time', async (t) => {
 
 t.test('while the gate is shut, each job waits until its own timeout', async (t) => {
   const { box, submit, names } = outbox()
-  const first = refusal(submit('a'), 'disconnected')
+  const first = expectTransportError(submit('a'), 'disconnected')
   await first
   const second = submit('b')
   box.openGate()
@@ -42,7 +42,7 @@ t.test('while the gate is shut, each job waits until its own timeout', async (t)
   box.accepted(2)
   await second
   box.shutGate()
-  const [third, fourth] = [submit('c'), submit('d')].map((sent) => refusal(sent, 'disconnected'))
+  const [third, fourth] = [submit('c'), submit('d')].map((sent) => expectTransportError(sent, 'disconnected'))
   t.match((await third)?.message, /30 ms/)
   await fourth
 })
@@ -50,13 +50,13 @@ t.test('while the gate is shut, each job waits until its own timeout', async (t)
 t.test('jobs that were not accepted are dispatched again, up to the attempt limit', async (t) => {
   const { box, submit, names } = outbox()
   box.openGate()
-  const broken = ['a', 'b'].map((name) => refusal(submit(name), 'failed'))
+  const broken = ['a', 'b'].map((name) => expectTransportError(submit(name), 'failed'))
   const fine = submit('c')
   box.shutGate()
-  box.takeBack()
+  box.requeueInFlight()
   box.openGate()
   t.equal(names(), 'abab')
-  box.takeBack()
+  box.requeueInFlight()
   await Promise.all(broken)
   t.equal(names(), 'ababc')
   box.accepted(3)
@@ -66,22 +66,22 @@ t.test('jobs that were not accepted are dispatched again, up to the attempt limi
 t.test('a full queue rejects jobs immediately, and accepts them again once it drains', async (t) => {
   const { box, submit } = outbox({ waitMsMax: 60_000 })
   const large = submit('x', queueBytesMax)
-  await refusal(submit('y'), 'overloaded')
+  await expectTransportError(submit('y'), 'overloaded')
   box.openGate()
   box.accepted(1)
   await large
   box.shutGate()
-  const many = Array.from({ length: queueMessagesMax }, () => refusal(submit('z'), 'closed'))
-  t.match((await refusal(submit('one more'), 'overloaded')).message, /slow down/)
+  const many = Array.from({ length: queueMessagesMax }, () => expectTransportError(submit('z'), 'closed'))
+  t.match((await expectTransportError(submit('one more'), 'overloaded')).message, /slow down/)
   box.end(closedError())
   await Promise.all(many)
-  await refusal(submit('late'), 'closed')
+  await expectTransportError(submit('late'), 'closed')
 })
 
 t.test('a refusal rejects only its own job, and unknown ids are ignored', async () => {
   const { box, submit } = outbox()
   box.openGate()
-  const [bad, good] = [refusal(submit('bad'), 'closed'), submit('good')]
+  const [bad, good] = [expectTransportError(submit('bad'), 'closed'), submit('good')]
   box.refused(1, closedError())
   box.refused(1, closedError())
   box.accepted(77)
@@ -93,7 +93,7 @@ t.test('waiting jobs can be rejected selectively, and dispatched jobs are unaffe
   const { box, submit, names } = outbox()
   box.openGate()
   const [first, second] = [submit('a'), submit('b')]
-  const bad = refusal(submit('c'), 'closed')
+  const bad = expectTransportError(submit('c'), 'closed')
   const good = submit('d')
   box.refuseWaiting(({ name }) => name !== 'd', closedError())
   await bad

@@ -6,14 +6,14 @@ import {
   type TrafficMode,
   trafficModeOf,
 } from '../../client/mixnet/traffic-modes.js'
-import { seededChance } from '../../tools/year/seeded-chance.js'
+import { createSeededRandom } from '../../tools/year/seeded-chance.js'
 
 const minuteMs = 60_000
 const packet = new Uint8Array(1)
 
 /** Returns an open pacer that never runs out of dummies, after its first burst. */
 function start(mode: TrafficMode) {
-  const chance = seededChance(51)
+  const chance = createSeededRandom(51)
   let nowMs = 0
   let timer: { atMs: number; call: () => void } | undefined
   const left: { atMs: number; queue: number; bytes: number }[] = []

@@ -6,10 +6,10 @@ import { randomBytes } from 'node:crypto'
 import t, { type Test } from 'tap'
 import { systemClock } from '../../client/core/ports.js'
 import { Exchange } from '../../client/core/requests/exchange.js'
-import { RoundTrips } from '../../client/core/requests/round-trips.js'
+import { RoundTripEstimator } from '../../client/core/requests/round-trips.js'
 import { deadlineIn } from '../../client/core/waiting.js'
-import { sealedPieceBytes } from '../../client/messaging/files/sealed-pieces.js'
-import type { CarrierEvents } from '../../client/mixnet/carrier.js'
+import { encryptedChunkBytes } from '../../client/messaging/files/sealed-pieces.js'
+import type { TransportEvents } from '../../client/mixnet/carrier.js'
 import { openCarrier } from '../../client/mixnet/open-carrier.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
@@ -23,7 +23,7 @@ import { until } from '../support/until.js'
 import { Inbox } from './inbox.js'
 
 const [nodeGateway, askerGateway] = [0, 1]
-const piece = new Uint8Array(randomBytes(sealedPieceBytes))
+const piece = new Uint8Array(randomBytes(encryptedChunkBytes))
 const piecePackets = 16
 /** A timeout so long that no request is retransmitted during a test. */
 const neverMs = 600_000
@@ -32,7 +32,7 @@ const takePiece = (number: number): RequestBody => ({
   kind: 'take-piece',
   fileId: new Uint8Array(32),
   number,
-  bytesMax: sealedPieceBytes,
+  bytesMax: encryptedChunkBytes,
 })
 
 /**
@@ -42,7 +42,7 @@ const takePiece = (number: number): RequestBody => ({
 async function startAnswerer(t: Test, ackPatienceMs: number) {
   const net = await startLocalnet({ mixesPerLayer: 1 })
   t.teardown(() => net.close())
-  const open = async (gateway: number, events: CarrierEvents) => {
+  const open = async (gateway: number, events: TransportEvents) => {
     const preferredGateway = net.gateways[gateway]?.identity ?? ''
     const { apiUrl } = net
     const carrier = await openCarrier(
@@ -63,7 +63,7 @@ async function startAnswerer(t: Test, ackPatienceMs: number) {
   return {
     net,
     address: node.address,
-    openAsker: (events: CarrierEvents) => open(askerGateway, events),
+    openAsker: (events: TransportEvents) => open(askerGateway, events),
     lost: () => gateway(askerGateway)?.dropped.lost ?? 0,
     arrivedAtNode: () => gateway(nodeGateway)?.receivedTotal ?? 0,
   }
@@ -77,7 +77,7 @@ t.test('two concurrent chunk requests survive three lost packets without a retra
       openCarrier: openAsker,
       random: (length) => new Uint8Array(randomBytes(length)),
       clock: systemClock,
-      roundTrips: new RoundTrips({ firstMs: neverMs, factor: 1, longestMs: neverMs }),
+      roundTrips: new RoundTripEstimator({ firstMs: neverMs, factor: 1, longestMs: neverMs }),
       onUnasked() {},
       onForeign() {},
       onRepeat: () => t.fail('a request is repeated'),

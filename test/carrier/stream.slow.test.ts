@@ -5,15 +5,15 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { base58 } from '@scure/base'
 import t, { type Test } from 'tap'
-import type { Asker } from '../../client/mixnet/carrier.js'
+import type { ClientTransport } from '../../client/mixnet/carrier.js'
 import { openCarrier, openSeparateCarrier } from '../../client/mixnet/open-carrier.js'
 import { TrafficControl } from '../../client/mixnet/traffic-modes.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { watchGateways } from '../../tools/localnet/gateway/gateway-view.js'
-import { sightingOf } from '../../tools/observe/curious-gateway.js'
-import { isCurvePoint, type Sighting } from '../../tools/observe/gateway-features.js'
+import { toFrameObservation } from '../../tools/observe/curious-gateway.js'
+import { isCurvePoint, type FrameObservation } from '../../tools/observe/gateway-features.js'
 import { startNetwork } from './carriers.js'
-import { refusal } from './conformance.js'
+import { expectTransportError } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { Inbox, sameBytes, utf8 } from './inbox.js'
 
@@ -23,9 +23,9 @@ import { Inbox, sameBytes, utf8 } from './inbox.js'
 async function start(t: Test) {
   const { network, open } = await startNetwork(t)
   const { carrier: peer } = await open({}, new Inbox(answerEchoes(() => peer)))
-  const events: { client: string; sighting: Sighting }[] = []
+  const events: { client: string; sighting: FrameObservation }[] = []
   t.teardown(
-    watchGateways((event) => events.push({ client: event.client, sighting: sightingOf(event) })),
+    watchGateways((event) => events.push({ client: event.client, sighting: toFrameObservation(event) })),
   )
   const configuration = { kind: 'nym', apiUrl: network.apiUrl, mayMove: true } as const
   const control = new TrafficControl('balanced')
@@ -33,7 +33,7 @@ async function start(t: Test) {
   const carrier = await openCarrier(configuration, inbox, undefined, control)
   t.teardown(() => carrier.close())
   const own = bytesToHex(base58.decode(carrier.address.split('.')[0] ?? ''))
-  const seen = (kind: Sighting['kind']) =>
+  const seen = (kind: FrameObservation['kind']) =>
     events
       .filter(({ client, sighting }) => client === own && sighting.kind === kind)
       .map(({ sighting }) => sighting)
@@ -42,7 +42,7 @@ async function start(t: Test) {
     return { inbox, carrier: await openSeparateCarrier(configuration)(inbox, carrier.address) }
   }
   /** Sends a request, and returns the number of the sender tag that the peer saw. */
-  const ask = async (asker: { carrier: Asker; inbox: Inbox }, text: string) => {
+  const ask = async (asker: { carrier: ClientTransport; inbox: Inbox }, text: string) => {
     await asker.carrier.send(peer.address, utf8(text), 3)
     return (await asker.inbox.frame(({ bytes }) => sameBytes(bytes.subarray(1), utf8(text)), text))
       .bytes[0]
@@ -97,7 +97,7 @@ t.test('lanes share one connection and one stream, and each has its own sender t
   })
   await t.test('lanes close with the transport, which has counted the bytes sent and received', async (t) => {
     await main.carrier.close()
-    await refusal(lanes[1].carrier.send(peer.address, utf8('late'), 1), 'closed')
+    await expectTransportError(lanes[1].carrier.send(peer.address, utf8('late'), 1), 'closed')
     const sentBytes = seen('sent').reduce((sum, { form }) => sum + Number(form), 0)
     t.equal(control.bytes.sentBytes, sentBytes)
     t.ok(control.bytes.receivedBytes > 500 * 1_643)
@@ -113,7 +113,7 @@ t.test('a long message is delivered, and one queued behind it can be withdrawn',
     signal: withdrawal.signal,
   })
   withdrawal.abort()
-  await refusal(withdrawn, 'closed')
+  await expectTransportError(withdrawn, 'closed')
   await long
   await lane.inbox.frame(() => true, 'the answer to the long message')
   await ask(lane, 'last')
@@ -160,7 +160,7 @@ t.test('a receiver gets reply blocks only up to its credit', async (t) => {
 t.test('a send that waits for a slot fails if the gateway stays down', async (t) => {
   const { network, open } = await startNetwork(t)
   const { carrier } = await open({ trafficMode: 'balanced', waitMsMax: 300 })
-  const refused = refusal(carrier.send(carrier.address, new Uint8Array(500_000), 0), 'disconnected')
+  const refused = expectTransportError(carrier.send(carrier.address, new Uint8Array(500_000), 0), 'disconnected')
   await network.stopGateway(0)
   t.match((await refused).message, /out of reach for 300 ms; the message has not left/)
 })

@@ -6,9 +6,9 @@ import t from 'tap'
 import type { IdentityStore } from '../../client/mixnet/carrier.js'
 import { matches } from '../support/matches.js'
 import { startNetwork } from './carriers.js'
-import { refusal } from './conformance.js'
+import { expectTransportError } from './conformance.js'
 import { utf8 } from './inbox.js'
-import { keptInMemory } from './kept-in-memory.js'
+import { createInMemoryIdentityStore } from './kept-in-memory.js'
 
 t.test('the transport logs in at a gateway, and receives its own messages', async (t) => {
   const { open } = await startNetwork(t)
@@ -42,12 +42,12 @@ t.test('reports a gateway that accepts only paid credentials', async (t) => {
   const [charging, free] = network.gateways
   network.faults.charge(0, true)
   const preferredGateway = charging?.identity ?? ''
-  const error = await refusal(open({ preferredGateway, connectTimeoutMs: 10_000 }), 'disconnected')
+  const error = await expectTransportError(open({ preferredGateway, connectTimeoutMs: 10_000 }), 'disconnected')
   t.match(error.message, /takes paid credentials only: choose another/)
 
   await t.test('a client with mayMove leaves a gateway that starts to charge', async (t) => {
     network.faults.charge(0, false)
-    const identityStore = keptInMemory()
+    const identityStore = createInMemoryIdentityStore()
     const options = { preferredGateway, identityStore, mayMove: true }
     const { carrier, inbox, hears } = await open(options)
     t.ok(carrier.address.endsWith(preferredGateway))
@@ -64,7 +64,7 @@ t.test('reports a gateway that accepts only paid credentials', async (t) => {
 
 t.test('registers again, with the same address, at a gateway that has lost its clients', async (t) => {
   const { network, open } = await startNetwork(t)
-  const identityStore = keptInMemory()
+  const identityStore = createInMemoryIdentityStore()
   const { carrier, inbox, hears } = await open({ identityStore })
   const { address } = carrier
   await hears('before')
@@ -93,7 +93,7 @@ t.test("reports the reason for a gateway's refusal for as long as it lasts", asy
     () => inbox.reasons.some((reason) => /clock of this machine/.test(reason)),
     'the reason',
   )
-  const error = await refusal(carrier.send(carrier.address, utf8('x'), 0), 'disconnected')
+  const error = await expectTransportError(carrier.send(carrier.address, utf8('x'), 0), 'disconnected')
   t.match(error.message, /out of reach for 1000 ms.*clock of this machine.*excessively skewed/)
   network.faults.setClock(0, 0)
   await inbox.state('connected', inbox.states.indexOf('reconnecting'))
@@ -103,9 +103,9 @@ t.test("reports the reason for a gateway's refusal for as long as it lasts", asy
 
 t.test('when two transports use one identity, the first stays connected', async (t) => {
   const { open } = await startNetwork(t)
-  const identityStore: IdentityStore = keptInMemory()
+  const identityStore: IdentityStore = createInMemoryIdentityStore()
   const first = await open({ identityStore })
-  const error = await refusal(open({ identityStore, connectTimeoutMs: 10_000 }), 'disconnected')
+  const error = await expectTransportError(open({ identityStore, connectTimeoutMs: 10_000 }), 'disconnected')
   t.match(error.message, /end the other program that uses this identity/)
   await first.hears('still here')
   t.strictSame(first.inbox.states, ['connected'])
@@ -115,7 +115,7 @@ t.test('when two transports use one identity, the first stays connected', async 
 
 t.test('finds a gateway that has moved to another address', async (t) => {
   const { network, open } = await startNetwork(t)
-  const identityStore = keptInMemory()
+  const identityStore = createInMemoryIdentityStore()
   const before = await open({ identityStore })
   await network.faults.moveGateway(0)
   await before.inbox.state('reconnecting')

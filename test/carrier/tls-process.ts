@@ -2,12 +2,12 @@
  * A child process that trusts the certificate of a test network. That trust can only be set through the environment of
  * a new process.
  */
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { Inbox, utf8 } from './inbox.js'
 
 const [apiUrl = ''] = process.argv.slice(2)
 const inbox = new Inbox()
-const carrier = await openNymWasmCarrier(
+const carrier = await openNymWasmTransport(
   { apiUrl, forceTls: true, coverTraffic: false, averageHopDelayMs: 0 },
   inbox,
 )

@@ -9,10 +9,10 @@ const hello = { from: 'ann', to: 'bob', text: 'hello' }
 
 t.test('reports nothing if all names and messages are present', (t) => {
   const ledger = new Ledger()
-  for (const one of [zoe, retired, zoe]) ledger.noteDecided(one)
-  ledger.noteSaid(hello)
+  for (const one of [zoe, retired, zoe]) ledger.recordDecided(one)
+  ledger.recordSent(hello)
   t.equal(ledger.underway, 1)
-  ledger.noteHeard(hello)
+  ledger.recordReceived(hello)
   t.equal(ledger.underway, 0)
   const stores = new Map([
     ['node-1', [zoe, retired]],
@@ -26,14 +26,14 @@ t.test('reports each kind of loss', (t) => {
   const table: readonly [string, (ledger: Ledger) => void, readonly Decided[], RegExp][] = [
     ['a name', () => {}, [], /^node-1 has lost a name: zoe, change 0\.$/],
     ['another owner', () => {}, [{ ...zoe, id: 'cc' }], /has lost a name/],
-    ['two owners', (one) => one.noteDecided({ ...zoe, id: 'cc' }), [zoe], /^Two owners: zoe/],
-    ['a text', (one) => one.noteSaid(hello), [zoe], /^bob got 'hello' of ann 0 times\.$/],
+    ['two owners', (one) => one.recordDecided({ ...zoe, id: 'cc' }), [zoe], /^Two owners: zoe/],
+    ['a text', (one) => one.recordSent(hello), [zoe], /^bob got 'hello' of ann 0 times\.$/],
     [
       'a text that came twice',
       (one) => {
-        one.noteSaid(hello)
-        one.noteHeard(hello)
-        one.noteHeard(hello)
+        one.recordSent(hello)
+        one.recordReceived(hello)
+        one.recordReceived(hello)
       },
       [zoe],
       /2 times/,
@@ -41,7 +41,7 @@ t.test('reports each kind of loss', (t) => {
   ]
   for (const [what, happens, store, fault] of table) {
     const ledger = new Ledger()
-    ledger.noteDecided(zoe)
+    ledger.recordDecided(zoe)
     happens(ledger)
     const { faults } = ledger.judge(new Map([['node-1', store]]))
     t.equal(faults.length, 1, what)

@@ -5,14 +5,14 @@ import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { contextOf } from '../../client/core/connect.js'
 import { systemClock } from '../../client/core/ports.js'
-import { forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import { signPresence } from '../../proto/members/presence.js'
 import { encodeResponse } from '../../proto/requests/requests.js'
 import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import { claim, hasty, rig } from './rig.js'
+import { claim, fastRetransmission, rig } from './rig.js'
 import { filled } from './small-federation.js'
 
 t.test('a request is retransmitted with the same id and the same bytes', async (t) => {
@@ -105,7 +105,7 @@ t.test('a node is not excluded for good when the network becomes slower', async 
   let delayMs = 0
   const startTurn = (deliver: () => void) => void setTimeout(deliver, delayMs)
   const { connect } = await rig(t, { network: { startTurn } })
-  const client = await connect({ patience: { ...hasty, longestMs: 30_000, doubtMsMin: 40 } })
+  const client = await connect({ patience: { ...fastRetransmission, longestMs: 30_000, doubtMsMin: 40 } })
   const { federation } = contextOf(client)
   const [member] = federation.newest.members
   if (member === undefined) throw new Error('There is no member.')
@@ -258,7 +258,7 @@ t.test('the manifest of an unknown epoch is fetched, and the response is verifie
   matches(t, await client.lookup('alice'), { status: 'held', certificate: { epoch: 1 } })
   t.equal(client.manifests.length, 2)
   options.epochs = 1
-  const newcomer = await made.connect({ memory: forgetfulMemory() })
+  const newcomer = await made.connect({ memory: createInMemoryStore() })
   t.equal(newcomer.manifests.length, 1)
   options.epochs = 2
   matches(t, await newcomer.lookup('bob'), { status: 'absent', absence: { epoch: 1 } })

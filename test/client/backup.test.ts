@@ -2,7 +2,7 @@
 import { chmodSync, createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { deviceOf } from '../../client/library/messenger/own-names.js'
+import { findDeviceKey } from '../../client/library/messenger/own-names.js'
 import { backupOf } from '../../client/store/backup.js'
 import { type BackupPart, decodeBackup, encodeBackup } from '../../client/store/backup-content.js'
 import { readBackup, sealBackup } from '../../client/store/backup-file.js'
@@ -11,7 +11,7 @@ import { restore } from '../../client/store/restoring.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
-import { liveIn, text } from './lived-in.js'
+import { populateHome, text } from './lived-in.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
 
@@ -54,7 +54,7 @@ async function linesOf(home: Home): Promise<string[]> {
 
 async function livedIn(t: { teardown(run: () => void): void }, folder: string) {
   const lived = home(t, folder)
-  return { lived, ...(await liveIn(lived)) }
+  return { lived, ...(await populateHome(lived)) }
 }
 
 t.test(
@@ -352,18 +352,18 @@ t.test(
     const owner = await lived.keys.create({ name: 'alice', purpose: 'owner' })
     const first = claim(federation, 'alice', { ownerKey: owner.publicKey }, owner)
     await lived.memory.saveCertificate(federation.certify(first))
-    t.strictSame(await deviceOf(lived, 'alice', undefined, {}), owner.publicKey)
+    t.strictSame(await findDeviceKey(lived, 'alice', undefined, {}), owner.publicKey)
 
     const restored = home(t, join(folder, 'b'))
     const [made] = (await restore(restored, backupOf(lived, 1))).devices
     t.strictSame(made?.former, [owner.publicKey])
     const device = made?.publicKey ?? new Uint8Array()
     // Otherwise both would fetch from one mailbox, and each would miss the envelopes that the other had fetched.
-    t.equal(await deviceOf(restored, 'alice', undefined, {}), undefined)
+    t.equal(await findDeviceKey(restored, 'alice', undefined, {}), undefined)
     const devices = [owner.publicKey, device]
     const update = { action: 'update', sequence: 1, previous: first.id, devices } as const
     const second = claim(federation, 'alice', { ...update, ownerKey: owner.publicKey }, owner)
     await restored.memory.saveCertificate(federation.certify(second))
-    t.strictSame(await deviceOf(restored, 'alice', undefined, {}), device)
+    t.strictSame(await findDeviceKey(restored, 'alice', undefined, {}), device)
   },
 )

@@ -4,10 +4,10 @@
  */
 import t from 'tap'
 import { type Client, contextOf } from '../../client/core/connect.js'
-import { forgetfulKeys } from '../../client/core/store-in-memory.js'
+import { createInMemoryKeys } from '../../client/core/store-in-memory.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
-import { opens } from './opens.js'
+import { checkOpener } from './opens.js'
 import { rig } from './rig.js'
 import { filled } from './small-federation.js'
 
@@ -72,8 +72,8 @@ t.test('closing the client aborts its closed signal', async (t) => {
 })
 
 t.test('in-memory keys decrypt data that was encrypted to them', async (t) => {
-  const keys = forgetfulKeys()
+  const keys = createInMemoryKeys()
   const { publicKey } = await keys.create({ purpose: 'device', name: 'alice' })
-  await opens(t, publicKey, await keys.opener(publicKey))
+  await checkOpener(t, publicKey, await keys.opener(publicKey))
   t.equal(await keys.opener(filled(2, 33)), undefined)
 })

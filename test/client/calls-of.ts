@@ -1,7 +1,7 @@
 /** Builds the calls that commands make on a data directory, from a `Rookery` that is already open. */
 
 import { createFeedback } from '../../client/cli/feedback.js'
-import { callsHere } from '../../client/cli/home-calls.js'
+import { createLocalCalls } from '../../client/cli/home-calls.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import type { HomeCalls } from '../../client/rpc/home-calls.js'
 import type { Home } from '../../client/store/home.js'
@@ -16,7 +16,7 @@ export function callsOf(
   const speaking = rookery as Rookery
   const home = { keys: { list: async () => [] } } as unknown as Home
   const options = { json: false, verbose: false, timeoutMs: 60_000 }
-  return callsHere(
+  return createLocalCalls(
     { options, signal, feedback: silentTalk },
     { home, rookery: speaking, connectMs: 0, activeName: async () => speaking },
   )

@@ -1,7 +1,7 @@
 /** Tests selecting a message with the keyboard, and the commands that act on the selection. */
 import t from 'tap'
 import { containing, matches } from '../support/matches.js'
-import { draw, drawn, said } from './drawn-chat.js'
+import { renderChat, untilRendered, chatItem } from './drawn-chat.js'
 
 const [altUp, altDown, ctrlUp, esc] = ['\u001b[1;3A', '\u001b[1;3B', '\u001b[1;5A', '\u001b']
 /** Waits for the effect of a lone Esc, which is reported only after no further byte has followed it. */
@@ -11,9 +11,9 @@ const escaped = async (isDone: () => boolean) => {
 
 t.test('the selected message is marked, stays visible, and shows its actions', async (t) => {
   const items = Array.from({ length: 30 }, (_, i) =>
-    said(i, `message ${i}`, { actions: i === 29 ? '/edit' : '/react 👍' }),
+    chatItem(i, `message ${i}`, { actions: i === 29 ? '/edit' : '/react 👍' }),
   )
-  const { rows, type, about, submitted } = draw(t, { items })
+  const { rows, type, about, submitted } = renderChat(t, { items })
   t.notMatch(rows().join(), />bob/)
   await type(altUp)
   t.match(rows().at(-3), /^12:29>bob message 29$/)
@@ -36,7 +36,7 @@ t.test('the selected message is marked, stays visible, and shows its actions', a
 })
 
 t.test('a message can be edited in the editor, or left unchanged', async (t) => {
-  const { rows, type, answer, about, submitted, ended } = draw(t, { items: [said(0, 'helo')] })
+  const { rows, type, answer, about, submitted, ended } = renderChat(t, { items: [chatItem(0, 'helo')] })
   const edit = async () => {
     answer(async () => ({ edit: '0', text: 'helo' }))
     await type('/edit\r')
@@ -63,13 +63,13 @@ t.test('a message can be edited in the editor, or left unchanged', async (t) => 
 })
 
 t.test('a message that disappears while it is edited is removed from the editor', async (t) => {
-  const mine = said(0, 'secret', { isOwn: true })
-  const { frame, type, answer, show } = draw(t, { items: [mine] })
+  const mine = chatItem(0, 'secret', { isOwn: true })
+  const { frame, type, answer, show } = renderChat(t, { items: [mine] })
   answer(async () => ({ edit: mine.key, text: mine.text }))
   await type('/edit\r')
-  await show({ items: [mine, said(1, 'another')] })
+  await show({ items: [mine, chatItem(1, 'another')] })
   t.match(frame(), /> secret/)
-  await show({ items: [said(1, 'another')] })
+  await show({ items: [chatItem(1, 'another')] })
   t.notMatch(frame(), /secret|Editing/)
   t.match(frame(), /The message you were editing is gone/)
 })
@@ -77,7 +77,7 @@ t.test('a message that disappears while it is edited is removed from the editor'
 t.test('a picture fills the terminal until a key is pressed', async (t) => {
   let goBack = () => {}
   const shown: Uint8Array[] = []
-  const { rows, type, answer, show, submitted } = draw(
+  const { rows, type, answer, show, submitted } = renderChat(
     t,
     {},
     {
@@ -93,11 +93,11 @@ t.test('a picture fills the terminal until a key is pressed', async (t) => {
   answer(async () => ({ picture }))
   await type('/show\r')
   t.strictSame(shown, [picture])
-  await show({ items: [said(0, 'came meanwhile')] })
+  await show({ items: [chatItem(0, 'came meanwhile')] })
   await type('x')
   t.notMatch(rows().join(), /came meanwhile|> x/, 'nothing is drawn over it')
   goBack()
-  await drawn()
+  await untilRendered()
   t.match(rows().join(), /came meanwhile/)
   answer(async () => 'stay')
   await type('on\r')

@@ -2,14 +2,14 @@
 import t from 'tap'
 import type { ChatItem } from '../../client/tui/terminal/view.js'
 import { widthOf } from '../../client/tui/terminal/width.js'
-import { draw, drawn, said } from './drawn-chat.js'
+import { renderChat, untilRendered, chatItem } from './drawn-chat.js'
 
 t.test('shows the title, the messages with their states, and the input', async (t) => {
-  const { rows, type, submitted } = draw(t, {
+  const { rows, type, submitted } = renderChat(t, {
     items: [
-      said(0, 'hello'),
-      said(1, 'hi there', { isOwn: true, sender: 'alice', state: 'delivered' }),
-      said(2, 'bob joined', { kind: 'note' }),
+      chatItem(0, 'hello'),
+      chatItem(1, 'hi there', { isOwn: true, sender: 'alice', state: 'delivered' }),
+      chatItem(2, 'bob joined', { kind: 'note' }),
     ],
   })
   t.equal(rows()[0], `bob${' '.repeat(31)}online`)
@@ -27,11 +27,11 @@ t.test('shows the title, the messages with their states, and the input', async (
 })
 
 t.test('typing continues while messages arrive', async (t) => {
-  const { rows, type, show, submitted } = draw(t)
+  const { rows, type, show, submitted } = renderChat(t)
   await type('I am wri')
-  for (let i = 0; i < 20; i++) await show({ items: [said(i, `message ${i}`)] })
+  for (let i = 0; i < 20; i++) await show({ items: [chatItem(i, `message ${i}`)] })
   await type('ting\u001b[D\u001b[D\u001b[D\u001b[D\u001b[D')
-  await show({ items: [said(20, 'the last')] })
+  await show({ items: [chatItem(20, 'the last')] })
   await type('!')
   t.match(rows().join('\n'), /12:20 bob the last\n─+\n> I am wr!iting$/)
   await type('\r')
@@ -41,7 +41,7 @@ t.test('typing continues while messages arrive', async (t) => {
 t.test(
   'pasted text is not sent, whatever its line endings, and Ctrl-J and Alt-Enter break lines',
   async (t) => {
-    const { rows, type, submitted } = draw(t)
+    const { rows, type, submitted } = renderChat(t)
     await type('\u001b[200~one\rtwo\r\nthree\u001b[201~')
     t.strictSame(submitted, [])
     t.strictSame(
@@ -56,7 +56,7 @@ t.test(
 )
 
 t.test('a paste that arrives byte by byte is treated as one paste', async (t) => {
-  const { type, submitted } = draw(t)
+  const { type, submitted } = renderChat(t)
   for (const byte of '\u001b[200~a\rb\u001b[201~') await type(byte)
   t.strictSame(submitted, [])
   await type('\r')
@@ -64,7 +64,7 @@ t.test('a paste that arrives byte by byte is treated as one paste', async (t) =>
 })
 
 t.test('editing works by grapheme, by word and by line', async (t) => {
-  const { type, submitted } = draw(t)
+  const { type, submitted } = renderChat(t)
   const family = '👩‍👩‍👧'
   await type(`a${family}é`)
   await type('\u007f\u007f')
@@ -77,8 +77,8 @@ t.test('editing works by grapheme, by word and by line', async (t) => {
 })
 
 t.test('wide characters and emoji occupy the right number of columns', async (t) => {
-  const { rows, type } = draw(t, {
-    items: [said(0, '漢字'.repeat(20)), said(1, '👍'.repeat(30)), said(2, 'e\u0301'.repeat(50))],
+  const { rows, type } = renderChat(t, {
+    items: [chatItem(0, '漢字'.repeat(20)), chatItem(1, '👍'.repeat(30)), chatItem(2, 'e\u0301'.repeat(50))],
   })
   for (const row of rows()) t.ok(widthOf(row) <= 40, row)
   t.equal(rows().join('').match(/漢/g)?.length, 20, 'nothing is lost')
@@ -89,10 +89,10 @@ t.test('wide characters and emoji occupy the right number of columns', async (t)
 
 t.test('text from other users cannot move the cursor or forge a line', async (t) => {
   const evil = 'ok\u001b[2J\u001b]0;title\u0007\r\u009b1A\u202egood\u2028x\u2066y'
-  const { frame, rows } = draw(t, {
+  const { frame, rows } = renderChat(t, {
     title: `bob\u001b[31m\nforged`,
     status: 'online\u0007',
-    items: [said(0, evil, { sender: 'bob\n12:00 alice' }), said(1, evil, { kind: 'note' })],
+    items: [chatItem(0, evil, { sender: 'bob\n12:00 alice' }), chatItem(1, evil, { kind: 'note' })],
   })
   t.notMatch(frame().replaceAll('\n', ''), /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u)
   t.equal(rows().length, 12)
@@ -102,17 +102,17 @@ t.test('text from other users cannot move the cursor or forge a line', async (t)
 t.test(
   'scrolling keeps its position, counts the messages below, and loads older ones',
   async (t) => {
-    const items = Array.from({ length: 30 }, (_, i) => said(i, `message ${i}`))
-    const { rows, type, show, olderAsked } = draw(t, { items, hasOlder: true })
+    const items = Array.from({ length: 30 }, (_, i) => chatItem(i, `message ${i}`))
+    const { rows, type, show, olderAsked } = renderChat(t, { items, hasOlder: true })
     t.match(rows().at(-3), /message 29/)
     await type('\u001b[5~')
     t.match(rows().at(-3), /message 21/)
     t.match(rows().at(-2), /── 8 more below/)
     const read = rows().slice(1, -2)
-    await show({ items: [...items, said(30, 'new'), said(31, 'newer')] })
+    await show({ items: [...items, chatItem(30, 'new'), chatItem(31, 'newer')] })
     t.strictSame(rows().slice(1, -2), read)
     t.match(rows().at(-2), /── 10 more below/)
-    await show({ items: [said(-1, 'older'), ...items, said(30, 'new'), said(31, 'newer')] })
+    await show({ items: [chatItem(-1, 'older'), ...items, chatItem(30, 'new'), chatItem(31, 'newer')] })
     t.strictSame(rows().slice(1, -2), read, 'also when older ones were loaded')
     for (let i = 0; i < 10; i++) await type('\u001b[5~')
     t.match(rows()[2], /11:59 bob older/)
@@ -128,8 +128,8 @@ t.test(
 )
 
 t.test('adapts to a terminal that becomes smaller, wider, or too small for any content', async (t) => {
-  const { rows, type, resize } = draw(t, {
-    items: [said(0, 'some words that do not fit into a narrow terminal')],
+  const { rows, type, resize } = renderChat(t, {
+    items: [chatItem(0, 'some words that do not fit into a narrow terminal')],
   })
   await type('and this is being typed')
   await resize(24, 12)
@@ -149,7 +149,7 @@ t.test('adapts to a terminal that becomes smaller, wider, or too small for any c
 })
 
 t.test('a message that could not be sent returns to the editor, before text typed since', async (t) => {
-  const { rows, type, answer, submitted } = draw(t)
+  const { rows, type, answer, submitted } = renderChat(t)
   let fail = (_: Error) => {}
   answer(
     () =>
@@ -160,7 +160,7 @@ t.test('a message that could not be sent returns to the editor, before text type
   await type('first\r')
   await type('second')
   fail(new RangeError('The key of bob has changed.'))
-  await drawn()
+  await untilRendered()
   t.match(rows().join('\n'), /The key of bob has changed\. *\n> first\n {2}second/)
   answer(async () => 'stay')
   await type('\r')
@@ -168,7 +168,7 @@ t.test('a message that could not be sent returns to the editor, before text type
 })
 
 t.test('quickly submitted messages are sent in order, and return to the editor in order', async (t) => {
-  const { type, answer, submitted, ended } = draw(t)
+  const { type, answer, submitted, ended } = renderChat(t)
   const fails: ((error: Error) => void)[] = []
   answer(() => new Promise((_, reject) => fails.push(reject)))
   await type('first\r')
@@ -178,10 +178,10 @@ t.test('quickly submitted messages are sent in order, and return to the editor i
   await type('\u0003')
   t.strictSame(ended, [], 'so does the end')
   fails[0]?.(new RangeError('The key of bob has changed.'))
-  await drawn()
+  await untilRendered()
   t.strictSame(ended, ['first\nsecond\nthi'])
 
-  const hurried = draw(t)
+  const hurried = renderChat(t)
   hurried.answer(() => new Promise(() => {}))
   await hurried.type('never saved\r')
   await hurried.type('\u0003\u0003')
@@ -189,23 +189,23 @@ t.test('quickly submitted messages are sent in order, and return to the editor i
 })
 
 t.test('Ctrl-C, /quit and an abort return the unsent input, and a bug is reported', async (t) => {
-  const left = draw(t)
+  const left = renderChat(t)
   await left.type('unfinished\u0003')
   t.strictSame(left.ended, ['unfinished'])
 
-  const quit = draw(t)
+  const quit = renderChat(t)
   quit.answer(async () => 'quit')
   await quit.type('/quit\r')
   t.strictSame(quit.ended, [''])
 
   const stop = new AbortController()
-  const stopped = draw(t, {}, { signal: stop.signal, firstText: 'kept' })
+  const stopped = renderChat(t, {}, { signal: stop.signal, firstText: 'kept' })
   await stopped.type(' on')
   stop.abort()
   t.strictSame(stopped.ended, ['kept on'])
 
   const bugs: unknown[] = []
-  const broken = draw(t, {}, { onEnd: (text, bug) => bugs.push(text, bug) })
+  const broken = renderChat(t, {}, { onEnd: (text, bug) => bugs.push(text, bug) })
   const bug = new TypeError('x')
   broken.answer(() => Promise.reject(bug))
   await broken.type('hello\r')
@@ -213,7 +213,7 @@ t.test('Ctrl-C, /quit and an abort return the unsent input, and a bug is reporte
 })
 
 t.test('long input shows the rows around the cursor', async (t) => {
-  const { rows, type } = draw(t)
+  const { rows, type } = renderChat(t)
   await type(
     `\u001b[200~${Array.from({ length: 30 }, (_, i) => `line ${i}`).join('\r')}\u001b[201~`,
   )
@@ -247,8 +247,8 @@ function counted(items: readonly ChatItem[]) {
 t.test('only visible messages are laid out, however many there are', async (t) => {
   const long = 'a long text of many words, 漢字 and 👩‍👩‍👧 '.repeat(400)
   for (const count of [20, 2_000]) {
-    const { items, since } = counted(Array.from({ length: count }, (_, i) => said(i, long)))
-    const { rows, type, resize } = draw(t, { items })
+    const { items, since } = counted(Array.from({ length: count }, (_, i) => chatItem(i, long)))
+    const { rows, type, resize } = renderChat(t, { items })
     t.match(rows().at(-3), /👩‍👩‍👧/)
     t.equal(since(), 1, 'at first')
     await type('typing')
@@ -257,21 +257,21 @@ t.test('only visible messages are laid out, however many there are', async (t) =
     await resize(60, 20)
     t.equal(since(), 1, 'after a change of size')
   }
-  const { items, since } = counted(Array.from({ length: 500 }, (_, i) => said(i, `text ${i}`)))
-  const { type, show, rows } = draw(t, { items })
+  const { items, since } = counted(Array.from({ length: 500 }, (_, i) => chatItem(i, `text ${i}`)))
+  const { type, show, rows } = renderChat(t, { items })
   t.equal(since(), 9)
   await type('\u001b[5~')
   t.equal(since(), 8, 'a page up: the texts of that page')
-  await show({ items: [...items, said(500, 'new')] })
+  await show({ items: [...items, chatItem(500, 'new')] })
   t.equal(since(), 0)
   t.match(rows().at(-2), /── 9 more below/)
 })
 
 t.test('tabs and indentation are kept, and lines break at Khmer word boundaries', async (t) => {
-  const { rows, type, submitted } = draw(t, {
+  const { rows, type, submitted } = renderChat(t, {
     items: [
-      said(0, 'if (a) {\n\treturn\n\t\tb\n}\n\n  two', { sender: 'b' }),
-      said(1, 'ab\u200b'.repeat(17), { sender: 'b' }),
+      chatItem(0, 'if (a) {\n\treturn\n\t\tb\n}\n\n  two', { sender: 'b' }),
+      chatItem(1, 'ab\u200b'.repeat(17), { sender: 'b' }),
     ],
   })
   t.strictSame(

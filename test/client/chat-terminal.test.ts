@@ -6,7 +6,7 @@ import { PassThrough, Writable } from 'node:stream'
 import xterm from '@xterm/headless'
 import t from 'tap'
 import { openChat } from '../../client/tui/terminal/open-chat.js'
-import { manyColours } from '../../client/tui/terminal/painter.js'
+import { palette256 } from '../../client/tui/terminal/painter.js'
 import type { ChatItem, ChatPort } from '../../client/tui/terminal/view.js'
 
 /** Returns the width of a character in columns, given its code point. */
@@ -193,7 +193,7 @@ t.test(
       opened.input.write('\u0003')
       await opened.ended
     }
-    for (const code of Object.values(manyColours)) {
+    for (const code of Object.values(palette256)) {
       const index = /38;5;(\d+)/.exec(code)?.[1]
       if (index === undefined) continue
       const light = lightOf(Number(index))

@@ -7,12 +7,12 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { type ConversationView, openConversationView } from '../../client/tui/conversation-view.js'
-import { messageTools } from '../../client/tui/message-tools.js'
+import { createMessageCommands } from '../../client/tui/message-tools.js'
 import type { ChatItem } from '../../client/tui/terminal/view.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { callsOf } from './calls-of.js'
-import { placeForPeople } from './two-people.js'
+import { startNodeForUsers } from './two-people.js'
 
 /** A picture of one pixel. */
 const png = Buffer.from(
@@ -40,12 +40,12 @@ t.test('files, reactions, edits and deletions', async (t) => {
     'way.txt': 'Over the bridge',
     ben: {},
   })
-  const { open } = await placeForPeople(t)
+  const { open } = await startNodeForUsers(t)
   const [ann, ben] = [await open('ann'), await open('ben')]
   const chat = async (rookery: typeof ann, conversation: string, at: string) => {
     const calls = callsOf(rookery)
     const view = await openConversationView(calls, conversation, (user) =>
-      messageTools(calls, { conversation, folder: at }, user),
+      createMessageCommands(calls, { conversation, folder: at }, user),
     )
     t.teardown(() => view.close())
     return view

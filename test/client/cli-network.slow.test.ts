@@ -12,7 +12,7 @@ import { exampleOf } from '../support/manual.js'
 import { matches } from '../support/matches.js'
 import { startLocalFederation } from './local-federation.js'
 import { rookery, start } from './rookery.js'
-import { rookeryHere } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-here.js'
 
 t.test('the life of a name, from the invite to its retirement', async (t) => {
   const folder = t.testdir()
@@ -24,7 +24,7 @@ t.test('the life of a name, from the invite to its retirement', async (t) => {
   const of =
     (home: string) =>
     (...words: string[]) =>
-      rookeryHere([...words, '--home', join(folder, home), '--timeout', '120'], {
+      rookeryInProcess([...words, '--home', join(folder, home), '--timeout', '120'], {
         ROOKERY_PASSPHRASE_FILE: passphraseFile,
       })
   const [alice, bob] = [of('alice'), of('bob')]

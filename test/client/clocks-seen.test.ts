@@ -1,8 +1,8 @@
 /** Tests the estimate of the current time when clocks differ, are changed, or stand still while the computer sleeps. */
 import t from 'tap'
 import {
-  type ClockSeen,
-  ClocksSeen,
+  type ClockSample,
+  NodeClocks,
   earliestTimeMs,
   timeByNodesMs,
 } from '../../client/core/nodes/clocks-seen.js'
@@ -12,7 +12,7 @@ const day = 86_400 * second
 const startMs = 1_000 * day
 
 /** Returns a sample taken at the start from a node whose clock was `offsetMs` ahead of the local one. */
-const met = (offsetMs: number): ClockSeen => ({ aheadMs: -offsetMs, atMs: 0, wallAtMs: startMs })
+const met = (offsetMs: number): ClockSample => ({ aheadMs: -offsetMs, atMs: 0, wallAtMs: startMs })
 
 t.test('uses the time of the nodes if the local clock differs from it', (t) => {
   const cases: [what: string, offsets: number[], aheadMs: number][] = [
@@ -68,7 +68,7 @@ t.test('estimates the earliest possible time until a node is sampled again', (t)
 
 t.test('one new sample shows that the local clock was changed, even if other nodes are silent', (t) => {
   const local = { wallMs: startMs, elapsedMs: 0 }
-  const seen = new ClocksSeen({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
+  const seen = new NodeClocks({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
   for (const node of ['a', 'b', 'c']) seen.note(node, 0)
   Object.assign(local, { wallMs: startMs + 61 * day, elapsedMs: day })
   t.equal(seen.timeMs, startMs + 61 * day, 'it may have slept')
@@ -83,7 +83,7 @@ t.test('one new sample shows that the local clock was changed, even if other nod
 t.test('a computer that sleeps every night takes the time from the node it sampled last', (t) => {
   const night = 8 * 3_600 * second
   const local = { wallMs: startMs, elapsedMs: 0 }
-  const seen = new ClocksSeen({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
+  const seen = new NodeClocks({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
   for (const node of ['a', 'b', 'c', 'd']) seen.note(node, 0)
   for (let nights = 1; nights <= 10; nights++) {
     local.wallMs += day
@@ -105,7 +105,7 @@ t.test('a new sample is needed after a wrong clock has been corrected', (t) => {
   ]
   for (const [what, aheadMs, jumpMs, isDoubtful] of cases) {
     const local = { wallMs: startMs, elapsedMs: 0 }
-    const seen = new ClocksSeen({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
+    const seen = new NodeClocks({ nowMs: () => local.wallMs, elapsedMs: () => local.elapsedMs })
     seen.note('a', aheadMs)
     Object.assign(local, { wallMs: startMs + second + jumpMs, elapsedMs: second })
     t.equal(seen.isDoubtful('a'), isDoubtful, what)

@@ -6,17 +6,17 @@ import { chmodSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import t from 'tap'
-import { forHome } from '../../client/cli/next-steps.js'
-import { withQuestions } from '../../client/platform/command-line/questions.js'
-import { shellWord } from '../../client/platform/command-line/shell-words.js'
-import { explained, nearest } from '../../client/platform/command-line/suggestions.js'
+import { addHomeOption } from '../../client/cli/next-steps.js'
+import { rewriteHelpAndVersion } from '../../client/platform/command-line/questions.js'
+import { quoteForShell } from '../../client/platform/command-line/shell-words.js'
+import { explainUsageError, closestMatch } from '../../client/platform/command-line/suggestions.js'
 import { matches } from '../support/matches.js'
 import { program, rookery } from './rookery.js'
 
 const run = promisify(execFile)
 
 t.test('the words help and version are rewritten to --help and --version', (t) => {
-  const asked = (typed: string) => withQuestions(typed.split(' ')).join(' ')
+  const asked = (typed: string) => rewriteHelpAndVersion(typed.split(' ')).join(' ')
   t.equal(asked('help'), '--help')
   t.equal(asked('help group create'), 'group create --help')
   t.equal(asked('version'), '--version')
@@ -53,7 +53,7 @@ t.test('suggests the nearest word for a typo, if it is close enough', (t) => {
       ['fly', undefined],
     ] as const),
   ]
-  for (const [typed, meant] of table) t.equal(nearest(typed, commands), meant, typed)
+  for (const [typed, meant] of table) t.equal(closestMatch(typed, commands), meant, typed)
   t.end()
 })
 
@@ -84,7 +84,7 @@ Options:
     ['Invalid values:\n  Argument: x', 'lookup', 'Invalid values: Argument: x'],
   ]
   for (const [said, typed, sentence] of table) {
-    t.equal(explained(said, typed.split(' '), help), sentence, typed)
+    t.equal(explainUsageError(said, typed.split(' '), help), sentence, typed)
   }
   t.end()
 })
@@ -99,8 +99,8 @@ t.test('a suggested command works as printed, with the --home that was given', (
     ['rookery --nymchat A inbox shows them', `rookery --nymchat A inbox ${home} shows them`],
   ]
   for (const [sentence, printed] of table) {
-    t.equal(forHome(sentence, folder), printed)
-    t.equal(forHome(sentence, undefined), sentence)
+    t.equal(addHomeOption(sentence, folder), printed)
+    t.equal(addHomeOption(sentence, undefined), sentence)
   }
   const unchanged = [
     'On the device with the owner key, run: rookery devices add rookery-device:ann@12.34',
@@ -110,9 +110,9 @@ t.test('a suggested command works as printed, with the --home that was given', (
     'rookery inbox --watch, which uses this home, is offline.',
     'rookery init needs the home to itself, and rookery serve (process 12) has it open.',
   ]
-  for (const sentence of unchanged) t.equal(forHome(sentence, folder), sentence)
-  t.equal(shellWord('./a-b_c/d.e'), './a-b_c/d.e')
-  t.equal(shellWord('~/x'), "'~/x'")
+  for (const sentence of unchanged) t.equal(addHomeOption(sentence, folder), sentence)
+  t.equal(quoteForShell('./a-b_c/d.e'), './a-b_c/d.e')
+  t.equal(quoteForShell('~/x'), "'~/x'")
   t.end()
 })
 
@@ -123,8 +123,8 @@ t.test('a shell completes commands and options on Tab', async (t) => {
   writeFileSync(join(folder, 'script'), script)
   const env = { PATH: `${folder}:${process.env.PATH}`, HOME: folder }
   const completed = async (...words: string[]) => {
-    const typed = words.map(shellWord).join(' ')
-    const ask = `source ${shellWord(join(folder, 'script'))}; COMP_WORDS=(${typed} ); COMP_CWORD=${words.length - 1}; _rookery; printf '%s\\n' "\${COMPREPLY[@]}"`
+    const typed = words.map(quoteForShell).join(' ')
+    const ask = `source ${quoteForShell(join(folder, 'script'))}; COMP_WORDS=(${typed} ); COMP_CWORD=${words.length - 1}; _rookery; printf '%s\\n' "\${COMPREPLY[@]}"`
     const { stdout } = await run('bash', ['-c', ask], { env })
     return stdout.trim().split('\n')
   }

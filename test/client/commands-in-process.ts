@@ -4,7 +4,7 @@ import type { ExitCode } from '../../client/cli/exit-codes.js'
 import { runToExitCode } from '../../client/cli/reporting.js'
 import type { ProgramOptions } from '../../client/cli/running.js'
 import { untilAborted } from '../../client/cli/waiting.js'
-import type { CarrierEvents } from '../../client/mixnet/carrier.js'
+import type { TransportEvents } from '../../client/mixnet/carrier.js'
 import { decodeRequest, type RequestBody } from '../../proto/requests/requests.js'
 import { createCheapHome } from '../support/cheap-home.js'
 import type { fourMembers } from './four-members.js'
@@ -12,7 +12,7 @@ import { temporaryFolder } from './local-federation.js'
 
 type Place = Awaited<ReturnType<typeof fourMembers>>
 
-export interface Done {
+export interface CommandResult {
   readonly exitCode: ExitCode
   readonly stdout: string
   readonly stderr: string
@@ -21,14 +21,14 @@ export interface Done {
 }
 
 export interface Commands {
-  run(...words: readonly string[]): Promise<Done>
+  run(...words: readonly string[]): Promise<CommandResult>
   /** Runs a command with the given text on stdin. */
-  pipe(stdin: string, ...words: readonly string[]): Promise<Done>
+  pipe(stdin: string, ...words: readonly string[]): Promise<CommandResult>
   /**
    * Starts a long-running command.
    * @returns A function that stops the command, as soon as the command is online.
    */
-  stay(...words: readonly string[]): Promise<() => Promise<Done>>
+  stay(...words: readonly string[]): Promise<() => Promise<CommandResult>>
   /** Drops all further requests from this data directory for which `isLost` returns true. */
   losing(isLost: (body: RequestBody) => boolean): void
 }
@@ -47,7 +47,7 @@ export function commandsOf(
   function start(words: readonly string[], onOutput: (text: string) => void, stdin = '') {
     const stop = new AbortController()
     const asked: RequestBody[] = []
-    const openCarrier = async (events: CarrierEvents) => {
+    const openCarrier = async (events: TransportEvents) => {
       const carrier = await place.network.open(events)
       const send = carrier.send.bind(carrier)
       return Object.assign(carrier, {

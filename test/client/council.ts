@@ -2,22 +2,22 @@
 import type { Client } from '../../client/core/connect.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
-import type { HandMadeNode, Twist } from './hand-made-node.js'
+import type { FakeNode, ResponseRewriter } from './hand-made-node.js'
 import { claim, type Rig, rig } from './rig.js'
 import type { SmallFederationOptions } from './small-federation.js'
 
-export interface Council extends Rig {
+export interface FakeMembers extends Rig {
   /** The nodes, ordered by the index of their keys. */
-  readonly nodes: readonly HandMadeNode[]
+  readonly nodes: readonly FakeNode[]
   /** For each node, a function that rewrites its honest responses. The map may be changed at any time. */
-  readonly twists: Map<number, Twist>
+  readonly twists: Map<number, ResponseRewriter>
   /** The number of manifests that each node knows. A node without an entry knows all of them. */
   readonly epochs: Map<number, number>
   /** The nodes that have not settled in their newest epoch. */
   readonly unsettled: Set<number>
   /** Stores a certificate at the given members, or at all members if none is given. */
   hold(certificate: Certificate, ...members: readonly number[]): void
-  at(node: number): HandMadeNode
+  at(node: number): FakeNode
   /** Connects a client with short timeouts, so that a silent node costs little time. */
   enter(options?: Parameters<Rig['connect']>[0]): Promise<Client>
 }
@@ -25,20 +25,20 @@ export interface Council extends Rig {
 /** The time allowed for one node: long enough for a busy machine, and short enough for a test to wait for. */
 const nodeShareMs = 2_500
 
-export async function council(
+export async function startFakeMembers(
   t: Parameters<typeof rig>[0],
   federation: SmallFederationOptions = { members: 4 },
-): Promise<Council> {
-  const twists: Council['twists'] = new Map()
-  const epochs: Council['epochs'] = new Map()
-  const unsettled: Council['unsettled'] = new Set()
-  const nodes: HandMadeNode[] = []
+): Promise<FakeMembers> {
+  const twists: FakeMembers['twists'] = new Map()
+  const epochs: FakeMembers['epochs'] = new Map()
+  const unsettled: FakeMembers['unsettled'] = new Set()
+  const nodes: FakeNode[] = []
   const optionsOf = (member: number) => ({
     member,
     epochs: () => epochs.get(member) ?? made.federation.manifests.length,
     settled: () => !unsettled.has(member),
     others: () => nodes.filter((one) => one.member !== member).map((one) => one.presence()),
-    twist: (...[truth, request, node, asker]: Parameters<Twist>) => {
+    twist: (...[truth, request, node, asker]: Parameters<ResponseRewriter>) => {
       const isUnsettled = unsettled.has(member) && truth.kind === 'lookup'
       if (isUnsettled && truth.outcome === 'absent') return notReady
       const twist = twists.get(member)
@@ -80,7 +80,7 @@ const notReady: ResponseBody = {
 }
 
 /** Returns a chain of certificates for one name: a claim, followed by successive updates. */
-export function history(
+export function certificateChain(
   federation: Rig['federation'],
   name: string,
   length: number,

@@ -3,11 +3,11 @@ import { PassThrough } from 'node:stream'
 import { readKeyboard } from '../../client/tui/terminal/keyboard.js'
 import type { Row } from '../../client/tui/terminal/painter.js'
 import { type ScreenProps, showChat, type Terminal } from '../../client/tui/terminal/screen.js'
-import type { About, ChatItem, ChatPort, ChatView, Wish } from '../../client/tui/terminal/view.js'
+import type { SubmissionTarget, ChatItem, ChatPort, ChatView, SubmitResult } from '../../client/tui/terminal/view.js'
 
 const noonMs = Date.UTC(2026, 10, 29, 12)
 
-export function said(number: number, text: string, more: Partial<ChatItem> = {}): ChatItem {
+export function chatItem(number: number, text: string, more: Partial<ChatItem> = {}): ChatItem {
   return {
     key: `${number}`,
     kind: 'text',
@@ -20,7 +20,7 @@ export function said(number: number, text: string, more: Partial<ChatItem> = {})
   }
 }
 
-interface Drawn {
+interface RenderedChat {
   readonly frame: () => string
   readonly rows: () => string[]
   type(bytes: string): Promise<void>
@@ -29,24 +29,24 @@ interface Drawn {
   readonly submitted: string[]
   readonly ended: string[]
   readonly olderAsked: () => number
-  answer(how: () => Promise<Wish>): void
+  answer(how: () => Promise<SubmitResult>): void
   /** Returns the selected or edited message that the last submission referred to. */
-  readonly about: () => About | undefined
+  readonly about: () => SubmissionTarget | undefined
 }
 
 /** Waits until the screen has rendered the changes from the last event. */
-export const drawn = () => new Promise<void>((resolve) => setImmediate(() => setImmediate(resolve)))
+export const untilRendered = () => new Promise<void>((resolve) => setImmediate(() => setImmediate(resolve)))
 
-export function draw(
+export function renderChat(
   t: { teardown(run: () => void): void },
   first: Partial<ChatView> = {},
   props: Partial<ScreenProps> = {},
-): Drawn {
+): RenderedChat {
   let view: ChatView = { title: 'bob', status: 'online', items: [], hasOlder: false, ...first }
   let size = { columns: 40, rows: 12 }
   let olderAsked = 0
-  let answering = async (): Promise<Wish> => 'stay'
-  let about: About | undefined
+  let answering = async (): Promise<SubmitResult> => 'stay'
+  let about: SubmissionTarget | undefined
   const changes = new Set<() => void>()
   const resizes = new Set<() => void>()
   const submitted: string[] = []
@@ -108,21 +108,21 @@ export function draw(
     about: () => about,
     frame: () => rows().join('\n'),
     async type(bytes) {
-      await drawn()
+      await untilRendered()
       input.write(bytes)
-      await drawn()
+      await untilRendered()
     },
     async show(next) {
-      await drawn()
+      await untilRendered()
       view = { ...view, ...next }
       for (const listener of changes) listener()
-      await drawn()
+      await untilRendered()
     },
     async resize(columns, rows) {
-      await drawn()
+      await untilRendered()
       size = { columns, rows }
       for (const listener of resizes) listener()
-      await drawn()
+      await untilRendered()
     },
     answer(how) {
       answering = how

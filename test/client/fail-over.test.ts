@@ -11,12 +11,12 @@ import type { Registration } from '../../proto/names/registration.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import { council, history } from './council.js'
-import type { HandMadeNode } from './hand-made-node.js'
+import { startFakeMembers, certificateChain } from './council.js'
+import type { FakeNode } from './hand-made-node.js'
 import { claim, type Rig } from './rig.js'
 import { filled } from './small-federation.js'
 
-function registrationsHeard(nodes: readonly HandMadeNode[]): Registration[] {
+function registrationsHeard(nodes: readonly FakeNode[]): Registration[] {
   return nodes
     .flatMap((node) => node.asked())
     .flatMap(({ body }) => (body.kind === 'register' ? [body.registration] : []))
@@ -38,7 +38,7 @@ async function haveMet(
 }
 
 t.test('all members are discovered after connecting, and used in the next run', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter()
   await haveMet(place, 4)
   await client.close()
@@ -55,7 +55,7 @@ t.test('all members are discovered after connecting, and used in the next run', 
 t.test(
   'a node that was silent is asked last, also in the next run, until it answers',
   async (t) => {
-    const place = await council(t)
+    const place = await startFakeMembers(t)
     let silences: Readonly<Record<string, number>> = {}
     const memory: Memory = {
       ...place.memory,
@@ -85,7 +85,7 @@ t.test(
 )
 
 t.test('connects with an invite whose first address is dead', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const addresses = [place.at(3).address, place.at(1).address]
   await place.at(3).close()
   const invite = formatInvite({ federationId: place.federation.id, addresses })
@@ -94,7 +94,7 @@ t.test('connects with an invite whose first address is dead', async (t) => {
 })
 
 t.test('if the response to a registration is lost, another node supplies the outcome', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter()
   await haveMet(place, 4)
   place.twists.set(0, (truth) => {
@@ -109,7 +109,7 @@ t.test('if the response to a registration is lost, another node supplies the out
 })
 
 t.test('a registration that is pending at an isolated node is decided, unchanged, at another', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter()
   await haveMet(place, 4)
   let waiting: Registration | undefined
@@ -128,7 +128,7 @@ t.test('a registration that is pending at an isolated node is decided, unchanged
 })
 
 t.test('a decision pushed by one node ends the wait at another', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter({ nodeShareMs: 400 })
   await haveMet(place, 4)
   for (const member of [0, 1, 2, 3]) {
@@ -154,7 +154,7 @@ t.test('a decision pushed by one node ends the wait at another', async (t) => {
 })
 
 t.test('waits for a name that is being decided for another user', async (t) => {
-  const place = await council(t, { members: 1 })
+  const place = await startFakeMembers(t, { members: 1 })
   const certificate = place.federation.certify(claim(place.federation, 'alice'))
   const client = await place.enter()
   let lookups = 0
@@ -171,7 +171,7 @@ t.test('waits for a name that is being decided for another user', async (t) => {
 
 t.test('handles a rotation that was signed twice and decided in its first version', async (t) => {
   let stale = 0
-  const place = await council(t, { members: 1, epochs: 3 })
+  const place = await startFakeMembers(t, { members: 1, epochs: 3 })
   place.epochs.set(0, 1)
   const client = await place.enter()
   await client.register('alice')
@@ -198,7 +198,7 @@ t.test('handles a rotation that was signed twice and decided in its first versio
 })
 
 t.test('detects a node that lags, and asks another', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter()
   await haveMet(place, 4)
   const { certificate } = await client.register('alice')
@@ -219,13 +219,13 @@ t.test('follows the replacement of members over several epochs', async (t) => {
     [0, 1, 2, 4],
     [0, 4, 5, 6],
   ]
-  const place = await council(t, { members: 7, epochs: 3, seats })
+  const place = await startFakeMembers(t, { members: 7, epochs: 3, seats })
   for (const node of place.nodes) place.epochs.set(node.member, 1)
   const client = await place.enter()
   await haveMet(place, 4)
   const { certificate } = await client.register('alice')
   place.epochs.clear()
-  const [first] = history(place.federation, 'bob', 1)
+  const [first] = certificateChain(place.federation, 'bob', 1)
   if (first === undefined) throw new RangeError('no history')
   place.hold(certificate)
   // A response from the newest epoch shows the client that this epoch exists.
@@ -242,7 +242,7 @@ t.test('follows the replacement of members over several epochs', async (t) => {
 })
 
 t.test('with an invite to a mirror, members are discovered before the first request', async (t) => {
-  const place = await council(t, { members: 4, seats: [[0, 1, 2]] })
+  const place = await startFakeMembers(t, { members: 4, seats: [[0, 1, 2]] })
   const client = await place.enter({ addresses: [place.at(3).address] })
   matches(t, await client.lookup('alice'), { status: 'absent' })
   matches(t, await client.lookup('alice', { assurance: 'quorum' }), { quorum: { needed: 2 } })
@@ -250,7 +250,7 @@ t.test('with an invite to a mirror, members are discovered before the first requ
 })
 
 t.test('a node that has no address yet is not stored', async (t) => {
-  const place = await council(t, { members: 2 })
+  const place = await startFakeMembers(t, { members: 2 })
   place.twists.set(0, (truth) => {
     if (truth.kind !== 'presence') return truth
     const starting = place.federation.presence(1, '', { state: 'starting' })
@@ -265,7 +265,7 @@ t.test('a node that has no address yet is not stored', async (t) => {
 })
 
 t.test('fails over from a node that answers only Hello', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter({ nodeShareMs: 400 })
   await haveMet(place, 4)
   place.twists.set(0, silentAbout('lookup'))
@@ -273,7 +273,7 @@ t.test('fails over from a node that answers only Hello', async (t) => {
 })
 
 t.test('a mirror leaves it to members to confirm that a name is unregistered', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter()
   await haveMet(place, 4)
   const sentence = 'This node is a mirror.'
@@ -297,7 +297,7 @@ t.test('a mirror leaves it to members to confirm that a name is unregistered', a
 })
 
 t.test('nodes from an unfinished list of presences are still discovered', async (t) => {
-  const place = await council(t, { members: 2 })
+  const place = await startFakeMembers(t, { members: 2 })
   place.twists.set(0, (truth, { body }) => {
     if (truth.kind !== 'presence' || body.kind !== 'presence') return truth
     return body.after === undefined ? { ...truth, more: true } : undefined
@@ -309,7 +309,7 @@ t.test('nodes from an unfinished list of presences are still discovered', async 
 })
 
 t.test('mirrors invented by a lying node rank behind the nodes in the invite', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const nodes = Array.from({ length: 60 }, (_, i) => strange(place.federation, i))
   place.twists.set(0, (truth) => {
     if (truth.kind === 'presence') return { kind: 'presence', nodes, more: false }

@@ -10,10 +10,10 @@ import t from 'tap'
 import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
 import { containing, matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
-import { commandsOf, type Done } from './commands-in-process.js'
+import { commandsOf, type CommandResult } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
 
-const jsonOf = ({ stdout }: Done) => JSON.parse(stdout)
+const jsonOf = ({ stdout }: CommandResult) => JSON.parse(stdout)
 
 t.test('sends files to a name and to a group', async (t) => {
   const place = await fourMembers(t)

@@ -1,17 +1,17 @@
 /** Messages from contacts still arrive while strangers flood a mailbox. */
 import { createHash, randomBytes } from 'node:crypto'
 import t from 'tap'
-import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
 import { Caller, refusal } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
-import { placeForPeople } from './two-people.js'
+import { startNodeForUsers } from './two-people.js'
 
 t.test("a contact's message arrives while strangers are refused", async (t) => {
   const messagesPerName = 40
   const mailboxes = { ...defaultMailboxSettings, messagesPerName }
-  const { node, open } = await placeForPeople(t, { mailboxes })
-  const place = { ...forgetfulPlace(), close() {} }
+  const { node, open } = await startNodeForUsers(t, { mailboxes })
+  const place = { ...createInMemoryStorage(), close() {} }
   const [ann, ben] = [await open('ann'), await open('ben', place)]
   const arrived = (text: string) =>
     new Promise<void>((resolve) => {

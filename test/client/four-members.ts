@@ -1,17 +1,17 @@
 /** Starts four real member nodes and their clients in this process, on an in-memory mixnet and overlay. */
 import { join } from 'node:path'
 import { type ConnectOptions, connect } from '../../client/core/connect.js'
-import { forgetfulKeys, forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { createInMemoryKeys, createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { type RunningNode, startNode } from '../../node/compose.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { foundFederation } from '../../node/membership/found-federation.js'
-import { createWire } from '../../tools/year/wire.js'
-import { memoryIdentity, nodeOptions, unhurried } from '../node/support/node.js'
-import { freePolicy, hasty as hastyNode } from '../node/support/several.js'
+import { createMemoryOverlay } from '../../tools/year/wire.js'
+import { memoryIdentity, nodeOptions, unthrottledSettings } from '../node/support/node.js'
+import { freePolicy, inProcessTimings as hastyNode } from '../node/support/several.js'
 import { until } from '../support/until.js'
 import { temporaryFolder } from './local-federation.js'
-import { hasty } from './rig.js'
+import { fastRetransmission } from './rig.js'
 
 /**
  * Waits until each node can give clients the addresses of all the others. A node announces that it serves up to half a
@@ -33,11 +33,11 @@ export async function fourMembers(t: { teardown(run: () => unknown): void }, clo
   const directories = [0, 1, 2, 3].map((i) => join(folder.path, `n${i}`))
   const addresses = directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_001 + i}`])
   foundFederation({ directories, addresses, policy: freePolicy })
-  const wire = createWire()
+  const wire = createMemoryOverlay()
   const network = createMemoryNetwork()
   const nodes: RunningNode[] = []
   for (const directory of directories) {
-    const settings = { ...unhurried, ...hastyNode }
+    const settings = { ...unthrottledSettings, ...hastyNode }
     const options = { network, identity: memoryIdentity(), settings, clock }
     const overlay = { open: wire.open, listen: ['/ip4/127.0.0.1/tcp/1'] }
     const node = await startNode({ ...nodeOptions(directory, options), overlay })
@@ -51,13 +51,13 @@ export async function fourMembers(t: { teardown(run: () => unknown): void }, clo
     return node
   }
   const enter = async (index: number, more: Partial<ConnectOptions> = {}) => {
-    const { memory = forgetfulMemory() } = more
+    const { memory = createInMemoryStore() } = more
     const client = await connect({
       invite: at(index).invite,
       openCarrier: (events) => network.open(events),
-      keys: forgetfulKeys(),
+      keys: createInMemoryKeys(),
       signatures: nodeSignatures,
-      patience: hasty,
+      patience: fastRetransmission,
       nodeShareMs: 2_500,
       ...more,
       memory,

@@ -3,7 +3,7 @@
  * them.
  */
 
-import type { Answerer, SenderTag } from '../../client/mixnet/carrier.js'
+import type { ServerTransport, SenderTag } from '../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Presence } from '../../proto/members/presence.js'
@@ -17,7 +17,7 @@ import {
 } from '../../proto/requests/requests.js'
 import type { SmallFederation } from './small-federation.js'
 
-export interface HandMadeNode {
+export interface FakeNode {
   readonly address: string
   readonly member: number
   /** Returns the node's current presence. */
@@ -39,7 +39,7 @@ export interface HandMadeNode {
   close(): Promise<void>
 }
 
-export interface HandMadeNodeOptions {
+export interface FakeNodeOptions {
   readonly network: MemoryNetwork
   readonly federation: SmallFederation
   readonly member?: number
@@ -52,25 +52,25 @@ export interface HandMadeNodeOptions {
   /** Returns whether the node reports that it has settled in its newest epoch. */
   readonly settled?: () => boolean
   /** Rewrites each honest response. If it returns undefined, the node does not respond. */
-  readonly twist?: Twist
+  readonly twist?: ResponseRewriter
   /** The node ignores a request until it arrives for the nth time. The default is 1. */
   readonly hearsFrom?: number
 }
 
-export type Twist = (
+export type ResponseRewriter = (
   truth: ResponseBody,
   request: Request,
-  node: HandMadeNode,
+  node: FakeNode,
   asker: SenderTag,
-) => Said
+) => FakeResponse
 
-export type Said = ResponseBody | Uint8Array | undefined
+export type FakeResponse = ResponseBody | Uint8Array | undefined
 
-export async function openHandMadeNode(options: HandMadeNodeOptions): Promise<HandMadeNode> {
+export async function openFakeNode(options: FakeNodeOptions): Promise<FakeNode> {
   const { network, federation, member = 0, twist = (truth) => truth, hearsFrom = 1 } = options
   const { nowMs = Date.now } = options
-  const answered = new Map<string, Said>()
-  let carrier: Answerer | undefined
+  const answered = new Map<string, FakeResponse>()
+  let carrier: ServerTransport | undefined
   let lastTag: SenderTag | undefined
   let ignored = 0
   const onFrame = ({ bytes, senderTag }: { bytes: Uint8Array; senderTag?: SenderTag }) => {
@@ -96,7 +96,7 @@ export async function openHandMadeNode(options: HandMadeNodeOptions): Promise<Ha
   carrier = await network.open({ onFrame })
   const { address } = carrier
   const close = carrier.close.bind(carrier)
-  const node: HandMadeNode = {
+  const node: FakeNode = {
     address,
     member,
     presence() {

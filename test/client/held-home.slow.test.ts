@@ -6,7 +6,7 @@ import { openHome } from '../../client/store/home.js'
 import { matches } from '../support/matches.js'
 import { homesOnNetwork, keepOnline, registered, textsOf } from './homes-on-network.js'
 import { inTerminal, noTerminal } from './in-terminal.js'
-import { start, unheard, unheardPlaces } from './rookery.js'
+import { start, runWithBrokenOutput, brokenOutputs } from './rookery.js'
 
 /** A name so long that the socket cannot be reached by the full path of the data directory. */
 const longName = `alice-${'x'.repeat(100)}`
@@ -72,11 +72,11 @@ t.test('commands use a data directory that another process has open', async (t) 
     const serving = start(['serve', '--home', home], env)
     await serving.prints('Ready.')
     matches(t, await bob('send', 'alice', 'unread'), { exitCode: 0 })
-    for (const place of unheardPlaces) {
+    for (const place of brokenOutputs) {
       const isQuiet = place === 'a closed pipe'
       const stderr = isQuiet ? /^(?![\s\S]*(written|Stopped))/ : /could not be written/
       const words = ['inbox', ...(isQuiet ? ['--watch'] : []), '--home', home]
-      matches(t, await unheard(place, words, env), { exitCode: 1, stderr }, place)
+      matches(t, await runWithBrokenOutput(place, words, env), { exitCode: 1, stderr }, place)
     }
     t.ok(textsOf(await alice('inbox', '--json')).includes('unread'))
     t.strictSame(textsOf(await alice('inbox', '--json')), [])
@@ -84,7 +84,7 @@ t.test('commands use a data directory that another process has open', async (t) 
     serving.process.kill('SIGINT')
     matches(t, await serving.ended, { exitCode: 0 })
     const staying = ['login', '--stay', '--home', home]
-    matches(t, await unheard('a closed pipe', staying, env), { exitCode: 1 })
+    matches(t, await runWithBrokenOutput('a closed pipe', staying, env), { exitCode: 1 })
     t.ok(textsOf(await alice('inbox', '--json')).includes('unread, too'))
   })
 

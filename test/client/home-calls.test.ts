@@ -3,10 +3,10 @@
  * open.
  */
 import t from 'tap'
-import { inviterIn } from '../../client/cli/inviter.js'
+import { parseInviter } from '../../client/cli/inviter.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
-import { commandsOf, type Done } from './commands-in-process.js'
+import { commandsOf, type CommandResult } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
 
 const isLogin = ({ kind }: { readonly kind: string }) => kind === 'login'
@@ -20,8 +20,8 @@ t.test('a new user is told once who sent the invite link', async (t) => {
   matches(t, await eve.run('init', link), { exitCode: 0 })
   matches(t, await eve.run('register', 'eve'), { stderr: /Say hello: rookery send ann\.b Hello/ })
   t.notMatch((await eve.run('register', 'eve')).stderr, /Say hello/)
-  t.equal(inviterIn('Come! https://chat.example/#/ann?rookery:00@x'), 'ann')
-  t.equal(inviterIn('Ask me about rookery:00@x'), undefined)
+  t.equal(parseInviter('Come! https://chat.example/#/ann?rookery:00@x'), 'ann')
+  t.equal(parseInviter('Ask me about rookery:00@x'), undefined)
 })
 
 t.test('group and contact commands work locally and through another process', async (t) => {
@@ -150,7 +150,7 @@ t.test('manages home nodes and the recovery phrase', async (t) => {
   const ann = commandsOf(t, place, 'ann')
   const { run } = ann
   matches(t, await run('register', 'ann'), { exitCode: 0 })
-  const nodesIn = ({ stdout }: Done): string[] =>
+  const nodesIn = ({ stdout }: CommandResult): string[] =>
     JSON.parse(stdout).homes.map(({ node }: { readonly node: string }) => node)
   const printWords = async () => {
     const { words } = JSON.parse((await run('words', '--print', '--json')).stdout)
@@ -256,7 +256,7 @@ t.test('shows unread messages and the history', async (t) => {
   const ben = commandsOf(t, place, 'ben')
   matches(t, await ann.run('register', 'ann'), { exitCode: 0 })
   matches(t, await ben.run('register', 'ben'), { exitCode: 0 })
-  const textsIn = ({ stdout }: Done): string[] => {
+  const textsIn = ({ stdout }: CommandResult): string[] => {
     const { conversations } = JSON.parse(stdout)
     return conversations.flatMap(({ messages }: { readonly messages: { text: string }[] }) =>
       messages.map(({ text }) => text),

@@ -9,7 +9,7 @@ import t from 'tap'
 import {
   connectSocket,
   openSocket,
-  unreachableSocket,
+  describeSocketPathProblem,
 } from '../../client/rpc/connection/home-socket.js'
 
 t.test('opens, connects to and closes a socket', async (t) => {
@@ -46,7 +46,7 @@ t.test('a path is reported as too long exactly when other programs cannot connec
     })
     opened.close()
     t.equal(connected, length === longest, `${length} bytes`)
-    const advice = unreachableSocket(path)
+    const advice = describeSocketPathProblem(path)
     if (connected) t.equal(advice, undefined)
     else t.match(advice, /rookery serve --socket PATH/)
   }

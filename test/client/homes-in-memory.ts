@@ -5,7 +5,7 @@ import type { Test } from 'tap'
 import { createCheapHome } from '../support/cheap-home.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
 import { type Homes, passphrase, type Run } from './homes-on-network.js'
-import { rookeryHere } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-here.js'
 
 export interface MemoryHomes extends Pick<Homes, 'folder' | 'env' | 'of' | 'join'> {
   /** Returns a function that runs commands in a data directory with the given text on stdin. */
@@ -25,9 +25,9 @@ export async function homesInMemory(t: Test): Promise<MemoryHomes> {
     ROOKERY_RECEIPT_DELAY: '1',
   }
   const runner =
-    (home: string, extras: Parameters<typeof rookeryHere>[2]): Run =>
+    (home: string, extras: Parameters<typeof rookeryInProcess>[2]): Run =>
     (...words) =>
-      rookeryHere([...words, '--home', join(folder, home)], env, extras)
+      rookeryInProcess([...words, '--home', join(folder, home)], env, extras)
   const of = (home: string) => runner(home, { ways })
   return {
     folder,

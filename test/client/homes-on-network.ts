@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { createCheapHome } from '../support/cheap-home.js'
 import { startLocalFederation, temporaryFolder } from './local-federation.js'
 import type { Ended } from './rookery.js'
-import { rookeryHere } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-here.js'
 
 interface Test {
   teardown(run: () => unknown): void
@@ -45,7 +45,7 @@ export async function homesOnNetwork(t: Test): Promise<Homes> {
   const of =
     (home: string): Run =>
     (...words) =>
-      rookeryHere([...words, '--home', join(folder, home)], env)
+      rookeryInProcess([...words, '--home', join(folder, home)], env)
   const init = ['init', '--invite', node.invite, '--mixnet', 'local', '--mixnet-api', apiUrl]
   return {
     folder,
@@ -81,7 +81,7 @@ export async function keepOnline(
 ): Promise<() => Promise<Ended>> {
   const stop = new AbortController()
   const ready = Promise.withResolvers<undefined>()
-  const ended = rookeryHere(['serve', '--home', join(homes.folder, home)], homes.env, {
+  const ended = rookeryInProcess(['serve', '--home', join(homes.folder, home)], homes.env, {
     signal: stop.signal,
     onStdout: (stdout) => stdout.includes('Ready.') && ready.resolve(undefined),
   })

@@ -4,17 +4,17 @@
  */
 import { join } from 'node:path'
 import t from 'tap'
-import { own } from '../../client/cli/commands.js'
+import { runNameAction } from '../../client/cli/commands.js'
 import { type ExitCode, exitCodeOf } from '../../client/cli/exit-codes.js'
-import { addHomes, moveHome, removeHome, showHomes } from '../../client/cli/messaging/homes.js'
+import { runAddHomeNodes, runMoveHomeNode, runRemoveHomeNode, showHomeNodes } from '../../client/cli/messaging/homes.js'
 import { inbox } from '../../client/cli/messaging/inbox.js'
 import { send } from '../../client/cli/messaging/send.js'
-import { createRunning, type Running } from '../../client/cli/running.js'
+import { createCommandContext, type CommandContext } from '../../client/cli/running.js'
 import { shareHome } from '../../client/cli/share-home.js'
 import { createRookery } from '../../client/library/create-rookery.js'
-import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import { createListeners } from '../../client/library/listeners.js'
-import { activeNamesIn } from '../../client/library/messenger/active-names.js'
+import { createActiveNames } from '../../client/library/messenger/active-names.js'
 import type { HomeState } from '../../client/messaging/mail/mail.js'
 import { failureOf } from '../../client/rpc/failures.js'
 import { openHome } from '../../client/store/home.js'
@@ -24,7 +24,7 @@ import { scryptCost } from '../support/cheap-home.js'
 import { containing, matches } from '../support/matches.js'
 import { fourMembers } from './four-members.js'
 import { temporaryFolder } from './local-federation.js'
-import { hasty } from './rig.js'
+import { fastRetransmission } from './rig.js'
 
 type Place = Awaited<ReturnType<typeof fourMembers>>
 
@@ -37,7 +37,7 @@ interface Ended {
 
 interface Somebody {
   /** Runs one command with `--json` in this user's data directory. */
-  run(command: (running: Running) => Promise<ExitCode>): Promise<Ended>
+  run(command: (running: CommandContext) => Promise<ExitCode>): Promise<Ended>
 }
 
 interface CleanUp {
@@ -56,7 +56,7 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
   t.teardown(() => home.close())
   const mixnet = JSON.stringify({ kind: 'local', apiUrl: 'http://127.0.0.1:9/api' })
   home.saveSettings({ invite: place.at(0).invite, mixnet })
-  const patience = { ...hasty, doubtMsMin: 1_000 }
+  const patience = { ...fastRetransmission, doubtMsMin: 1_000 }
   const client = await place.enter(0, { keys: home.keys, memory: home.memory, patience })
   return {
     async run(command) {
@@ -65,7 +65,7 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
       // Each command opens its own messenger, and closes it at the end.
       const options = { timeoutMs: 60_000, receiptDelayMs: 0 }
       const { federationId } = client
-      const speakers = activeNamesIn({ place: home, client, federationId, options })
+      const speakers = createActiveNames({ place: home, client, federationId, options })
       const opened = { home, client, connectMs: 0, ...speakers }
       const surroundings = {
         signal: new AbortController().signal,
@@ -88,7 +88,7 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
         },
       }
       const global = { home: home.folder, json: true, verbose: false, ...options }
-      const running = createRunning(global, surroundings)
+      const running = createCommandContext(global, surroundings)
       const shared = await shareHome(running, { opened, holder: 'the test' })
       const answer = () => JSON.parse(stdout || '{}')
       try {
@@ -106,10 +106,10 @@ async function somebody(t: CleanUp, place: Place, name: string): Promise<Somebod
   }
 }
 
-const register = (name: string) => (running: Running) => own(running, 'register', name)
-const say = (to: string, text: string) => (running: Running) =>
+const register = (name: string) => (running: CommandContext) => runNameAction(running, 'register', name)
+const say = (to: string, text: string) => (running: CommandContext) =>
   send(running, { as: undefined, group: undefined, words: [to, text], wait: 'stored' })
-const look = (running: Running) =>
+const look = (running: CommandContext) =>
   inbox(running, {
     as: undefined,
     name: undefined,
@@ -152,7 +152,7 @@ t.test('home nodes are shown, added, removed and moved without losing messages',
   const [ann, jon] = [await somebody(t, place, 'ann'), await somebody(t, place, 'jon')]
   await ann.run(register('ann'))
   await jon.run(register('jon'))
-  const shown = await jon.run((running) => showHomes(running, mine))
+  const shown = await jon.run((running) => showHomeNodes(running, mine))
   matches(t, shown, {
     exitCode: 0,
     answer: { name: 'jon', homes: Array(3).fill({ answers: true }) },
@@ -161,18 +161,18 @@ t.test('home nodes are shown, added, removed and moved without losing messages',
   const all = [0, 1, 2, 3].map((i) => bytesToHex(place.at(i).nodeKey))
   const other = all.find((key) => !nodesOf(shown).includes(key)) ?? ''
 
-  const refused: [command: (running: Running) => Promise<ExitCode>, stderr: RegExp][] = [
-    [(running) => addHomes(running, [], mine), /at most 3 home nodes/],
-    [(running) => addHomes(running, [other], mine), /at most 3 home nodes/],
-    [(running) => removeHome(running, other, mine), /No node '.*' found\. To see yours/],
-    [(running) => removeHome(running, 'abc', mine), /No node 'abc' found/],
-    [(running) => moveHome(running, first, second, mine), /is already one of your home nodes/],
-    [(running) => moveHome(running, first, 'nowhere', mine), /No node 'nowhere' found/],
+  const refused: [command: (running: CommandContext) => Promise<ExitCode>, stderr: RegExp][] = [
+    [(running) => runAddHomeNodes(running, [], mine), /at most 3 home nodes/],
+    [(running) => runAddHomeNodes(running, [other], mine), /at most 3 home nodes/],
+    [(running) => runRemoveHomeNode(running, other, mine), /No node '.*' found\. To see yours/],
+    [(running) => runRemoveHomeNode(running, 'abc', mine), /No node 'abc' found/],
+    [(running) => runMoveHomeNode(running, first, second, mine), /is already one of your home nodes/],
+    [(running) => runMoveHomeNode(running, first, 'nowhere', mine), /No node 'nowhere' found/],
   ]
   for (const [command, stderr] of refused) {
     matches(t, await jon.run(command), { exitCode: 2, stderr })
   }
-  t.strictSame(nodesOf(await jon.run((running) => showHomes(running, mine))), [
+  t.strictSame(nodesOf(await jon.run((running) => showHomeNodes(running, mine))), [
     first,
     second,
     third,
@@ -181,27 +181,27 @@ t.test('home nodes are shown, added, removed and moved without losing messages',
   // This message waits at the first home node, which is removed next.
   matches(t, await ann.run(say('jon', 'before')), { exitCode: 0, answer: { state: 'stored' } })
   const short = `${first.slice(0, 16)}…`
-  matches(t, await jon.run((running) => removeHome(running, short, mine)), {
+  matches(t, await jon.run((running) => runRemoveHomeNode(running, short, mine)), {
     exitCode: 0,
     answer: { changed: true },
   })
   t.strictSame(textsOf(await jon.run(look)), ['before'])
-  const added = await jon.run((running) => addHomes(running, [other], mine))
+  const added = await jon.run((running) => runAddHomeNodes(running, [other], mine))
   t.strictSame(nodesOf(added), [second, third, other])
-  const moved = await jon.run((running) => moveHome(running, second, undefined, mine))
+  const moved = await jon.run((running) => runMoveHomeNode(running, second, undefined, mine))
   t.strictSame(nodesOf(moved), [first, third, other], 'the only one that is left was drawn')
   matches(t, await ann.run(say('jon', 'after')), { exitCode: 0 })
   t.strictSame(textsOf(await jon.run(look)), ['after'])
 
   const [address = ''] = parseInvite(place.at(all.indexOf(third)).invite).addresses
   for (const node of [`${all.indexOf(first)}`, address]) {
-    matches(t, await jon.run((running) => removeHome(running, node, mine)), { exitCode: 0 })
+    matches(t, await jon.run((running) => runRemoveHomeNode(running, node, mine)), { exitCode: 0 })
   }
-  matches(t, await jon.run((running) => removeHome(running, other, mine)), {
+  matches(t, await jon.run((running) => runRemoveHomeNode(running, other, mine)), {
     exitCode: 2,
     stderr: /your only home node\. Add another one first: rookery home add/,
   })
-  const again = await jon.run((running) => addHomes(running, [], mine))
+  const again = await jon.run((running) => runAddHomeNodes(running, [], mine))
   t.equal(nodesOf(again).length, 3, 'as many as there may be')
   matches(t, await ann.run(say('jon', 'in the end')), { exitCode: 0 })
   t.strictSame(textsOf(await jon.run(look)), ['in the end'])
@@ -211,8 +211,8 @@ t.test("the library's homeNodes calls take the same precautions", async (t) => {
   const place = await fourMembers(t)
   const ann = await somebody(t, place, 'ann')
   await ann.run(register('ann'))
-  const own = forgetfulPlace()
-  const patience = { ...hasty, doubtMsMin: 1_000 }
+  const own = createInMemoryStorage()
+  const patience = { ...fastRetransmission, doubtMsMin: 1_000 }
   const client = await place.enter(0, { keys: own.keys, memory: own.memory, patience })
   const { federationId } = client
   const listeners = createListeners(undefined)
@@ -273,15 +273,15 @@ t.test('messaging continues with a dead home node, which its owner can remove', 
 
   matches(t, await ann.run(say('jon', 'first')), { exitCode: 0, answer: { state: 'stored' } })
   t.strictSame(textsOf(await jon.run(look)), ['first'])
-  const shown = await jon.run((running) => showHomes(running, mine))
+  const shown = await jon.run((running) => showHomeNodes(running, mine))
   matches(t, shown, {
     exitCode: 0,
     answer: { homes: [{ node: dead, answers: false }, { answers: true }, { answers: true }] },
   })
-  const left = await jon.run((running) => removeHome(running, dead, mine))
+  const left = await jon.run((running) => runRemoveHomeNode(running, dead, mine))
   matches(t, left, { exitCode: 5, stderr: /would be lost\. Try again later, or .*--yes/ })
-  matches(t, await jon.run((running) => removeHome(running, dead, sure)), { exitCode: 0 })
-  const again = await jon.run((running) => addHomes(running, [], mine))
+  matches(t, await jon.run((running) => runRemoveHomeNode(running, dead, sure)), { exitCode: 0 })
+  const again = await jon.run((running) => runAddHomeNodes(running, [], mine))
   t.notOk(nodesOf(again).includes(dead), 'who does not answer is not drawn')
   matches(t, await ann.run(say('jon', 'second')), { exitCode: 0 })
   t.strictSame(textsOf(await jon.run(look)), ['second'])

@@ -2,7 +2,7 @@
 import { DhkemP256HkdfSha256 } from '@hpke/core'
 import { p256 } from '@noble/curves/nist.js'
 import t from 'tap'
-import { exactBuffer, hpkeOpener } from '../../client/core/hpke.js'
+import { exactBuffer, createHpkeOpener } from '../../client/core/hpke.js'
 import { sealingSuite } from '../../client/core/hpke-suite.js'
 
 const { subtle } = crypto
@@ -38,7 +38,7 @@ t.test('derives the same keys under the limits of Firefox', async (t) => {
     const point = exactBuffer(p256.getPublicKey(secret, false))
     const recipientPublicKey = await suite.kem.deserializePublicKey(point)
     const { enc, ct } = await suite.seal({ recipientPublicKey }, exactBuffer(Uint8Array.of(i)))
-    const opened = await hpkeOpener(secret)(
+    const opened = await createHpkeOpener(secret)(
       new Uint8Array(enc),
       new Uint8Array(ct),
       new Uint8Array(),

@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { type Client, connect } from '../../client/core/connect.js'
 import { systemClock } from '../../client/core/ports.js'
-import { forgetfulKeys, forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { createInMemoryKeys, createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { RunningNode } from '../../node/compose.js'
 import { askOperatorJson } from '../../node/operator/client.js'
@@ -86,7 +86,7 @@ t.test('the loser of a race for a name can register another with the same code',
 t.test('an interrupted registration resumes with its code, even from a backup', async (t) => {
   const { enter, linkOf } = await closedFederation(t)
   const invite = await linkOf(0)
-  const [keys, memory] = [forgetfulKeys(), forgetfulMemory()]
+  const [keys, memory] = [createInMemoryKeys(), createInMemoryStore()]
   const first = await enter(0, { invite, keys, memory })
   // The client presents the code, and closes before its name is decided.
   const { saveInvitation } = memory
@@ -101,7 +101,7 @@ t.test('an interrupted registration resumes with its code, even from a backup', 
   t.ok(draft, 'the registration was kept before the code was shown')
 
   // A backup contains keys and drafts but no invitation, so its owner opens the link again.
-  const restored = forgetfulMemory()
+  const restored = createInMemoryStore()
   if (draft !== undefined) await restored.saveDraft(draft)
   const later = await enter(0, { invite, keys, memory: restored })
   t.equal(await registered(later, 'ann'), 'ann')

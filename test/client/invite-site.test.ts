@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import t from 'tap'
-import { fetchInvite, inviteAddress } from '../../client/cli/invite-site.js'
+import { fetchInvite, parseInviteUrl } from '../../client/cli/invite-site.js'
 import { formatInvite, inviteFilePath } from '../../proto/invites/invite.js'
 import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
 import { matches } from '../support/matches.js'
@@ -51,8 +51,8 @@ t.test('recognises site addresses, and derives the URL of their invite', async (
     ['hello there. friend', undefined],
     ['', undefined],
   ]
-  for (const [said, asked] of cases) t.equal(inviteAddress(said)?.href, asked, said)
-  t.throws(() => inviteAddress('http://community.example'), { message: /not secure.*https/ })
+  for (const [said, asked] of cases) t.equal(parseInviteUrl(said)?.href, asked, said)
+  t.throws(() => parseInviteUrl('http://community.example'), { message: /not secure.*https/ })
 })
 
 t.test('reads the invite from the file, or from a page that contains it', async (t) => {
@@ -64,7 +64,7 @@ t.test('reads the invite from the file, or from a page that contains it', async 
   })
   const asking = { fetch, signal: AbortSignal.timeout(60_000) }
   for (const path of ['', '/page', '/moved']) {
-    const at = inviteAddress(`${host}${path}`)
+    const at = parseInviteUrl(`${host}${path}`)
     t.strictSame(at && (await fetchInvite(at, asking)), invite, path)
   }
 })
@@ -95,7 +95,7 @@ t.test('rejects bad redirects, and responses without a valid invite', async (t) 
   ]
   const asking = { fetch, signal: AbortSignal.timeout(60_000) }
   for (const [path, message] of cases) {
-    const at = inviteAddress(`${host}${path}`) ?? new URL('http://127.0.0.1')
+    const at = parseInviteUrl(`${host}${path}`) ?? new URL('http://127.0.0.1')
     await t.rejects(fetchInvite(at, asking), { name: 'UsageError', message }, path)
   }
 })
@@ -108,7 +108,7 @@ t.test('an https address is not followed to http', async (t) => {
     asked.push(String(url))
     return new Response(null, { status: 301, headers: { location } })
   }
-  const at = inviteAddress('community.example') ?? new URL('https://x')
+  const at = parseInviteUrl('community.example') ?? new URL('https://x')
   const signal = AbortSignal.timeout(60_000)
   await t.rejects(fetchInvite(at, { fetch: pretended, signal }), { message: /redirects to http:/ })
   t.strictSame(asked, [at.href])

@@ -6,14 +6,14 @@ import { signAbsence } from '../../proto/names/absence.js'
 import { encodeResponse, type Request, type ResponseBody } from '../../proto/requests/requests.js'
 import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import type { HandMadeNode, Said } from './hand-made-node.js'
+import type { FakeNode, FakeResponse } from './hand-made-node.js'
 import { claim, otherOwner, rig, someOwner } from './rig.js'
 import { filled, type SmallFederation, smallFederation } from './small-federation.js'
 
 type Lie = (
   truth: ResponseBody,
-  told: { federation: SmallFederation; request: Request; node: HandMadeNode },
-) => Said
+  told: { federation: SmallFederation; request: Request; node: FakeNode },
+) => FakeResponse
 
 interface Case {
   readonly what: string
@@ -32,13 +32,13 @@ const bad = (statement: string, message?: RegExp) => ({
 /** Rewrites the responses of one kind, and leaves the others honest. */
 function when<Kind extends ResponseBody['kind']>(
   kind: Kind,
-  change: (truth: Extract<ResponseBody, { kind: Kind }>, told: Parameters<Lie>[1]) => Said,
+  change: (truth: Extract<ResponseBody, { kind: Kind }>, told: Parameters<Lie>[1]) => FakeResponse,
 ): Lie {
   return (truth, told) =>
     truth.kind === kind ? change(truth as Extract<ResponseBody, { kind: Kind }>, told) : truth
 }
 
-const lookupSays = (say: (told: Parameters<Lie>[1]) => Said): Lie =>
+const lookupSays = (say: (told: Parameters<Lie>[1]) => FakeResponse): Lie =>
   when('lookup', (_, told) => say(told))
 
 const found = (certificate: ReturnType<SmallFederation['certify']>): ResponseBody => ({

@@ -1,5 +1,5 @@
 /** Fills a data directory with sample data: a name, a contact, a group and some messages. */
-import { newsRowOf } from '../../client/messaging/conversations/unread-messages.js'
+import { unreadRowOf } from '../../client/messaging/conversations/unread-messages.js'
 import type { HistoryRow } from '../../client/messaging/store/message-store.js'
 import type { PortableHome } from '../../client/store/portable-home.js'
 import { claim } from './rig.js'
@@ -25,7 +25,7 @@ export function text(number: number, more: Partial<HistoryRow> = {}): HistoryRow
 }
 
 /** @param home A new, empty data directory. */
-export async function liveIn(home: PortableHome) {
+export async function populateHome(home: PortableHome) {
   const owner = await home.keys.create({ name: 'alice', purpose: 'owner' })
   const device = await home.keys.create({ name: 'alice', purpose: 'device' })
   const registration = claim(
@@ -94,7 +94,7 @@ export async function liveIn(home: PortableHome) {
     { table: 'profiles', put: { key: 'alice', said: own } },
     { table: 'pictures', put: { key: 'bob', picture: filled(9, 50) } },
     ...history.map((put) => ({ table: 'history', put }) as const),
-    { table: 'news', put: newsRowOf(history[2] ?? text(3)) },
+    { table: 'news', put: unreadRowOf(history[2] ?? text(3)) },
     {
       table: 'contacts',
       put: { ...pin, addresses: { x: { address: 'y', untilMs: 1 } }, toldUntilMs: 9 },

@@ -6,7 +6,7 @@ import t from 'tap'
 import type { Rookery } from '../../client/library/rookery.js'
 import { openRpc } from '../../client/rpc/connection/rpc-connection.js'
 import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
-import { answerRequests } from '../../client/rpc/server/answering.js'
+import { registerHomeMethods } from '../../client/rpc/server/answering.js'
 import { createSubscriptions } from '../../client/rpc/server/subscriptions.js'
 import { matches } from '../support/matches.js'
 import { twoPeople } from './two-people.js'
@@ -19,7 +19,7 @@ function programOf(rookery: Rookery) {
   const options = { lineBytesMax: 100_000, errorOf: rpcErrorOf }
   const served = openRpc({ input: there, output: back, end: () => back.end() }, options)
   // None of these requests accesses the data directory.
-  answerRequests(served, async () => ({ rookery, home: undefined as never }))
+  registerHomeMethods(served, async () => ({ rookery, home: undefined as never }))
   createSubscriptions(rookery).add(served)
   const program = openRpc({ input: back, output: there, end: () => there.end() }, options)
   const told: Answer[] = []

@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { groupMeant } from '../../client/cli/messaging/conversations.js'
-import { deviceCode, parseDeviceCode } from '../../client/library/devices/device-code.js'
+import { resolveGroup } from '../../client/cli/messaging/conversations.js'
+import { formatDeviceCode, parseDeviceCode } from '../../client/library/devices/device-code.js'
 import type { Conversation } from '../../client/messaging/events.js'
 import type {
   ContactRow,
@@ -11,14 +11,14 @@ import type {
   HistoryRow,
 } from '../../client/messaging/store/message-store.js'
 import { CarrierError } from '../../client/mixnet/carrier.js'
-import { deviceMeant } from '../../client/rpc/server/device-meant.js'
+import { resolveDevice } from '../../client/rpc/server/device-meant.js'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { claim } from './rig.js'
-import { start, unheard, unheardPlaces } from './rookery.js'
-import { helpOf, rookeryHere } from './rookery-here.js'
+import { start, runWithBrokenOutput, brokenOutputs } from './rookery.js'
+import { helpOf, rookeryInProcess } from './rookery-here.js'
 import { filled, smallFederation } from './small-federation.js'
 
 const federation = smallFederation()
@@ -63,7 +63,7 @@ async function madeHome(folder: string, names: readonly string[]): Promise<Made>
 /** Runs a command whose transport fails at once. A real one tries to reach the mixnet until the timeout. */
 function offline(words: readonly string[], env: Record<string, string>) {
   const openCarrier = () => Promise.reject(new CarrierError('disconnected', 'there is no mixnet'))
-  return rookeryHere(words, env, { ways: { openCarrier, openSeparateCarrier: openCarrier } })
+  return rookeryInProcess(words, env, { ways: { openCarrier, openSeparateCarrier: openCarrier } })
 }
 
 function conversationWith(name: string): ConversationRow {
@@ -146,14 +146,14 @@ t.test('bad input gives exit code 2 and an error message', async (t) => {
     [['export', folder], /is not a regular file/],
   ]
   for (const [words, stderr] of cases) {
-    const ended = await rookeryHere(words, env)
+    const ended = await rookeryInProcess(words, env)
     matches(t, ended, { exitCode: 2, stdout: '', stderr }, words.join(' '))
   }
 })
 
 t.test('offline, sent messages wait and stored ones can be read', async (t) => {
   const { env } = await madeHome(join(t.testdir(), 'x'), ['alice'])
-  const run = (...words: string[]) => rookeryHere(words, env)
+  const run = (...words: string[]) => rookeryInProcess(words, env)
   const sent = await run('send', 'bob', 'hello', 'there')
   matches(t, sent, {
     exitCode: 7,
@@ -229,17 +229,17 @@ t.test('messages that could not be printed stay unread', async (t) => {
     { table: 'history', put: textOf('bob', 'hello') },
   ])
   home.close()
-  for (const place of unheardPlaces) {
+  for (const place of brokenOutputs) {
     const isQuiet = place === 'a closed pipe'
     for (const more of isQuiet ? [[]] : [['--json'], ['bob', '--limit', '1']]) {
-      const ended = await unheard(place, ['inbox', ...more], env)
+      const ended = await runWithBrokenOutput(place, ['inbox', ...more], env)
       const what = `${place} ${more.join(' ')}`
       t.equal(ended.exitCode, 1, what)
       const said = /The output could not be written: ENOSPC/
       if (isQuiet) t.notMatch(ended.stderr, /could not be written/, what)
       else matches(t, ended.stderr, said, what)
     }
-    const looked = await unheard(place, ['whoami'], env)
+    const looked = await runWithBrokenOutput(place, ['whoami'], env)
     matches(t, looked, { exitCode: 1, stderr: isQuiet ? /^$/ : /could not be written/ })
   }
   matches(t, await offline(['inbox'], env), { stdout: /bob: hello/ })
@@ -314,7 +314,7 @@ t.test('exports a data directory to a backup, and imports it again', async (t) =
 
 t.test('a device code encodes federation, name and key, and detects typos', async (t) => {
   const code = { federationId: federation.id, name: 'alice', key: filled(3, 33) }
-  const text = deviceCode(code)
+  const text = formatDeviceCode(code)
   t.match(text, /^rookery-device:alice@(03){33}\.[0-9a-f]{8}$/)
   t.strictSame(parseDeviceCode(` ${text.toUpperCase()}\n`, federation.id), code)
   t.throws(() => parseDeviceCode(text, filled(9)), { message: /another federation/ })
@@ -335,9 +335,9 @@ t.test('a device is resolved by its number in the list, or by digits of its key'
       ['3535 3535 35', 2],
     ] as const),
   ]
-  for (const [asked, meant] of table) t.equal(deviceMeant(devices, asked, 'bob'), devices[meant])
+  for (const [asked, meant] of table) t.equal(resolveDevice(devices, asked, 'bob'), devices[meant])
   for (const asked of ['0', '4', '3434', '', '99999999']) {
-    t.throws(() => deviceMeant(devices, asked, 'bob'), { name: 'UsageError' }, asked)
+    t.throws(() => resolveDevice(devices, asked, 'bob'), { name: 'UsageError' }, asked)
   }
   t.end()
 })
@@ -367,12 +367,12 @@ t.test('a group is resolved by its title in any letter case, or by its number', 
       ['2222', 1],
     ] as const),
   ]
-  for (const [asked, meant] of table) t.equal(groupMeant(groups, asked), groups[meant], asked)
-  t.throws(() => groupMeant(groups, 'tea'), { message: /several groups: 3{8} .*, 4{8} / })
-  t.throws(() => groupMeant(groups, 'coffee'), { message: /No group 'coffee'/ })
+  for (const [asked, meant] of table) t.equal(resolveGroup(groups, asked), groups[meant], asked)
+  t.throws(() => resolveGroup(groups, 'tea'), { message: /several groups: 3{8} .*, 4{8} / })
+  t.throws(() => resolveGroup(groups, 'coffee'), { message: /No group 'coffee'/ })
   const ofStrangers: Conversation = { ...group('5', 'friends'), standing: 'request' }
   const besieged = [...groups, ofStrangers]
-  t.equal(groupMeant(besieged, 'Friends'), groups[0])
-  t.throws(() => groupMeant(besieged, 'friends'), { message: /several groups: 1{8} .*, 5{8} / })
+  t.equal(resolveGroup(besieged, 'Friends'), groups[0])
+  t.throws(() => resolveGroup(besieged, 'friends'), { message: /several groups: 1{8} .*, 5{8} / })
   t.end()
 })

@@ -6,8 +6,8 @@ import t from 'tap'
 import type { Memory } from '../../client/core/ports.js'
 import { systemClock } from '../../client/core/ports.js'
 import { matches } from '../support/matches.js'
-import { council } from './council.js'
-import type { HandMadeNode } from './hand-made-node.js'
+import { startFakeMembers } from './council.js'
+import type { FakeNode } from './hand-made-node.js'
 import { type Rig, rig } from './rig.js'
 
 const hourMs = 3_600_000
@@ -27,7 +27,7 @@ function movableClock() {
 
 /** Starts a federation of one node that can move. After `move`, the old address announces the new one. */
 async function movableNode(t: Parameters<typeof rig>[0]) {
-  let next: { readonly node: HandMadeNode; readonly sinceMs: number } | undefined
+  let next: { readonly node: FakeNode; readonly sinceMs: number } | undefined
   const made: Rig = await rig(t, {
     twist(truth) {
       if (next === undefined) return truth
@@ -39,7 +39,7 @@ async function movableNode(t: Parameters<typeof rig>[0]) {
   })
   return {
     ...made,
-    async move(sinceMs: number): Promise<HandMadeNode> {
+    async move(sinceMs: number): Promise<FakeNode> {
       const node = await made.another({})
       next = { node, sinceMs }
       return node
@@ -47,7 +47,7 @@ async function movableNode(t: Parameters<typeof rig>[0]) {
   }
 }
 
-const kinds = (node: HandMadeNode) => node.asked().map(({ body }) => body.kind)
+const kinds = (node: FakeNode) => node.asked().map(({ body }) => body.kind)
 
 async function addressesIn(memory: Memory): Promise<string[]> {
   return (await memory.loadNodes()).map(({ mixnetAddress }) => mixnetAddress)
@@ -99,7 +99,7 @@ t.test('a node that does not reveal its new address is still used at the old one
 })
 
 t.test('the list of nodes is refreshed once a day, so that no moved node is lost', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const clock = movableClock()
   const { memory } = place
   const first = await place.enter({ clock })

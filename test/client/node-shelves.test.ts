@@ -5,21 +5,21 @@
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import { connect, contextOf } from '../../client/core/connect.js'
-import { ClocksSeen } from '../../client/core/nodes/clocks-seen.js'
+import { NodeClocks } from '../../client/core/nodes/clocks-seen.js'
 import { KnownNodes } from '../../client/core/nodes/known-nodes.js'
 import {
   VerifiedAnswers,
-  type VerifiedAnswersParts,
+  type VerifiedAnswersDeps,
 } from '../../client/core/nodes/verified-answers.js'
 import { SharedWork } from '../../client/core/requests/shared-work.js'
-import { forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { RequestBody, ResponseBody } from '../../proto/requests/requests.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { startTestNode } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
-import { hasty } from './rig.js'
+import { fastRetransmission } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
 
 const federation = smallFederation()
@@ -33,7 +33,7 @@ const deadline = deadlineIn(clock, 1_000)
 /** Simulates nodes that answer a Hello with the newest version that they both know and are offered. */
 async function answersOf(versions: Readonly<Record<string, number>>) {
   const asked: RequestBody[] = []
-  const memory = forgetfulMemory()
+  const memory = createInMemoryStore()
   const ask = async (address: string, request: RequestBody) => {
     asked.push(request)
     const offered = request.kind === 'hello' ? request.versions : []
@@ -49,18 +49,18 @@ async function answersOf(versions: Readonly<Record<string, number>>) {
     }
     return { requestId: filled(1, 16), body }
   }
-  const parts: VerifiedAnswersParts = {
+  const deps: VerifiedAnswersDeps = {
     federationId: federation.id,
     memory,
     signatures: portableSignatures,
     clock,
     tell: () => undefined,
-    ask: ask as VerifiedAnswersParts['ask'],
+    ask: ask as VerifiedAnswersDeps['ask'],
     onNews: () => undefined,
     onLeft: async () => undefined,
   }
   const nodes = await KnownNodes.load(memory, [], { clock, random: (length) => filled(2, length) })
-  const clocks = new ClocksSeen(clock)
+  const clocks = new NodeClocks(clock)
   const learned = {
     nodes,
     introduced: new Map(),
@@ -68,7 +68,7 @@ async function answersOf(versions: Readonly<Record<string, number>>) {
     clocks,
     chain: undefined,
   }
-  return { asked, answers: new VerifiedAnswers(parts, learned) }
+  return { asked, answers: new VerifiedAnswers(deps, learned) }
 }
 
 t.test('an older node has no blob store, and old and new nodes each need one Hello', async (t) => {
@@ -88,7 +88,7 @@ t.test('a file is uploaded to a real node and downloaded again, despite lost fra
     const client = await connect({
       invite: node.invite,
       openCarrier: (events) => network.open(events),
-      patience: hasty,
+      patience: fastRetransmission,
     })
     t.teardown(() => client.close())
     return client

@@ -6,19 +6,19 @@ import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import t from 'tap'
 import { openContactView } from '../../client/cli/nymchat/chat.js'
-import { callsTo } from '../../client/cli/nymchat/with-nymchat.js'
+import { createLocalNymchatCalls } from '../../client/cli/nymchat/with-nymchat.js'
 import { systemClock } from '../../client/core/ports.js'
-import { memorisedText, type OnlineAccount } from '../../client/library/nymchat/online-account.js'
+import { toStoredMessage, type OnlineAccount } from '../../client/library/nymchat/online-account.js'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { createNymchatClient, freshSecrets } from '../../client/nymchat/client.js'
-import { recipientMeant } from '../../client/rpc/nymchat/requests.js'
+import { resolveRecipient } from '../../client/rpc/nymchat/requests.js'
 import { openDatabase } from '../../client/store/database.js'
 import { type NymchatText, nymchatAccounts } from '../../client/store/nymchat-memory.js'
 import { openVault } from '../../client/store/vault.js'
 import { sealBody } from '../../proto/nymchat/encryption.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { NymchatClient } from '../../tools/fuzz/nymchat-client.js'
-import { openNymchatWorld, type Said } from '../../tools/fuzz/nymchat-world.js'
+import { openNymchatWorld, type SentFrame } from '../../tools/fuzz/nymchat-world.js'
 import { matches } from '../support/matches.js'
 
 const secrets = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
@@ -34,7 +34,7 @@ async function opened(t: { teardown(run: () => unknown): void; testdir(): string
   const listeners = new Set<(text: NymchatText) => void>()
   const problems: string[] = []
   const { privateKey = new Uint8Array() } = account
-  const hear = (said: readonly Said[]) => {
+  const hear = (said: readonly SentFrame[]) => {
     for (const { senderTag, text } of said) {
       if (senderTag === 'alice') client.hear({ bytes: Buffer.from(text) })
     }
@@ -58,7 +58,7 @@ async function opened(t: { teardown(run: () => unknown): void; testdir(): string
       },
     },
     onMessage: (message) => {
-      const text = memory.add(memorisedText(message))
+      const text = memory.add(toStoredMessage(message))
       for (const listener of listeners) listener(text)
     },
     onProblem: ({ code }) => void problems.push(code),
@@ -81,7 +81,7 @@ async function opened(t: { teardown(run: () => unknown): void; testdir(): string
       return () => listeners.delete(listener)
     },
   }
-  const calls = callsTo({ account, memory, online: () => online }, new AbortController().signal)
+  const calls = createLocalNymchatCalls({ account, memory, online: () => online }, new AbortController().signal)
   return { world, online, calls, hear, problems, alice: account.publicKey }
 }
 
@@ -130,10 +130,10 @@ t.test('a stranger with a similar name does not get messages meant for another u
   const { world, online } = await opened(t)
   const stranger = { peer: 'Bob', direction: 'in', text: 'hi', atMs: 1 } as const
   online.memory.add({ ...stranger, isDirect: false, isVerified: true, isShown: true })
-  t.equal(await recipientMeant(online, 'bob'), 'Bob', 'nobody else is meant')
+  t.equal(await resolveRecipient(online, 'bob'), 'Bob', 'nobody else is meant')
   t.equal(await new NymchatClient(world, 'bob').register(), 'success')
-  t.equal(await recipientMeant(online, 'bob'), 'bob')
-  t.equal(await recipientMeant(online, 'Bob'), 'Bob')
+  t.equal(await resolveRecipient(online, 'bob'), 'bob')
+  t.equal(await resolveRecipient(online, 'Bob'), 'Bob')
 })
 
 t.test('a message that the server refuses is reported, and stays in the chat', async (t) => {

@@ -2,19 +2,19 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { nameAtServer } from '../../client/rpc/nymchat/names.js'
+import { parseNymchatName } from '../../client/rpc/nymchat/names.js'
 import { openHome } from '../../client/store/home.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
-import { helpOf, rookeryHere } from './rookery-here.js'
+import { helpOf, rookeryInProcess } from './rookery-here.js'
 import { filled } from './small-federation.js'
 
 const key = (seed: string) => seed.repeat(44).slice(0, 44)
 const server = `${key('2')}.${key('3')}@${key('4')}`
 
 t.test('a pasted name keeps its capital letters', (t) => {
-  for (const typed of ['Bob', '@Bob', ' Bob\n', '\u200bBob']) t.equal(nameAtServer(typed), 'Bob')
+  for (const typed of ['Bob', '@Bob', ' Bob\n', '\u200bBob']) t.equal(parseNymchatName(typed), 'Bob')
   t.end()
 })
 
@@ -43,7 +43,7 @@ t.test('stored information is shown without a network request', async (t) => {
   const accounts = await home.nymchat(server)
   const account = accounts.create('ada')
   const env = { ROOKERY_HOME: folder, ROOKERY_PASSPHRASE_FILE: passphrase }
-  const at = (...words: string[]) => rookeryHere(['--nymchat', server, ...words], env)
+  const at = (...words: string[]) => rookeryInProcess(['--nymchat', server, ...words], env)
   const { contacts } = accounts.memory('ada')
   await contacts.pin('bob', filled(2, 33))
   await contacts.noteAddress('bob', server)

@@ -11,7 +11,7 @@ import { startProgram } from '../../tools/cluster/child-program.js'
 import { createCheapHome } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { startLocalFederation } from './local-federation.js'
-import { rookeryHere } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-here.js'
 import { filled } from './small-federation.js'
 
 t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {
@@ -30,7 +30,7 @@ t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {
   const of =
     (home: string, ...mixnet: string[]) =>
     (...words: string[]) =>
-      rookeryHere(
+      rookeryInProcess(
         ['--nymchat', node.address, '--home', join(folder, home), '--mixnet', ...mixnet, ...words],
         { ROOKERY_PASSPHRASE_FILE: passphraseFile, ROOKERY_TIMEOUT: '60' },
       )
@@ -41,7 +41,7 @@ t.test('register, lookup, send and inbox at a nymCHAT server', async (t) => {
 
   matches(t, await newcomer('lookup', 'bob'), { exitCode: 2, stderr: /There is no home/ })
   matches(t, await newcomer('register', 'carol'), { exitCode: 0, stdout: /Registered\./ })
-  matches(t, await rookeryHere(['--nymchat', 'nowhere', 'login']), {
+  matches(t, await rookeryInProcess(['--nymchat', 'nowhere', 'login']), {
     exitCode: 2,
     stderr: /--nymchat must be a complete mixnet address/,
   })

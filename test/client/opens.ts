@@ -9,7 +9,7 @@ interface Checks {
   equal(found: unknown, wanted: unknown): void
 }
 
-export async function opens(
+export async function checkOpener(
   t: Checks,
   publicKey: Uint8Array,
   opener: Opener | undefined,

@@ -4,8 +4,8 @@ import type { RefusalCode } from '../../proto/errors.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import { matches } from '../support/matches.js'
-import type { HandMadeNode } from './hand-made-node.js'
-import { hex, leapingClock, refusal, registrationsHeard } from './registrations.js'
+import type { FakeNode } from './hand-made-node.js'
+import { hex, leapingClock, refusal, registrationsReceived } from './registrations.js'
 import { claim, rig } from './rig.js'
 import { filled } from './small-federation.js'
 
@@ -13,7 +13,7 @@ import { filled } from './small-federation.js'
 function undecided() {
   const waiting: Registration[] = []
   let decide: (() => void) | undefined
-  const twist = (truth: ResponseBody, request: { body: { kind: string } }, node: HandMadeNode) => {
+  const twist = (truth: ResponseBody, request: { body: { kind: string } }, node: FakeNode) => {
     if (truth.kind === 'register' && truth.outcome === 'certified' && decide === undefined) {
       const { certificate } = truth
       const { registration } = certificate
@@ -111,7 +111,7 @@ t.test('a registration for an old epoch is signed again with the same key', asyn
   })
   const client = await made.connect()
   matches(t, await client.register('alice'), { changed: true })
-  const [first, second] = registrationsHeard(made.node)
+  const [first, second] = registrationsReceived(made.node)
   matches(t, [first, second], [{ epoch: 0 }, { epoch: 2 }])
   t.strictSame(first?.ownerKey, second?.ownerKey)
   t.ok(made.events.some(({ kind }) => kind === 'signing-again'))
@@ -132,7 +132,7 @@ t.test('a stale registration is signed again with the same key', async (t) => {
   const client = await made.connect()
   const { certificate } = await client.register('alice')
   t.strictSame(certificate.registration.ownerKey, owner.publicKey)
-  t.equal(registrationsHeard(made.node).length, 2)
+  t.equal(registrationsReceived(made.node).length, 2)
 })
 
 const finalCodes: readonly RefusalCode[] = [
@@ -154,7 +154,7 @@ for (const code of finalCodes) {
     const honest = await made.another({ member: 1 })
     const client = await made.connect({ addresses: [made.node.address, honest.address] })
     matches(t, await client.register('alice'), { changed: true })
-    const all = [...registrationsHeard(made.node), ...registrationsHeard(honest)]
+    const all = [...registrationsReceived(made.node), ...registrationsReceived(honest)]
     t.equal(new Set(all.map(hex)).size, 1)
     t.notOk(made.events.some(({ kind }) => kind === 'signing-again'))
     t.equal(await made.memory.loadDraft('alice'), undefined)
@@ -177,7 +177,7 @@ t.test('if all nodes refuse, the draft is kept and no rival registration is sign
   t.ok(await made.memory.loadDraft('alice'))
   isRefusing = false
   matches(t, await client.register('alice'), { changed: true })
-  t.equal(new Set(registrationsHeard(made.node).map(hex)).size, 1)
+  t.equal(new Set(registrationsReceived(made.node).map(hex)).size, 1)
 })
 
 t.test('an expired challenge is requested again', async (t) => {
@@ -197,7 +197,7 @@ t.test('an expired challenge is requested again', async (t) => {
   })
   const client = await made.connect()
   matches(t, await client.register('alice'), { changed: true })
-  t.equal(new Set(registrationsHeard(made.node).map(hex)).size, 1)
+  t.equal(new Set(registrationsReceived(made.node).map(hex)).size, 1)
   const challenges = made.node.asked().filter(({ body }) => body.kind === 'challenge')
   t.equal(challenges.length, 2)
 })

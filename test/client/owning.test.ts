@@ -4,7 +4,7 @@ import { workBits } from '../../proto/names/proof-of-work.js'
 import { registerSigningBytes } from '../../proto/requests/requests.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import { hex, leapingClock, registrationsHeard } from './registrations.js'
+import { hex, leapingClock, registrationsReceived } from './registrations.js'
 import { claim, otherOwner, rig } from './rig.js'
 import { filled } from './small-federation.js'
 
@@ -52,7 +52,7 @@ t.test('invalid names are rejected before anything is signed', async (t) => {
     await t.rejects(client.register(name), { code: 'invalid-name' }, JSON.stringify(name))
   }
   t.strictSame(await made.keys.list(), [])
-  t.strictSame(registrationsHeard(made.node), [])
+  t.strictSame(registrationsReceived(made.node), [])
 })
 
 t.test('the error for a taken name says which key holds it, and since when', async (t) => {
@@ -169,7 +169,7 @@ t.test('for a quarantined name, no work is done and nothing is signed or sent', 
     details: { refusal: { code: 'quarantined' } },
   })
   t.strictSame(await made.keys.list(), [])
-  t.strictSame(registrationsHeard(made.node), [])
+  t.strictSame(registrationsReceived(made.node), [])
   t.strictSame(other.heard, [], 'no other node could know better')
   const hopeful = await rig(t, { federation: { policy: { quarantineMs } } })
   const longAgoMs = Date.now() - quarantineMs
@@ -222,7 +222,7 @@ t.test('after an unanswered registration, the next run sends the same bytes', as
   const second = await made.connect()
   // The node has meanwhile decided the registration that it did not answer.
   matches(t, await second.register('alice'), { changed: true })
-  t.ok(registrationsHeard(made.node).every((one) => hex(one) === hex(draft)))
+  t.ok(registrationsReceived(made.node).every((one) => hex(one) === hex(draft)))
   t.equal((await made.keys.list()).length, 2)
   t.equal(await made.memory.loadDraft('alice'), undefined)
 })
@@ -251,10 +251,10 @@ t.test('an interrupted rotation is resumed, not repeated', async (t) => {
   const retired = await client.retire('alice')
   matches(t, retired.certificate.registration, { sequence: 2, action: 'retire' })
   t.strictSame(
-    registrationsHeard(made.node).map(({ action }) => action),
+    registrationsReceived(made.node).map(({ action }) => action),
     ['claim', 'rotate', 'retire'],
   )
-  t.equal(hex(registrationsHeard(made.node)[1]), hex(draft))
+  t.equal(hex(registrationsReceived(made.node)[1]), hex(draft))
   matches(
     t,
     made.events.find(({ kind }) => kind === 'resuming'),
@@ -267,7 +267,7 @@ t.test('concurrent calls for the same change submit one registration', async (t)
   const client = await made.connect()
   const both = await Promise.all([client.register('alice'), client.register('ALICE')])
   matches(t, both, [{ changed: true }, { changed: false }])
-  t.equal(new Set(registrationsHeard(made.node).map(hex)).size, 1)
+  t.equal(new Set(registrationsReceived(made.node).map(hex)).size, 1)
   const rotations = await Promise.all([client.rotate('alice'), client.rotate('alice')])
   matches(t, rotations, [
     { certificate: { registration: { sequence: 1 } } },
@@ -284,9 +284,9 @@ t.test('fail-over sends the same bytes to the next node', async (t) => {
   const addresses = [made.node.address, second.address]
   const client = await made.connect({ addresses, nodeShareMs: 250 })
   matches(t, await client.register('alice'), { changed: true })
-  const all = [...registrationsHeard(made.node), ...registrationsHeard(second)]
+  const all = [...registrationsReceived(made.node), ...registrationsReceived(second)]
   t.equal(new Set(all.map(hex)).size, 1)
-  t.ok(registrationsHeard(second).length > 0)
+  t.ok(registrationsReceived(second).length > 0)
 })
 
 t.test('the proof of work reports its progress, and can be aborted', async (t) => {

@@ -3,13 +3,13 @@
  * packets, which wait in the real pacer, take 235 ms each way, and may get lost. The node's stock of reply blocks is
  * modelled too, because the blocks that it requests also wait for slots. Dummies are not sent.
  */
-import type { Ways } from '../../client/library/homes/mixnet.js'
-import type { Asker, CarrierEvents } from '../../client/mixnet/carrier.js'
+import type { TransportFactories } from '../../client/library/homes/mixnet.js'
+import type { ClientTransport, TransportEvents } from '../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { replySurbsKeptMinDefault } from '../../client/mixnet/settings.js'
 import { Pacer } from '../../client/mixnet/stream/pacer.js'
 import { TrafficControl, type TrafficMode } from '../../client/mixnet/traffic-modes.js'
-import { replyPackets } from '../../proto/requests/reply-packets.js'
+import { countReplyPackets } from '../../proto/requests/reply-packets.js'
 import { decodeRequest, type RequestBody } from '../../proto/requests/requests.js'
 
 const oneWayMs = 235
@@ -27,7 +27,7 @@ export interface Usage {
 }
 
 export interface PacedConnection {
-  readonly ways: Ways
+  readonly ways: TransportFactories
   /** The share of packets, and of acks, that get lost. */
   loss: number
   /** Speeds up the stream for a minute, as user activity does. */
@@ -87,11 +87,11 @@ export function openPacedConnection(network: MemoryNetwork, mode: TrafficMode): 
   }
 
   /** Returns a function that sends to one node under one sender tag. */
-  async function openRoute(lane: number, address: string, events: CarrierEvents) {
+  async function openRoute(lane: number, address: string, events: TransportEvents) {
     const node = { blocks: 0, requested: 0, waiting: [] as (() => void)[] }
     const sendUp = (bytes: number, blocks: number, isBulk: boolean, onArrived: () => void) =>
       carry(
-        replyPackets(headerBytes + bytes + blocks * replyBlockBytes),
+        countReplyPackets(headerBytes + bytes + blocks * replyBlockBytes),
         (leave) => {
           const packet = new Uint8Array()
           departures.set(packet, leave)
@@ -126,13 +126,13 @@ export function openPacedConnection(network: MemoryNetwork, mode: TrafficMode): 
     }
     const carrier = await network.open({
       onFrame: (frame) =>
-        void carry(replyPackets(frame.bytes.length), sendDown, () => events.onFrame(frame)),
+        void carry(countReplyPackets(frame.bytes.length), sendDown, () => events.onFrame(frame)),
     })
     return (bytes: Uint8Array, blocks: number, isBulk: boolean) =>
       sendUp(bytes.length, blocks, isBulk, () => void carrier.send(address, bytes, blocks))
   }
 
-  async function openLane(events: CarrierEvents): Promise<Asker> {
+  async function openLane(events: TransportEvents): Promise<ClientTransport> {
     const lane = lanes++
     const routes = new Map<string, ReturnType<typeof openRoute>>()
     if (lane === 0) pacer.setOpen(true)

@@ -4,25 +4,25 @@
 import { ok, strictEqual } from 'node:assert'
 import { join } from 'node:path'
 import t from 'tap'
-import type { Ways } from '../../client/library/homes/mixnet.js'
+import type { TransportFactories } from '../../client/library/homes/mixnet.js'
 import type { Rookery } from '../../client/library/rookery.js'
-import type { CarrierEvents } from '../../client/mixnet/carrier.js'
+import type { TransportEvents } from '../../client/mixnet/carrier.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
-import { replaceChance } from '../../tools/year/seeded-chance.js'
+import { seedGlobalRandomness } from '../../tools/year/seeded-chance.js'
 import { hourMs, minuteMs, simulateTime } from '../../tools/year/simulated-time.js'
 import type { PacedConnection, Usage } from './paced-connection.js'
 
 // The product captures the clocks and the random source when it is imported, so they are replaced before the imports.
 const time = simulateTime()
-replaceChance(1)
+seedGlobalRandomness(1)
 const { runToExitCode } = await import('../../client/cli/reporting.js')
 const { createCheapHome } = await import('../support/cheap-home.js')
 const { openInPlace, readInvite } = await import('../../client/library/homes/open-in-place.js')
-const { forgetfulPlace } = await import('../../client/library/homes/storage-location.js')
+const { createInMemoryStorage: forgetfulPlace } = await import('../../client/library/homes/storage-location.js')
 const { nativeCipher } = await import('../../client/store/sealing.js')
 const { nodeSignatures } = await import('../../node/keys/signatures.js')
-const { rememberSignatures } = await import('../../tools/year/known-signatures.js')
-const { buildTown } = await import('../../tools/year/town.js')
+const { cacheSignatureChecks: rememberSignatures } = await import('../../tools/year/known-signatures.js')
+const { startSimulatedFederation: buildTown } = await import('../../tools/year/town.js')
 const { temporaryFolder } = await import('./local-federation.js')
 const { openPacedConnection } = await import('./paced-connection.js')
 
@@ -32,7 +32,7 @@ t.teardown(folder.remove)
 const town = await buildTown(folder.path, 4, time)
 const publicLoss = 0.015
 
-function open(ways: Ways): Promise<Rookery> {
+function open(ways: TransportFactories): Promise<Rookery> {
   return time.outcome(
     openInPlace({
       place: forgetfulPlace(nativeCipher),
@@ -164,7 +164,7 @@ t.test('an idle client', async (t) => {
   })
 
   await t.test('sends to a group of 20 without treating any node as silent', async (t) => {
-    const openCarrier = (events: CarrierEvents) => town.network.open(events)
+    const openCarrier = (events: TransportEvents) => town.network.open(events)
     const names = Array.from({ length: 19 }, (_, i) => `member-${i}`)
     for (const [i, name] of names.entries()) {
       const member = await open({ openCarrier })

@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { createFeedback } from '../../client/cli/feedback.js'
-import { passphraseSource } from '../../client/cli/passphrase.js'
+import { createPassphraseSource } from '../../client/cli/passphrase.js'
 import { openHome } from '../../client/store/home.js'
 import type { PassphraseSource } from '../../client/store/sealed-keys.js'
 import { scryptCost } from '../support/cheap-home.js'
@@ -17,7 +17,7 @@ function sourceOf(file: string) {
   let said = ''
   const stream = { write: (text: string) => (said += text) }
   const feedback = createFeedback({ stream, verbose: false })
-  const source = passphraseSource({ file, feedback, input: process.stdin, output: stream })
+  const source = createPassphraseSource({ file, feedback, input: process.stdin, output: stream })
   return { source, said: () => said }
 }
 

@@ -2,7 +2,7 @@
 import { PassThrough } from 'node:stream'
 import t from 'tap'
 import { createFeedback } from '../../client/cli/feedback.js'
-import { passphraseSource } from '../../client/cli/passphrase.js'
+import { createPassphraseSource } from '../../client/cli/passphrase.js'
 
 /** Creates a fake terminal that answers each prompt with the next of `answers`. */
 function terminal(...answers: string[]) {
@@ -24,7 +24,7 @@ function terminal(...answers: string[]) {
       input.write(answers.shift() ?? '\u0003')
     },
   }
-  const source = passphraseSource({
+  const source = createPassphraseSource({
     file: undefined,
     feedback: createFeedback({ stream: output, verbose: false }),
     input: input as unknown as NodeJS.ReadStream,

@@ -14,19 +14,19 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { fetchReason } from '../../client/mixnet/fetch-reason.js'
-import { diskFault, writingTo } from '../../client/platform/files/disk.js'
-import { isOfService, settingsIn } from '../../client/platform/files/environment.js'
+import { describeFetchError } from '../../client/mixnet/fetch-reason.js'
+import { describeDiskError, withDiskErrors } from '../../client/platform/files/disk.js'
+import { isServiceDiscoveryVariable, readPrefixedVariables } from '../../client/platform/files/environment.js'
 import { FileError } from '../../client/platform/files/errors.js'
-import { expandedPath, homeFolder } from '../../client/platform/files/folders.js'
+import { expandTilde, osHomeDirectory } from '../../client/platform/files/folders.js'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
-import { hasHome, makeHomeWhole, openHome } from '../../client/store/home.js'
+import { hasHome, createHomeAtomically, openHome } from '../../client/store/home.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { containing, matches } from '../support/matches.js'
 import { program, rookery } from './rookery.js'
 
 function make(folder: string) {
-  return makeHomeWhole(folder, async (inside) => {
+  return createHomeAtomically(folder, async (inside) => {
     const home = openHome({ folder: inside, create: true, passphrase: async () => 'x', scryptCost })
     home.saveSettings({ mixnet: '{}' })
     home.close()
@@ -47,7 +47,7 @@ t.test('a data directory is created atomically in a new folder, an empty one or 
   }
   for (const place of [join(folder, 'never'), join(folder, 'link')]) {
     const before = hasHome(place) && readFileSync(join(place, 'rookery.db'))
-    const failing = makeHomeWhole(place, async (inside) => {
+    const failing = createHomeAtomically(place, async (inside) => {
       mkdirSync(inside)
       writeFileSync(join(inside, 'rookery.db'), 'half')
       throw new Error('interrupted')
@@ -60,7 +60,7 @@ t.test('a data directory is created atomically in a new folder, an empty one or 
 
 t.test('a data directory that another process creates meanwhile is not replaced', async (t) => {
   const folder = join(t.testdir(), 'home')
-  const slow = makeHomeWhole(folder, async (inside) => {
+  const slow = createHomeAtomically(folder, async (inside) => {
     mkdirSync(inside)
     writeFileSync(join(inside, 'rookery.db'), 'later')
     await make(folder)
@@ -78,18 +78,18 @@ const mounts = spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'none', '/mnt
 const onVolume = (place: string) => `
   const { execFileSync } = await import('node:child_process')
   const { writeFileSync } = await import('node:fs')
-  const { makeHomeWhole, openHome } = await import('${new URL('../../client/store/home.js', import.meta.url)}')
-  const { writingTo } = await import('${new URL('../../client/platform/files/disk.js', import.meta.url)}')
+  const { createHomeAtomically, openHome } = await import('${new URL('../../client/store/home.js', import.meta.url)}')
+  const { withDiskErrors } = await import('${new URL('../../client/platform/files/disk.js', import.meta.url)}')
   const place = ${JSON.stringify(place)}
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=2m', 'none', place])
   const passphrase = async () => 'x'
-  await makeHomeWhole(place, async (folder) => openHome({ folder, create: true, passphrase }).close())
+  await createHomeAtomically(place, async (folder) => openHome({ folder, create: true, passphrase }).close())
   const home = openHome({ folder: place, create: false, passphrase })
   const tell = ({ code, message }) => console.log(code, message)
-  await writingTo(place, async () => {
+  await withDiskErrors(place, async () => {
     for (let i = 0; ; i++) writeFileSync(place + '/' + i, new Uint8Array(65_536))
   }).catch(tell)
-  await writingTo(place, async () => home.saveSettings({ much: 'x'.repeat(200_000) })).catch(tell)
+  await withDiskErrors(place, async () => home.saveSettings({ much: 'x'.repeat(200_000) })).catch(tell)
   home.close()`
 
 t.test('works on a mounted volume, and reports when it is full', { skip: !mounts && 'no mounts here' }, async (t) => {
@@ -133,28 +133,28 @@ t.test('explains a full disk, and a data directory that belongs to another user'
   database.exec('CREATE TABLE x (y)')
   database.pragma('max_page_count = 3')
   const write = async () => database.prepare('INSERT INTO x VALUES (?)').run('y'.repeat(50_000))
-  await t.rejects(writingTo(folder, write), {
+  await t.rejects(withDiskErrors(folder, write), {
     code: 'SQLITE_FULL',
     message: `${folder} is on is full`,
   })
   // Nested calls, as in `export` with a data directory open: the error names the disk of the backup.
   await t.rejects(
-    writingTo('/home', () => writingTo(folder, write)),
+    withDiskErrors('/home', () => withDiskErrors(folder, write)),
     { message: `${folder} is on is full` },
   )
   database.close()
   const nested = new Error('Names cannot be stored', {
     cause: Object.assign(new Error('disk I/O error'), { code: 'SQLITE_IOERR_WRITE' }),
   })
-  t.match(diskFault(nested, folder), /fails\. Copy what you need/)
+  t.match(describeDiskError(nested, folder), /fails\. Copy what you need/)
   t.equal(
-    diskFault(Object.assign(new Error(), { code: 'EACCES', syscall: 'connect' }), ''),
+    describeDiskError(Object.assign(new Error(), { code: 'EACCES', syscall: 'connect' }), ''),
     undefined,
   )
   const closed = Object.assign(new Error(), { code: 'EACCES', path: '/passphrase' })
-  t.match(diskFault(closed, folder), /You may not write to \/passphrase/)
+  t.match(describeDiskError(closed, folder), /You may not write to \/passphrase/)
   const unreadable = new FileError('unreadable', 'You may not read it.', { cause: closed })
-  t.equal(diskFault(new Error('No passphrase', { cause: unreadable }), folder), undefined)
+  t.equal(describeDiskError(new Error('No passphrase', { cause: unreadable }), folder), undefined)
 
   const home = join(folder, 'home')
   await make(home)
@@ -186,10 +186,10 @@ t.test('a TLS certificate that is not valid at this time suggests checking the c
     code: 'CERT_NOT_YET_VALID',
   })
   t.match(
-    fetchReason(new TypeError('fetch failed', { cause })),
+    describeFetchError(new TypeError('fetch failed', { cause })),
     /clock of this computer: it says 20/,
   )
-  t.equal(fetchReason(new TypeError('fetch failed', { cause: new Error('refused') })), 'refused')
+  t.equal(describeFetchError(new TypeError('fetch failed', { cause: new Error('refused') })), 'refused')
 })
 
 t.test('handles environment variables that are empty, written on Windows, or set by other software', async (t) => {
@@ -202,17 +202,17 @@ t.test('handles environment variables that are empty, written on Windows, or set
     OTHER: 'x',
     R_F: undefined,
   }
-  t.strictSame(settingsIn(given, 'R_'), { R_C: 'x', R_D: '/a b', R_E: "'" })
+  t.strictSame(readPrefixedVariables(given, 'R_'), { R_C: 'x', R_D: '/a b', R_E: "'" })
   // Kubernetes sets these for services named `rookery-node` and `rookery-node-1`.
   const ofServices = [
     ...['SERVICE_HOST', 'SERVICE_PORT', 'SERVICE_PORT_PEERS', 'PORT', 'PORT_7470_TCP'],
     ...['PORT_7470_TCP_PROTO', 'PORT_7470_TCP_PORT', 'PORT_7470_TCP_ADDR', '1_SERVICE_HOST'],
   ]
-  for (const name of ofServices) t.ok(isOfService(`ROOKERY_NODE_${name}`), name)
-  for (const name of ['DATTA', 'LISTENS', 'MIXNET_APIS', 'PORTS']) t.notOk(isOfService(name), name)
-  t.equal(expandedPath('~/x'), join(homeFolder(), 'x'))
-  t.equal(expandedPath('~'), homeFolder())
-  for (const path of ['~x/y', './~', '/~/x', '']) t.equal(expandedPath(path), path)
+  for (const name of ofServices) t.ok(isServiceDiscoveryVariable(`ROOKERY_NODE_${name}`), name)
+  for (const name of ['DATTA', 'LISTENS', 'MIXNET_APIS', 'PORTS']) t.notOk(isServiceDiscoveryVariable(name), name)
+  t.equal(expandTilde('~/x'), join(osHomeDirectory(), 'x'))
+  t.equal(expandTilde('~'), osHomeDirectory())
+  for (const path of ['~x/y', './~', '/~/x', '']) t.equal(expandTilde(path), path)
 })
 
 t.test('keys are never stored in the current folder by mistake', async (t) => {

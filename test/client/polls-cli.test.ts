@@ -11,10 +11,10 @@ import { formatPass } from '../../proto/polls/pass.js'
 import { testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { testPoll, testTicket } from '../support/polls.js'
-import { commandsOf, type Done } from './commands-in-process.js'
+import { commandsOf, type CommandResult } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
 
-const json = ({ stdout }: Done) => JSON.parse(stdout)
+const json = ({ stdout }: CommandResult) => JSON.parse(stdout)
 /** Returns the UTC date that is `days` days ahead. */
 const dayIn = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
 

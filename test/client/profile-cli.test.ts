@@ -10,7 +10,7 @@ import { matches } from '../support/matches.js'
 import { smallJpeg } from '../support/small-jpeg.js'
 import { claim } from './rig.js'
 import { rookery } from './rookery.js'
-import { rookeryHere } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-here.js'
 import { smallFederation } from './small-federation.js'
 
 const federation = smallFederation()
@@ -36,7 +36,7 @@ async function madeHome(folder: string): Promise<Record<string, string>> {
 t.test('a display name and a picture are set, shown and removed', async (t) => {
   const folder = t.testdir()
   const env = await madeHome(join(folder, 'alice'))
-  const profile = async (...words: string[]) => rookeryHere(['profile', ...words], env)
+  const profile = async (...words: string[]) => rookeryInProcess(['profile', ...words], env)
   t.match((await profile()).stdout, /display name +none/)
   t.match((await profile('name', 'Alice', 'Bell')).stdout, /display name +Alice Bell/)
   const picture = join(folder, 'me.jpg')

@@ -3,19 +3,19 @@ import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import { matches } from '../support/matches.js'
-import { type Council, council, history } from './council.js'
+import { type FakeMembers, startFakeMembers, certificateChain } from './council.js'
 import { claim, otherOwner } from './rig.js'
 import { filled } from './small-federation.js'
 
 const four = [0, 1, 2, 3]
 const quorum = { assurance: 'quorum' } as const
 
-function lookupsAt(place: Council): number[] {
+function lookupsAt(place: FakeMembers): number[] {
   return place.nodes.map((node) => node.asked().filter(({ body }) => body.kind === 'lookup').length)
 }
 
 const absentTwist =
-  (place: Council, member: number) =>
+  (place: FakeMembers, member: number) =>
   (truth: ResponseBody, request: { id: Uint8Array; body: { kind: string; name?: string } }) => {
     const { body, id } = request
     if (truth.kind !== 'lookup' || body.name === undefined) return truth
@@ -29,7 +29,7 @@ const pendingTwist =
     truth.kind === 'lookup' ? { kind: 'lookup', outcome: 'pending', id, epoch: 0 } : truth
 
 t.test('only q members are asked as long as they respond', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter({ nodeShareMs: 60_000 })
   const absent = await client.lookup('alice', quorum)
   matches(t, absent, {
@@ -48,14 +48,14 @@ t.test('only q members are asked as long as they respond', async (t) => {
 })
 
 t.test('a client can use quorum lookups by default, and a call can override that', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter(quorum)
   matches(t, await client.lookup('alice'), { quorum: { agreeing: 3 } })
   matches(t, await client.lookup('alice', { assurance: 'one' }), { quorum: undefined })
 })
 
 t.test('a federation of one has a quorum of one', async (t) => {
-  const place = await council(t, { members: 1 })
+  const place = await startFakeMembers(t, { members: 1 })
   const client = await place.enter()
   matches(t, await client.lookup('alice', quorum), { quorum: { needed: 1, agreeing: 1 } })
 })
@@ -63,8 +63,8 @@ t.test('a federation of one has a quorum of one', async (t) => {
 for (const liar of four) {
   const dead = (liar + 1) % 4
   t.test(`the lookup is correct when member ${liar} lies and member ${dead} is dead`, async (t) => {
-    const place = await council(t)
-    const [first, second] = history(place.federation, 'alice', 2)
+    const place = await startFakeMembers(t)
+    const [first, second] = certificateChain(place.federation, 'alice', 2)
     if (first === undefined || second === undefined) throw new RangeError('no history')
     place.hold(second)
     const client = await place.enter()
@@ -87,7 +87,7 @@ for (const liar of four) {
 
 t.test('a forged certificate is detected, and another member is asked', async (t) => {
   for (const liar of four) {
-    const place = await council(t)
+    const place = await startFakeMembers(t)
     const certificate = place.federation.certify(claim(place.federation, 'alice'))
     const rival = place.federation.certify(claim(place.federation, 'alice', {}, otherOwner))
     const forged = { ...rival, precommits: certificate.precommits }
@@ -107,7 +107,7 @@ t.test('a forged certificate is detected, and another member is asked', async (t
 })
 
 t.test('without a quorum, the error says which members failed and what is known', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const certificate = place.federation.certify(claim(place.federation, 'alice'))
   place.hold(certificate)
   const client = await place.enter()
@@ -136,7 +136,7 @@ t.test('without a quorum, the error says which members failed and what is known'
 })
 
 t.test('one pending response is outvoted, and two are reported', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter()
   place.twists.set(1, pendingTwist(filled(7)))
   matches(t, await client.lookup('alice', quorum), { status: 'absent', quorum: { agreeing: 3 } })
@@ -151,7 +151,7 @@ t.test('one pending response is outvoted, and two are reported', async (t) => {
 })
 
 t.test('a name that is being decided is looked up again', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const certificate = place.federation.certify(claim(place.federation, 'alice'))
   const client = await place.enter()
   let lookups = 0
@@ -169,8 +169,8 @@ t.test('a name that is being decided is looked up again', async (t) => {
 })
 
 t.test('a member that has not settled does not count, but its certificate is still reported', async (t) => {
-  const place = await council(t)
-  const [first, second] = history(place.federation, 'alice', 2)
+  const place = await startFakeMembers(t)
+  const [first, second] = certificateChain(place.federation, 'alice', 2)
   if (first === undefined || second === undefined) throw new RangeError('no history')
   const client = await place.enter()
   place.hold(first)
@@ -191,7 +191,7 @@ t.test('a member that has not settled does not count, but its certificate is sti
 
 t.test('a later manifest is fetched, and its members are asked', async (t) => {
   const seats = [four, [0, 1, 2, 4]]
-  const place = await council(t, { members: 5, epochs: 2, seats })
+  const place = await startFakeMembers(t, { members: 5, epochs: 2, seats })
   for (const node of [0, 1, 2, 3, 4]) place.epochs.set(node, 1)
   const client = await place.enter()
   matches(t, await client.lookup('alice', quorum), { quorum: { epoch: 0, agreeing: 3 } })
@@ -209,7 +209,7 @@ t.test('a later manifest is fetched, and its members are asked', async (t) => {
 })
 
 t.test('members of a closed epoch do not count', async (t) => {
-  const place = await council(t, { members: 4, epochs: 2 })
+  const place = await startFakeMembers(t, { members: 4, epochs: 2 })
   const client = await place.enter()
   t.equal(client.manifests.length, 2)
   for (const node of [2, 3]) place.epochs.set(node, 1)
@@ -223,7 +223,7 @@ t.test('members of a closed epoch do not count', async (t) => {
 
 t.test('a response for an epoch that does not exist is misbehaviour', async (t) => {
   for (const liar of four) {
-    const place = await council(t)
+    const place = await startFakeMembers(t)
     place.twists.set(liar, (truth) =>
       truth.kind === 'lookup'
         ? { kind: 'lookup', outcome: 'pending', id: filled(1), epoch: 9 }
@@ -237,8 +237,8 @@ t.test('a response for an epoch that does not exist is misbehaviour', async (t) 
 })
 
 t.test('members whose certificate is older than the one verified locally do not count', async (t) => {
-  const place = await council(t)
-  const [first, second] = history(place.federation, 'alice', 2)
+  const place = await startFakeMembers(t)
+  const [first, second] = certificateChain(place.federation, 'alice', 2)
   if (first === undefined || second === undefined) throw new RangeError('no history')
   const client = await place.enter()
   place.hold(second)
@@ -254,7 +254,7 @@ t.test('members whose certificate is older than the one verified locally do not 
 })
 
 t.test('two certificates for one slot are reported as a contradiction', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const { federation } = place
   place.hold(federation.certify(claim(federation, 'alice')))
   const rival = federation.certify(claim(federation, 'alice', {}, otherOwner))
@@ -264,7 +264,7 @@ t.test('two certificates for one slot are reported as a contradiction', async (t
 })
 
 t.test('aborting a call ends the lookup', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   const client = await place.enter()
   for (const member of four) {
     place.twists.set(member, (truth) => (truth.kind === 'lookup' ? undefined : truth))
@@ -278,8 +278,8 @@ t.test('aborting a call ends the lookup', async (t) => {
 t.test(
   'without a quorum, an unsettled node is believed only if no other knows better',
   async (t) => {
-    const place = await council(t)
-    const [first, second] = history(place.federation, 'alice', 2)
+    const place = await startFakeMembers(t)
+    const [first, second] = certificateChain(place.federation, 'alice', 2)
     if (first === undefined || second === undefined) throw new RangeError('no history')
     place.hold(second)
     place.hold(first, 0)
@@ -295,6 +295,6 @@ t.test(
   },
 )
 
-function emptyMemoryOf({ memory }: Council): Council['memory'] {
+function emptyMemoryOf({ memory }: FakeMembers): FakeMembers['memory'] {
   return { ...memory, loadCertificate: async () => undefined }
 }

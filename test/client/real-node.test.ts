@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import t from 'tap'
 import { connect } from '../../client/core/connect.js'
-import { forgetfulKeys, forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { createInMemoryKeys, createInMemoryStore } from '../../client/core/store-in-memory.js'
 import {
   createMemoryNetwork,
   type MemoryNetworkOptions,
@@ -13,7 +13,7 @@ import { initialise } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
 import { matches } from '../support/matches.js'
 import { temporaryFolder } from './local-federation.js'
-import { hasty } from './rig.js'
+import { fastRetransmission } from './rig.js'
 
 interface Place {
   teardown(run: () => unknown): void
@@ -34,12 +34,12 @@ async function realNode(t: Place, options: MemoryNetworkOptions = {}, quarantine
   })
   t.teardown(() => node.close())
   const client = async () => {
-    const keys = forgetfulKeys()
-    const memory = forgetfulMemory()
+    const keys = createInMemoryKeys()
+    const memory = createInMemoryStore()
     const opened = await connect({
       invite: node.invite,
       openCarrier: (events) => network.open(events),
-      patience: hasty,
+      patience: fastRetransmission,
       keys,
       memory,
     })

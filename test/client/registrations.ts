@@ -4,13 +4,13 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type RefusalCode, refusalKinds } from '../../proto/errors.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
-import type { HandMadeNode } from './hand-made-node.js'
+import type { FakeNode } from './hand-made-node.js'
 
 /**
  * Returns the registrations that a node has received. Retransmissions are left out, because their number depends on the
  * machine's load.
  */
-export function registrationsHeard(node: HandMadeNode): Registration[] {
+export function registrationsReceived(node: FakeNode): Registration[] {
   return node.asked().flatMap(({ body }) => (body.kind === 'register' ? [body.registration] : []))
 }
 

@@ -1,6 +1,6 @@
 /** Tests how many reply blocks are attached to a request: enough to replace those that the node has used. */
 import t from 'tap'
-import { ReplyBlocks } from '../../client/core/requests/reply-blocks.js'
+import { ReplyBlockBudget } from '../../client/core/requests/reply-blocks.js'
 import { replyBlocksKept, replyPacketBytes } from '../../proto/limits.js'
 import type { RequestBody } from '../../proto/requests/requests.js'
 
@@ -20,7 +20,7 @@ const take = (bytesMax: number): RequestBody => {
 }
 
 t.test('a single request carries one reply block for the response, and one extra', async (t) => {
-  const blocks = new ReplyBlocks()
+  const blocks = new ReplyBlockBudget()
   t.equal(blocks.take('a', lookup), 2)
   blocks.answered('a', 300)
   t.equal(blocks.take('a', lookup), 1, 'the spare one is still there')
@@ -29,12 +29,12 @@ t.test('a single request carries one reply block for the response, and one extra
 })
 
 t.test('a chunk request carries as many reply blocks as the chunk needs', async (t) => {
-  t.equal(new ReplyBlocks().take('a', take(24_000)), 18)
-  t.equal(new ReplyBlocks().take('a', take(65_000)), 44, 'the largest as well')
+  t.equal(new ReplyBlockBudget().take('a', take(24_000)), 18)
+  t.equal(new ReplyBlockBudget().take('a', take(65_000)), 44, 'the largest as well')
 })
 
 t.test('concurrent chunk requests each carry their own reply blocks', async (t) => {
-  const blocks = new ReplyBlocks()
+  const blocks = new ReplyBlockBudget()
   const piece = take(16 * replyPacketBytes)
   t.strictSame([blocks.take('a', piece), blocks.take('a', piece)], [19, 16])
   blocks.answered('a', 16 * replyPacketBytes)
@@ -50,7 +50,7 @@ t.test('concurrent chunk requests each carry their own reply blocks', async (t) 
 })
 
 t.test('in a session, exactly the used reply blocks are replaced', async (t) => {
-  const blocks = new ReplyBlocks()
+  const blocks = new ReplyBlockBudget()
   t.equal(blocks.take('a', login), replyBlocksKept + 1)
   blocks.answered('a', 100)
   t.equal(blocks.take('a', ping), 1)
@@ -63,7 +63,7 @@ t.test('in a session, exactly the used reply blocks are replaced', async (t) => 
 })
 
 t.test('a push counts against every node, because its sender is unknown', async (t) => {
-  const blocks = new ReplyBlocks()
+  const blocks = new ReplyBlockBudget()
   for (const address of ['a', 'b']) {
     blocks.take(address, login)
     blocks.answered(address, 100)
@@ -73,19 +73,19 @@ t.test('a push counts against every node, because its sender is unknown', async 
 })
 
 t.test('after a new login, a node is assumed to have no earlier reply blocks', async (t) => {
-  const blocks = new ReplyBlocks()
+  const blocks = new ReplyBlockBudget()
   for (let i = 0; i < 3; i++) t.equal(blocks.take('a', login), replyBlocksKept + 1)
 })
 
 t.test('a request with a long response carries its reply blocks, up to what fits one request', async (t) => {
-  const blocks = new ReplyBlocks()
+  const blocks = new ReplyBlockBudget()
   t.equal(blocks.take('a', hello), 9)
   t.equal(blocks.take('b', { ...hello, knownEpoch: 0 }), 2, 'without manifests it is short')
-  const warm = new ReplyBlocks()
+  const warm = new ReplyBlockBudget()
   warm.take('a', login)
   warm.answered('a', 100)
   t.equal(warm.take('a', fetch(12_800)), 1, 'a short page comes by those that are kept')
   warm.answered('a', 12_800)
   t.equal(warm.take('a', fetch(65_000)), 42)
-  t.equal(new ReplyBlocks().take('a', fetch(1_000_000)), 44)
+  t.equal(new ReplyBlockBudget().take('a', fetch(1_000_000)), 44)
 })

@@ -2,7 +2,7 @@
 import { type Client, type ConnectOptions, connect } from '../../client/core/connect.js'
 import type { ClientEvent } from '../../client/core/events.js'
 import type { Keys, Memory } from '../../client/core/ports.js'
-import { forgetfulKeys, forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { createInMemoryKeys, createInMemoryStore } from '../../client/core/store-in-memory.js'
 import {
   createMemoryNetwork,
   type MemoryNetwork,
@@ -14,7 +14,7 @@ import {
   signRegistration,
 } from '../../proto/names/registration.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
-import { type HandMadeNode, type HandMadeNodeOptions, openHandMadeNode } from './hand-made-node.js'
+import { type FakeNode, type FakeNodeOptions, openFakeNode } from './hand-made-node.js'
 import {
   filled,
   type SmallFederation,
@@ -29,39 +29,39 @@ interface CleanUp {
 export interface Rig {
   readonly network: MemoryNetwork
   readonly federation: SmallFederation
-  readonly node: HandMadeNode
+  readonly node: FakeNode
   readonly keys: Keys
   readonly memory: Memory
   readonly events: ClientEvent[]
   /**
    * Starts another node of the same federation. The client asks it after the first if its address is in `addresses`.
    */
-  another(options: Omit<HandMadeNodeOptions, 'network' | 'federation'>): Promise<HandMadeNode>
+  another(options: Omit<FakeNodeOptions, 'network' | 'federation'>): Promise<FakeNode>
   connect(options?: Partial<ConnectOptions> & { addresses?: readonly string[] }): Promise<Client>
 }
 
-export interface RigOptions extends Omit<HandMadeNodeOptions, 'network' | 'federation'> {
+export interface RigOptions extends Omit<FakeNodeOptions, 'network' | 'federation'> {
   readonly federation?: SmallFederationOptions
   readonly network?: MemoryNetworkOptions
 }
 
 /** Short retransmission timings. The in-memory network has no latency, so a response that takes longer was lost. */
-export const hasty = { firstMs: 40, factor: 1.5, longestMs: 400 }
+export const fastRetransmission = { firstMs: 40, factor: 1.5, longestMs: 400 }
 
 export async function rig(t: CleanUp, options: RigOptions = {}): Promise<Rig> {
   const network = createMemoryNetwork(options.network)
   const federation = smallFederation(options.federation)
   // Nodes use the clock of the client that connected last, unless they have their own.
   let nowMs: () => number = Date.now
-  const open = async (more: Omit<HandMadeNodeOptions, 'network' | 'federation'>) => {
-    const made = await openHandMadeNode({ nowMs: () => nowMs(), ...more, network, federation })
+  const open = async (more: Omit<FakeNodeOptions, 'network' | 'federation'>) => {
+    const made = await openFakeNode({ nowMs: () => nowMs(), ...more, network, federation })
     t.teardown(() => made.close())
     return made
   }
   const { federation: _, network: __, ...nodeOptions } = options
   const node = await open(nodeOptions)
-  const keys = forgetfulKeys()
-  const memory = forgetfulMemory()
+  const keys = createInMemoryKeys()
+  const memory = createInMemoryStore()
   const events: ClientEvent[] = []
   return {
     network,
@@ -80,7 +80,7 @@ export async function rig(t: CleanUp, options: RigOptions = {}): Promise<Rig> {
         openCarrier: (carrierEvents) => network.open(carrierEvents),
         keys,
         memory,
-        patience: hasty,
+        patience: fastRetransmission,
         onEvent: (event) => events.push(event),
         ...more,
       })

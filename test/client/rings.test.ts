@@ -2,25 +2,25 @@
 import t from 'tap'
 import { connect, contextOf } from '../../client/core/connect.js'
 import { systemClock } from '../../client/core/ports.js'
-import { forgetfulKeys, forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { createInMemoryKeys, createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 import {
-  leavePushAddress,
+  registerPushAddress,
   renewPushAddress,
-  ringPlaceOf,
-  takePushAddressBack,
+  pushTargetOf,
+  withdrawPushAddress,
 } from '../../client/messaging/mail/push-address.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { foundSeveral } from '../node/support/several.js'
+import { foundTestNodeCluster } from '../node/support/several.js'
 import { until } from '../support/until.js'
 import { untilAllKnowEachOther } from './four-members.js'
-import { hasty } from './rig.js'
+import { fastRetransmission } from './rig.js'
 
 const push = { contact: 'mailto:operator@example.org', services: ['http://127.0.0.1:1'] }
 const address = 'http://127.0.0.1:1/send/phone'
 
 t.test('a push address is registered, renewed and withdrawn through anonymous Nym clients', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const { network, directories } = several
   const nodes = await Promise.all(
     directories.map((one, i) => several.start(one, i >= 2 ? { push } : {})),
@@ -32,10 +32,10 @@ t.test('a push address is registered, renewed and withdrawn through anonymous Ny
   let clients = 0
   const client = await connect({
     invite: plain.invite,
-    keys: forgetfulKeys(),
-    memory: forgetfulMemory(),
+    keys: createInMemoryKeys(),
+    memory: createInMemoryStore(),
     signatures: nodeSignatures,
-    patience: hasty,
+    patience: fastRetransmission,
     openCarrier: (events) => network.open(events),
     openSeparateCarrier(events) {
       clients += 1
@@ -51,25 +51,25 @@ t.test('a push address is registered, renewed and withdrawn through anonymous Ny
     keys.push(key)
     return address
   }
-  const left = await leavePushAddress(context, [home.nodeKey], subscribe, deadline())
+  const left = await registerPushAddress(context, [home.nodeKey], subscribe, deadline())
   if (left === undefined) throw new Error('there is a node that rings')
   t.strictSame(
     [...left.node],
     [...ringing.nodeKey],
     'neither a home node nor one that rings nobody',
   )
-  t.strictSame([...ringPlaceOf(left).number].length, 32)
+  t.strictSame([...pushTargetOf(left).number].length, 32)
   t.equal(keys.length, 1, 'the browser is asked for one address')
   t.equal(ringing.status().rings.addresses, 1)
   t.equal(await renewPushAddress(context, left, deadline()), true)
   t.equal(ringing.status().rings.addresses, 1, 'the same one')
   const before = clients
-  await takePushAddressBack(context, left, deadline())
+  await withdrawPushAddress(context, left, deadline())
   t.equal(ringing.status().rings.addresses, 0)
   t.equal(clients, before + 1, 'each time by another client')
 
   const homes = [home.nodeKey, ringing.nodeKey]
-  t.equal(await leavePushAddress(context, homes, subscribe, deadline()), undefined)
+  t.equal(await registerPushAddress(context, homes, subscribe, deadline()), undefined)
   t.equal(keys.length, 1, 'without a node the browser is not asked')
   await ringing.close()
   await several.start(directories[3] ?? '')
@@ -77,18 +77,18 @@ t.test('a push address is registered, renewed and withdrawn through anonymous Ny
 })
 
 t.test('without a separate Nym client, no push address is registered', async (t) => {
-  const several = foundSeveral(t, 3)
+  const several = foundTestNodeCluster(t, 3)
   const nodes = await Promise.all(several.directories.map((one) => several.start(one, { push })))
   const client = await connect({
     invite: nodes[0]?.invite ?? '',
-    keys: forgetfulKeys(),
-    memory: forgetfulMemory(),
+    keys: createInMemoryKeys(),
+    memory: createInMemoryStore(),
     signatures: nodeSignatures,
-    patience: hasty,
+    patience: fastRetransmission,
     openCarrier: (events) => several.network.open(events),
   })
   t.teardown(() => client.close())
-  const leaving = leavePushAddress(
+  const leaving = registerPushAddress(
     contextOf(client),
     [],
     async () => address,

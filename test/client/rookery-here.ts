@@ -4,10 +4,10 @@
  */
 import { readFileSync } from 'node:fs'
 import { createFeedback } from '../../client/cli/feedback.js'
-import { passphraseSource } from '../../client/cli/passphrase.js'
+import { createPassphraseSource } from '../../client/cli/passphrase.js'
 import { runToExitCode } from '../../client/cli/reporting.js'
 import type { Terminal } from '../../client/cli/terminal.js'
-import type { Ways } from '../../client/library/homes/mixnet.js'
+import type { TransportFactories } from '../../client/library/homes/mixnet.js'
 import { repositoryFile } from '../support/vectors.js'
 import type { Ended } from './rookery.js'
 
@@ -16,7 +16,7 @@ const { version } = JSON.parse(readFileSync(repositoryFile('package.json'), 'utf
 
 interface Extras {
   /** Replaces the mixnet that is configured in the data directory. */
-  readonly ways?: Ways
+  readonly ways?: TransportFactories
   readonly stdin?: string
   /** A signal whose abort has the effect of Ctrl-C. */
   readonly signal?: AbortSignal
@@ -24,7 +24,7 @@ interface Extras {
   readonly onStdout?: (stdout: string) => void
 }
 
-export async function rookeryHere(
+export async function rookeryInProcess(
   words: readonly string[],
   env: Record<string, string> = {},
   { ways, stdin = '', signal = new AbortController().signal, onStdout }: Extras = {},
@@ -49,7 +49,7 @@ export async function rookeryHere(
     },
     passphrase({ file, isNew }) {
       const options = { file, feedback: createFeedback({ stream: feedback, verbose: false }) }
-      return passphraseSource({ ...options, input: process.stdin, output: feedback })(isNew)
+      return createPassphraseSource({ ...options, input: process.stdin, output: feedback })(isNew)
     },
   }
   const exitCode = await runToExitCode(words, {
@@ -76,7 +76,7 @@ export async function helpOf(words: readonly string[]): Promise<Ended> {
   }
   process.stdout.columns = 80
   try {
-    const ended = await rookeryHere([...words, '--help'])
+    const ended = await rookeryInProcess([...words, '--help'])
     return { ...ended, stdout: ended.stdout + printed }
   } finally {
     console.log = log

@@ -87,13 +87,13 @@ export function rookery(
 const fullDisk = '/dev/full'
 
 /** The kinds of stdout to which a program cannot write. */
-export const unheardPlaces = existsSync(fullDisk)
+export const brokenOutputs = existsSync(fullDisk)
   ? (['a full disk', 'a closed pipe'] as const)
   : (['a closed pipe'] as const)
 
 /** Runs the program with a broken stdout, as with `> /dev/full` or `| true`. */
-export async function unheard(
-  place: (typeof unheardPlaces)[number],
+export async function runWithBrokenOutput(
+  place: (typeof brokenOutputs)[number],
   words: readonly string[],
   env: Record<string, string>,
 ): Promise<{ readonly exitCode: number | null; readonly stderr: string }> {

@@ -1,18 +1,18 @@
 /** Tests the retransmission timeout, which is estimated from round-trip times. */
 import t from 'tap'
-import { RoundTrips } from '../../client/core/requests/round-trips.js'
+import { RoundTripEstimator } from '../../client/core/requests/round-trips.js'
 
 const patience = { firstMs: 1_000, factor: 2, longestMs: 9_000 }
 
 t.test('fast responses keep the timeout at its minimum', async (t) => {
-  const trips = new RoundTrips(patience)
+  const trips = new RoundTripEstimator(patience)
   t.equal(trips.firstMs, 1_000)
   for (let i = 0; i < 20; i++) trips.answered(30)
   t.equal(trips.firstMs, 1_000)
 })
 
 t.test('slow responses raise the timeout as RFC 6298 specifies', async (t) => {
-  const trips = new RoundTrips(patience)
+  const trips = new RoundTripEstimator(patience)
   trips.answered(1_200)
   t.equal(trips.firstMs, 1_200 + 4 * 600)
   trips.answered(2_000)
@@ -23,13 +23,13 @@ t.test('slow responses raise the timeout as RFC 6298 specifies', async (t) => {
 })
 
 t.test('ignores a sample that spans a night in which the computer slept', async (t) => {
-  const trips = new RoundTrips(patience)
+  const trips = new RoundTripEstimator(patience)
   for (const ms of [30, 8 * 3_600_000]) trips.answered(ms)
   t.equal(trips.firstMs, 1_000)
 })
 
 t.test('each retransmission waits longer, up to the maximum', async (t) => {
-  const trips = new RoundTrips(patience)
+  const trips = new RoundTripEstimator(patience)
   t.strictSame(
     [1_000, 4_000, 8_000].map((ms) => trips.after(ms)),
     [2_000, 8_000, 9_000],
@@ -41,11 +41,11 @@ t.test('each retransmission waits longer, up to the maximum', async (t) => {
 t.test(
   'a response to a retransmission gives no sample, and the longer timeout stays for a while',
   async (t) => {
-    const trips = new RoundTrips(patience)
+    const trips = new RoundTripEstimator(patience)
     trips.answered(30)
-    trips.answeredLate(4_000)
+    trips.recordLateResponse(4_000)
     t.equal(trips.firstMs, 4_000)
-    trips.answeredLate(2_000)
+    trips.recordLateResponse(2_000)
     t.equal(trips.firstMs, 4_000)
     trips.answered(30)
     t.equal(trips.firstMs, 1_000)

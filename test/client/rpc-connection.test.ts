@@ -109,5 +109,5 @@ t.test('both sides can send requests, and pending requests fail when the peer le
   await turn()
   other.close()
   await t.rejects(waiting, { message: /is closed/ })
-  t.ok(one.lastHeard.aborted)
+  t.ok(one.inputEnded.aborted)
 })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import type { Message } from '../../client/messaging/events.js'
 import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
-import { fileAt, fileToSend, saveFileOf } from '../../client/rpc/server/files.js'
+import { streamFile, prepareAttachment, saveMessageFile } from '../../client/rpc/server/files.js'
 
 /** Returns a fake Rookery that has one message with a file of `size` bytes. */
 function sentFile(name: string, size: number) {
@@ -24,7 +24,7 @@ t.test('a file is saved inside the chosen folder, whatever name its sender gave 
   const folder = t.testdir({ here: {} })
   const here = join(folder, 'here')
   const names = ['../up.txt', '/etc/passwd', '..', 'C:\\con', '']
-  for (const name of names) await saveFileOf(sentFile(name, 5), { key: 'x', path: here })
+  for (const name of names) await saveMessageFile(sentFile(name, 5), { key: 'x', path: here })
   t.strictSame(readdirSync(folder), ['here'])
   t.strictSame(readdirSync(here).sort(), ['_con', 'file', 'file.txt', 'passwd', 'up.txt'])
 })
@@ -32,7 +32,7 @@ t.test('a file is saved inside the chosen folder, whatever name its sender gave 
 t.test('a missing folder is not created', async (t) => {
   const folder = t.testdir()
   for (const path of [join(folder, 'none', 'tea.txt'), `${join(folder, 'none')}/`]) {
-    const saving = saveFileOf(sentFile('tea.txt', 5), { key: 'x', path })
+    const saving = saveMessageFile(sentFile('tea.txt', 5), { key: 'x', path })
     await t.rejects(saving, {
       code: 'invalid-input',
       message: /The folder .*none.* does not exist/,
@@ -44,9 +44,9 @@ t.test('a missing folder is not created', async (t) => {
 t.test('a backup may be larger than the limit for sent files', async (t) => {
   const path = join(t.testdir({ backup: Buffer.alloc(fileSizeMax + 1).toString() }), 'backup')
   let size = 0
-  for await (const part of fileAt(path)) size += part.length
+  for await (const part of streamFile(path)) size += part.length
   t.equal(size, fileSizeMax + 1)
-  await t.rejects(fileToSend({ path }), { code: 'invalid-input' })
+  await t.rejects(prepareAttachment({ path }), { code: 'invalid-input' })
 })
 
 const mounts = spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'none', '/mnt']).status === 0
@@ -55,16 +55,16 @@ const mounts = spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'none', '/mnt
 const onVolume = (place: string) => `
   const { execFileSync } = await import('node:child_process')
   const { readdirSync } = await import('node:fs')
-  const { saveFileOf } = await import('${new URL('../../client/rpc/server/files.js', import.meta.url)}')
+  const { saveMessageFile } = await import('${new URL('../../client/rpc/server/files.js', import.meta.url)}')
   const place = ${JSON.stringify(place)}
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'none', place])
   ${sentFile}
   const tell = (error) => console.log(error.code, error.message, readdirSync(place).length)
   const { message, fileOf } = sentFile('tea.txt', 500_000)
   const neverAsked = () => console.log('It was fetched.')
-  await saveFileOf({ message, fileOf: neverAsked }, { key: 'x', path: place }).catch(tell)
+  await saveMessageFile({ message, fileOf: neverAsked }, { key: 'x', path: place }).catch(tell)
   // The disk fills up while it comes.
-  await saveFileOf({ ...sentFile('tea.txt', 9), fileOf }, { key: 'x', path: place }).catch(tell)`
+  await saveMessageFile({ ...sentFile('tea.txt', 9), fileOf }, { key: 'x', path: place }).catch(tell)`
 
 t.test(
   'a full disk is reported before the download, and no partial file remains',

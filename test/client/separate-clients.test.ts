@@ -4,7 +4,7 @@
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Clock } from '../../client/core/ports.js'
-import { openMax, SeparateClients } from '../../client/core/requests/separate-clients.js'
+import { openLanesMax, LanePool } from '../../client/core/requests/separate-clients.js'
 import { type Deadline, deadlineIn } from '../../client/core/waiting.js'
 import { CarrierError } from '../../client/mixnet/carrier.js'
 
@@ -36,7 +36,7 @@ function handClock() {
 function open() {
   const { clock, pass } = handClock()
   const opened: { number: number; isClosed: boolean; close(): Promise<void> }[] = []
-  const clients = new SeparateClients({
+  const clients = new LanePool({
     clock,
     async open() {
       const client = {
@@ -84,7 +84,7 @@ t.test(
   async (t) => {
     const { clients, deadline, serving, living } = open()
     const ends: (() => void)[] = []
-    const numbers = Array.from({ length: openMax }, (_, i) => i + 1)
+    const numbers = Array.from({ length: openLanesMax }, (_, i) => i + 1)
     const busy = numbers.map((number) =>
       clients.use(
         `name-${number}`,
@@ -102,8 +102,8 @@ t.test(
     t.strictSame(living(), numbers)
     ends[1]?.()
     await waiting
-    t.equal(further, openMax + 1)
-    t.strictSame(living(), [1, ...numbers.slice(2), openMax + 1])
+    t.equal(further, openLanesMax + 1)
+    t.strictSame(living(), [1, ...numbers.slice(2), openLanesMax + 1])
     for (const end of ends) end()
     await Promise.all(busy)
   },

@@ -9,14 +9,14 @@ import t from 'tap'
 import Schema from 'typebox/schema'
 import { nymchatRequests } from '../../client/rpc/nymchat/requests.js'
 import { requests } from '../../client/rpc/server/methods.js'
-import type { Kind } from '../../client/rpc/server/parameters.js'
+import type { ParameterType } from '../../client/rpc/server/parameters.js'
 import { serviceSchema } from '../../client/rpc/server/schema.js'
 import { makeAnswerSchemas, schemasFile } from '../support/answer-schemas.js'
-import { rookeryHere } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-here.js'
 import { expectAnswer } from './serve-schema.js'
 
 t.test('the schema is an OpenRPC document with all methods', async (t) => {
-  const shown = (await rookeryHere(['serve', '--schema', '--json'], {})).json()
+  const shown = (await rookeryInProcess(['serve', '--schema', '--json'], {})).json()
   t.strictSame(shown, JSON.parse(JSON.stringify(serviceSchema())))
   // The package's types omit this export.
   const { openrpcDocument } = openRpc as unknown as { openrpcDocument: { definitions: object } }
@@ -35,9 +35,9 @@ t.test('the result schemas match the result types', async (t) => {
 })
 
 t.test('exactly the parameters that the schema allows are accepted', async (t) => {
-  const kinds = new Map<string, Kind<unknown>>()
+  const kinds = new Map<string, ParameterType<unknown>>()
   for (const request of Object.values(requests)) {
-    for (const kind of Object.values<Kind<unknown>>(request.kinds)) kinds.set(kind.what, kind)
+    for (const kind of Object.values<ParameterType<unknown>>(request.kinds)) kinds.set(kind.what, kind)
   }
   t.ok(kinds.size > 10, `${kinds.size} kinds`)
   const near = ['', 'QQ==', 'QUI=', 'QUJD', 'QR==', 'one', 'quorum', 'stored', '2027-01-31']

@@ -8,11 +8,11 @@ import {
   type ResponseBody,
 } from '../../proto/requests/requests.js'
 import { matches } from '../support/matches.js'
-import { council } from './council.js'
-import type { HandMadeNode, HandMadeNodeOptions } from './hand-made-node.js'
+import { startFakeMembers } from './council.js'
+import type { FakeNode, FakeNodeOptions } from './hand-made-node.js'
 import { claim, type Rig, rig } from './rig.js'
 
-type Twist = NonNullable<HandMadeNodeOptions['twist']>
+type Twist = NonNullable<FakeNodeOptions['twist']>
 const names = ['a', 'b', 'c', 'd'] as const
 
 /** Creates a rig whose node has the first two names registered. */
@@ -25,7 +25,7 @@ async function rigWith(context: Parameters<typeof rig>[0], twist?: Twist): Promi
 }
 
 /** Returns the names in each lookup request that the node has received. */
-function lookupsAt(node: HandMadeNode): readonly (readonly string[])[] {
+function lookupsAt(node: FakeNode): readonly (readonly string[])[] {
   return node
     .asked()
     .flatMap(({ body }) => (body.kind === 'lookup' ? [[body.name, ...(body.more ?? [])]] : []))
@@ -259,7 +259,7 @@ t.test('closing the client rejects waiting lookups', async (t) => {
 })
 
 t.test('quorum lookups are batched for each member', async (t) => {
-  const place = await council(t)
+  const place = await startFakeMembers(t)
   place.hold(place.federation.certify(claim(place.federation, 'a')))
   const client = await place.enter({ assurance: 'quorum' })
   place.twists.set(2, (truth) => (truth.kind === 'lookup' ? undefined : truth))

@@ -2,18 +2,18 @@
 import t from 'tap'
 import { exitCodeOf } from '../../client/cli/exit-codes.js'
 import { createFeedback } from '../../client/cli/feedback.js'
-import { seenAs } from '../../client/cli/messaging/titles.js'
-import { placeLines } from '../../client/cli/show-nodes.js'
+import { visualSkeletonOf } from '../../client/cli/messaging/titles.js'
+import { nodeLines } from '../../client/cli/show-nodes.js'
 import { quorumText } from '../../client/cli/show-quorum.js'
 import { ClientError } from '../../client/core/errors.js'
-import { type MemberAnswer, type MemberView, viewOf } from '../../client/core/names/quorum-view.js'
+import { type MemberAnswer, type MemberView, createQuorumView } from '../../client/core/names/quorum-view.js'
 import { showDuration, showTime } from '../../client/core/show-time.js'
 import { quorumData } from '../../client/rpc/answers/name-data.js'
-import { placeData } from '../../client/rpc/answers/node-data.js'
-import { plainJson } from '../../client/rpc/connection/plain-json.js'
+import { nodeData } from '../../client/rpc/answers/node-data.js'
+import { toTerminalSafeJson } from '../../client/rpc/connection/plain-json.js'
 import { failureOf } from '../../client/rpc/failures.js'
-import { readTyped } from '../../client/tui/terminal/typed.js'
-import { plainLine } from '../../client/tui/text/plain-text.js'
+import { parseChatInput } from '../../client/tui/terminal/typed.js'
+import { sanitiseLine } from '../../client/tui/text/plain-text.js'
 import { table } from '../../client/tui/text/table.js'
 import { verifyPresence } from '../../proto/members/presence.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
@@ -24,10 +24,10 @@ const evil = 'ok\u001b[2K\r\n\u009b1A\u0007\u202egood\u2028x\u{e0041}'
 const harmless = 'ok�[2K���1A��good�x'
 
 t.test('control characters are replaced in plain output, and preserved in JSON', (t) => {
-  t.equal(plainLine(evil), harmless)
-  t.equal(plainLine('Müller – 東京 😀'), 'Müller – 東京 😀')
-  const json = plainJson({ evil })
-  t.equal(plainLine(json), json)
+  t.equal(sanitiseLine(evil), harmless)
+  t.equal(sanitiseLine('Müller – 東京 😀'), 'Müller – 東京 😀')
+  const json = toTerminalSafeJson({ evil })
+  t.equal(sanitiseLine(json), json)
   t.strictSame(JSON.parse(json), { evil })
   t.end()
 })
@@ -36,8 +36,8 @@ t.test('a node cannot forge lines in its description or on stderr', (t) => {
   const version = '1.0\nverified  yes'
   const presence = smallFederation().presence(0, 'somewhere', { version })
   const verified = verifyPresence(presence, portableSignatures)
-  const place = placeData({ presence: verified, member: undefined, answer: undefined })
-  const lines = placeLines(place).map(plainLine)
+  const place = nodeData({ presence: verified, member: undefined, answer: undefined })
+  const lines = nodeLines(place).map(sanitiseLine)
   matches(t, lines, { length: 5 })
   t.equal(lines.at(-1), 'version  1.0�verified  yes')
   let written = ''
@@ -92,7 +92,7 @@ t.test('a quorum is shown with how many members agree, and what the others did',
     return { member, nodeKey: new Uint8Array(32), said, ...nothing }
   }
   const members = [view(0, 'held'), view(1, 'silent'), view(2, 'absent'), view(3, 'retired')]
-  const quorum = viewOf(7, [...members, view(4, 'not-asked')], 3)
+  const quorum = createQuorumView(7, [...members, view(4, 'not-asked')], 3)
   t.strictSame(quorumText(quorumData(quorum)), [
     '3 of 5 members agree (quorum 3), epoch 7',
     'member 1 does not answer',
@@ -122,7 +122,7 @@ t.test("a missing quorum gives exit code 5, and each member's response", (t) => 
     sequence: undefined,
     reason: 'It has not answered in time.',
   }
-  const quorum = viewOf(1, [member], 1)
+  const quorum = createQuorumView(1, [member], 1)
   const error = new ClientError('no-quorum', 'Too few.', { quorum })
   t.equal(exitCodeOf(error), 5)
   matches(t, failureOf(error), {
@@ -136,8 +136,8 @@ t.test("a missing quorum gives exit code 5, and each member's response", (t) => 
 
 t.test('a node that was probed is shown with whether it answers', (t) => {
   const presence = verifyPresence(smallFederation().presence(0, 'somewhere'), portableSignatures)
-  const asked = (answer: Parameters<typeof placeData>[0]['answer']) =>
-    placeLines(placeData({ presence, member: 0, answer })).at(-1)
+  const asked = (answer: Parameters<typeof nodeData>[0]['answer']) =>
+    nodeLines(nodeData({ presence, member: 0, answer })).at(-1)
   t.equal(asked({ answers: true, ms: 12.5 }), 'answers  yes, in 12.5 ms')
   t.equal(asked({ answers: false, reason: 'Silence.' }), 'answers  no: Silence.')
   t.end()
@@ -153,16 +153,16 @@ t.test('chat input is parsed into commands and unaltered messages', (t) => {
     ['\n\tindented', '\tindented'],
     [' /quit', ' /quit'],
   ]
-  for (const [typed, text] of texts) t.strictSame(readTyped(typed), { kind: 'text', text }, typed)
-  matches(t, readTyped('/accept bob '), { kind: 'command', word: '/accept', argument: 'bob' })
-  matches(t, readTyped('/bogus'), { kind: 'command', word: '/bogus', argument: undefined })
+  for (const [typed, text] of texts) t.strictSame(parseChatInput(typed), { kind: 'text', text }, typed)
+  matches(t, parseChatInput('/accept bob '), { kind: 'command', word: '/accept', argument: 'bob' })
+  matches(t, parseChatInput('/bogus'), { kind: 'command', word: '/bogus', argument: undefined })
   t.end()
 })
 
 t.test('titles that look the same are treated as equal', (t) => {
   for (const other of ['Cafe\u0301', 'Ca\u200bfé', ' Café\u3164', 'Caf\u00ad\u00e9 ']) {
-    t.equal(seenAs(other), seenAs('Café'), JSON.stringify(other))
+    t.equal(visualSkeletonOf(other), visualSkeletonOf('Café'), JSON.stringify(other))
   }
-  t.not(seenAs('Cafe'), seenAs('Café'))
+  t.not(visualSkeletonOf('Cafe'), visualSkeletonOf('Café'))
   t.end()
 })

@@ -1,6 +1,6 @@
 /** The native BLS verifier gives the same results as the portable one. */
 import t from 'tap'
-import { loadSignerCheck } from '../../client/platform/native/signer-check.js'
+import { loadBlsVerifier } from '../../client/platform/native/signer-check.js'
 import { asciiBytes, concatBytes } from '../../proto/basics/bytes.js'
 import {
   blind,
@@ -12,7 +12,7 @@ import {
 import { labelBytes } from '../support/federation.js'
 
 t.test('the native and the portable verifier agree', async (t) => {
-  const { check, fault } = loadSignerCheck()
+  const { check, fault } = loadBlsVerifier()
   t.equal(fault, undefined, 'there is native code for this platform')
   t.not(check, isSignedBy)
   const signers = [0, 1, 2].map((i) => blindSigner(labelBytes(`signer ${i}`, 48)))
@@ -54,7 +54,7 @@ t.test('the native and the portable verifier agree', async (t) => {
 
 t.test('without native code, the portable verifier is used', async (t) => {
   const missing = new Error('no such module')
-  const { check, fault } = loadSignerCheck(() => {
+  const { check, fault } = loadBlsVerifier(() => {
     throw missing
   })
   t.equal(check, isSignedBy)

@@ -23,7 +23,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import { opens } from './opens.js'
+import { checkOpener } from './opens.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
 
@@ -76,7 +76,7 @@ t.test('keys are stored encrypted, and open only with the right passphrase', asy
   t.ok(portableSignatures.verifyP256(signer.publicKey, message, signature))
   t.equal(await again.keys.signer(filled(2, 33)), undefined)
   t.equal(await again.keys.opener(filled(2, 33)), undefined)
-  await opens(t, signer.publicKey, await again.keys.opener(signer.publicKey))
+  await checkOpener(t, signer.publicKey, await again.keys.opener(signer.publicKey))
   again.close()
   const wrong = homeOf(folder, 'wrong horse')
   t.equal((await wrong.keys.list()).length, 2, 'listing needs none')

@@ -4,12 +4,12 @@
  */
 import { PassThrough, Writable } from 'node:stream'
 import t from 'tap'
-import { Incoming } from '../../client/library/messenger/incoming.js'
-import { shownMarks } from '../../client/library/messenger/read-marks.js'
+import { IncomingQueue } from '../../client/library/messenger/incoming.js'
+import { createReadMarks } from '../../client/library/messenger/read-marks.js'
 import { openRpc } from '../../client/rpc/connection/rpc-connection.js'
 import { rpcErrorOf } from '../../client/rpc/connection/rpc-errors.js'
 import { createSubscriptions } from '../../client/rpc/server/subscriptions.js'
-import { one, world } from '../messaging/conversations/people.js'
+import { openUser, createWorld } from '../messaging/conversations/people.js'
 
 /** Creates a subscriber whose output fails after `linesMax` lines. */
 function program(linesMax: number) {
@@ -28,12 +28,12 @@ function program(linesMax: number) {
 }
 
 t.test('messages that one program did not receive go to the next one', async (t) => {
-  const place = world(95)
+  const place = createWorld(95)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const marks = shownMarks(bob.memory)
-  const incoming = new Incoming(bob.messenger, marks)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const marks = createReadMarks(bob.memory)
+  const incoming = new IncomingQueue(bob.messenger, marks)
   const subscriptions = createSubscriptions({
     async *messages({ signal } = {}) {
       for await (const { message } of incoming.each(signal)) yield message

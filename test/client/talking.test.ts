@@ -4,22 +4,22 @@
  */
 import { base64url } from '@scure/base'
 import t from 'tap'
-import { showArrivals } from '../../client/cli/messaging/arrivals.js'
+import { watchMessages } from '../../client/cli/messaging/arrivals.js'
 import { ClientError } from '../../client/core/errors.js'
-import { hpkeOpener } from '../../client/core/hpke.js'
+import { createHpkeOpener } from '../../client/core/hpke.js'
 import { systemClock, systemRandom } from '../../client/core/ports.js'
-import { contactsOf } from '../../client/library/chats/contacts.js'
-import { profilesOf } from '../../client/library/chats/profiles.js'
-import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
-import { takeOverMarks } from '../../client/library/messenger/former-read-marks.js'
+import { createContactsApi } from '../../client/library/chats/contacts.js'
+import { createProfilesApi } from '../../client/library/chats/profiles.js'
+import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
+import { migrateReadMarks } from '../../client/library/messenger/former-read-marks.js'
 import { offlineMail, offlineMailbox } from '../../client/library/messenger/offline.js'
 import { watchPendingWork } from '../../client/library/messenger/pending-work.js'
-import { type ShownMarks, shownMarks } from '../../client/library/messenger/read-marks.js'
+import { type ReadMarks, createReadMarks } from '../../client/library/messenger/read-marks.js'
 import type { Rookery } from '../../client/library/rookery.js'
-import { newsRowOf } from '../../client/messaging/conversations/unread-messages.js'
+import { unreadRowOf } from '../../client/messaging/conversations/unread-messages.js'
 import { type Messenger, openMessenger } from '../../client/messaging/messenger.js'
-import type { HistoryRow, MessageMemory } from '../../client/messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
+import type { HistoryRow, MessageStore } from '../../client/messaging/store/message-store.js'
+import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
 import type { HomeCalls } from '../../client/rpc/home-calls.js'
 import { openConversationView } from '../../client/tui/conversation-view.js'
 import {
@@ -28,7 +28,7 @@ import {
   portableSignatures,
 } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
-import { one, world } from '../messaging/conversations/people.js'
+import { openUser, createWorld } from '../messaging/conversations/people.js'
 import { matches } from '../support/matches.js'
 import { callsOf, silentTalk } from './calls-of.js'
 import { filled } from './small-federation.js'
@@ -40,11 +40,11 @@ interface CleanUp {
 const privateKey = p256PrivateKey(filled(3, 48))
 
 /** Opens a messenger that is offline. */
-async function messenger(t: CleanUp, memory: MessageMemory): Promise<Messenger> {
+async function messenger(t: CleanUp, memory: MessageStore): Promise<Messenger> {
   const opened = await openMessenger({
     name: 'alice',
     federationId: filled(1),
-    device: { signer: p256Signer(privateKey), opener: hpkeOpener(privateKey) },
+    device: { signer: p256Signer(privateKey), opener: createHpkeOpener(privateKey) },
     mail: offlineMail,
     openMailbox: async () => offlineMailbox,
     memory,
@@ -59,7 +59,7 @@ async function messenger(t: CleanUp, memory: MessageMemory): Promise<Messenger> 
 /** Builds the calls that a command makes on a data directory, from a messenger that is already open. */
 function callsTo(
   messenger: Messenger,
-  marks: ShownMarks,
+  marks: ReadMarks,
   signal = new AbortController().signal,
 ): HomeCalls {
   const { onEvent, history, send } = messenger
@@ -71,8 +71,8 @@ function callsTo(
     onEvent,
     history,
     send: async (to, text) => ({ state: 'waiting', ...(await send(to, text)) }),
-    contacts: contactsOf(itself, itself),
-    profiles: profilesOf(itself, itself),
+    contacts: createContactsApi(itself, itself),
+    profiles: createProfilesApi(itself, itself),
     conversations: async () => messenger.conversations(),
     async setLifetime(key, lifetimeMs) {
       await messenger.setLifetime(key, lifetimeMs)
@@ -81,7 +81,7 @@ function callsTo(
       return conversation
     },
     markRead: marks.add,
-    newMessages: (conversation, { limit, after } = {}) => marks.unshown(conversation, limit, after),
+    newMessages: (conversation, { limit, after } = {}) => marks.listUnread(conversation, limit, after),
     unread: marks.count,
   }
   return callsOf(rookery, signal)
@@ -104,8 +104,8 @@ function row(place: number, more: Partial<HistoryRow> = {}): HistoryRow {
   }
 }
 
-async function say(memory: MessageMemory, rows: readonly HistoryRow[]): Promise<void> {
-  const news = rows.filter(({ direction }) => direction === 'in').map(newsRowOf)
+async function say(memory: MessageStore, rows: readonly HistoryRow[]): Promise<void> {
+  const news = rows.filter(({ direction }) => direction === 'in').map(unreadRowOf)
   await memory.commit([
     ...rows.map((put) => ({ table: 'history', put }) as const),
     ...news.map((put) => ({ table: 'news', put }) as const),
@@ -113,13 +113,13 @@ async function say(memory: MessageMemory, rows: readonly HistoryRow[]): Promise<
 }
 
 /** Wraps a message store, and counts the rows that are read from it. */
-function counting(memory: MessageMemory) {
+function counting(memory: MessageStore) {
   const read = { rows: 0 }
   const counted = <Rows extends readonly unknown[]>(rows: Rows): Rows => {
     read.rows += rows.length
     return rows
   }
-  const watched: MessageMemory = {
+  const watched: MessageStore = {
     ...memory,
     all: async (table) => counted(await memory.all(table)),
     page: async (...asked) => counted(await memory.page(...asked)),
@@ -132,22 +132,22 @@ function counting(memory: MessageMemory) {
 }
 
 t.test('each message is unread once, whatever its date and whichever others are skipped', async (t) => {
-  const memory = forgetfulMessageMemory()
-  const marks = shownMarks(memory)
-  const placesNew = async () => (await marks.unshown('@bob')).map(({ place }) => place)
+  const memory = createInMemoryMessageStore()
+  const marks = createReadMarks(memory)
+  const placesNew = async () => (await marks.listUnread('@bob')).map(({ place }) => place)
   t.strictSame(await placesNew(), [])
   await say(memory, [row(1_000), row(2_000), row(3_000, { direction: 'out', sender: 'alice' })])
   t.strictSame(await placesNew(), [1_000, 2_000])
-  await marks.add(await marks.unshown('@bob'))
+  await marks.add(await marks.listUnread('@bob'))
   t.strictSame(await placesNew(), [])
   await say(memory, [row(1_500)])
   t.strictSame(await placesNew(), [1_500], 'by a sender whose clock is behind')
-  await marks.add(await marks.unshown('@bob'))
+  await marks.add(await marks.listUnread('@bob'))
 
   const many = Array.from({ length: 500 }, (_, i) => row(10_000 + i))
   await say(memory, many)
   t.equal(await marks.count('@bob'), 500)
-  const first = await marks.unshown('@bob', 50)
+  const first = await marks.listUnread('@bob', 50)
   t.strictSame(
     first.map(({ place }) => place),
     many.slice(0, 50).map(({ place }) => place),
@@ -159,36 +159,36 @@ t.test('each message is unread once, whatever its date and whichever others are 
     many.slice(50).map(({ place }) => place),
     'the rest stays new',
   )
-  await marks.add(await marks.unshown('@bob'))
+  await marks.add(await marks.listUnread('@bob'))
   t.strictSame(await placesNew(), [])
   await say(memory, [row(500), row(20_000)])
   t.equal((await placesNew()).length, 2)
-  t.strictSame(await marks.unshown('@carol'), [])
+  t.strictSame(await marks.listUnread('@carol'), [])
 })
 
 t.test('finding unread messages does not read the rest of the history', async (t) => {
   const readFor = async (length: number) => {
-    const memory = forgetfulMessageMemory()
+    const memory = createInMemoryMessageStore()
     await say(
       memory,
       Array.from({ length }, (_, i) => row(i + 1)),
     )
-    await shownMarks(memory).add(await shownMarks(memory).unshown('@bob'))
+    await createReadMarks(memory).add(await createReadMarks(memory).listUnread('@bob'))
     const { watched, read } = counting(memory)
-    const marks = shownMarks(watched)
+    const marks = createReadMarks(watched)
     await say(memory, [row(length + 1), row(length + 2)])
-    t.equal((await marks.unshown('@bob')).length, 2)
-    t.equal((await marks.unshown('@bob', 1)).length, 1)
+    t.equal((await marks.listUnread('@bob')).length, 2)
+    t.equal((await marks.listUnread('@bob', 1)).length, 1)
     t.equal(await marks.count('@bob'), 2)
-    await marks.add(await marks.unshown('@bob'))
+    await marks.add(await marks.listUnread('@bob'))
     return read.rows
   }
   t.equal(await readFor(3_000), await readFor(3))
 })
 
 t.test('read marks of older versions are migrated once', async (t) => {
-  const memory = forgetfulMessageMemory()
-  const place = forgetfulPlace()
+  const memory = createInMemoryMessageStore()
+  const place = createInMemoryStorage()
   const pair = {
     ...({ key: '@bob', kind: 'pair', title: '', creator: 'bob', standing: 'open' } as const),
     groups: [],
@@ -209,10 +209,10 @@ t.test('read marks of older versions are migrated once', async (t) => {
   await place.saveSettings({
     [`shown ${base64url.encode(vault.blind(label))}`]: base64url.encode(vault.seal(content, label)),
   })
-  const marks = shownMarks(memory)
+  const marks = createReadMarks(memory)
   for (const expected of [rows.slice(450), []]) {
-    await takeOverMarks(place, 'alice', memory)
-    const found = await marks.unshown('@bob')
+    await migrateReadMarks(place, 'alice', memory)
+    const found = await marks.listUnread('@bob')
     t.strictSame(
       found.map(({ place }) => place),
       expected.map(({ place }) => place),
@@ -223,10 +223,10 @@ t.test('read marks of older versions are migrated once', async (t) => {
 
 t.test('a message that arrives while online causes no reading of the history', async (t) => {
   const readFor = async (length: number) => {
-    const town = world(91)
+    const town = createWorld(91)
     const { clock } = town
-    const alice = await one(town, 'alice')
-    const bob = await one(town, 'bob')
+    const alice = await openUser(town, 'alice')
+    const bob = await openUser(town, 'bob')
     await alice.messenger.send('bob', 'first')
     await clock.until(async () => (await bob.texts('@alice')).length === 1, 'first')
     const atMs = clock.nowMs() - 86_400_000
@@ -240,13 +240,13 @@ t.test('a message that arrives while online causes no reading of the history', a
     bob.memory = watched
     const printed: string[] = []
     const stop = new AbortController()
-    const staying = showArrivals(
+    const staying = watchMessages(
       {
         feedback: silentTalk,
         terminal: { written: async () => undefined },
         print: (data) => void printed.push('text' in data ? String(data.text) : ''),
       },
-      callsTo(bob.messenger, shownMarks(watched), stop.signal),
+      callsTo(bob.messenger, createReadMarks(watched), stop.signal),
     )
     await clock.until(() => printed.length === 1, 'what came before')
     read.rows = 0
@@ -264,7 +264,7 @@ t.test('a message that arrives while online causes no reading of the history', a
 })
 
 t.test('pending work is awaited until each item was tried, or until the timeout', async (t) => {
-  const inner = forgetfulMessageMemory()
+  const inner = createInMemoryMessageStore()
   const draft = { key: 'x', conversation: '@bob', madeAtMs: 0, attempts: 2, dueAtMs: 0 }
   await inner.commit([{ table: 'drafts', put: draft }])
   const pending = await watchPendingWork(inner)
@@ -295,7 +295,7 @@ t.test('pending work is awaited until each item was tried, or until the timeout'
 })
 
 t.test('only unsent items become due when a messenger is opened', async (t) => {
-  const memory = forgetfulMessageMemory()
+  const memory = createInMemoryMessageStore()
   const nowMs = Date.now()
   const later = { attempts: 7, dueAtMs: nowMs + 500_000, madeAtMs: nowMs }
   const letter = {
@@ -338,13 +338,13 @@ t.test('only unsent items become due when a messenger is opened', async (t) => {
 })
 
 t.test('a chat shows the history in pages, with states, commands and notices', async (t) => {
-  const memory = forgetfulMessageMemory()
+  const memory = createInMemoryMessageStore()
   await say(
     memory,
     Array.from({ length: 150 }, (_, i) => row((i + 1) * 1_000_000)),
   )
   const one = await messenger(t, memory)
-  const marks = shownMarks(memory)
+  const marks = createReadMarks(memory)
   const view = await openConversationView(callsTo(one, marks), '@bob')
   let changes = 0
   view.port.onChange(() => {
@@ -387,5 +387,5 @@ t.test('a chat shows the history in pages, with states, commands and notices', a
   await one.send('carol', 'elsewhere')
   t.notMatch(items().at(-1), { text: 'elsewhere' })
   await view.close()
-  t.strictSame(await marks.unshown('@bob'), [], 'what is on the screen is not new any more')
+  t.strictSame(await marks.listUnread('@bob'), [], 'what is on the screen is not new any more')
 })

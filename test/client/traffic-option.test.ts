@@ -7,7 +7,7 @@ import { matches } from '../support/matches.js'
 import { callsOf, silentTalk } from './calls-of.js'
 import { commandsOf } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
-import { rookeryHere } from './rookery-here.js'
+import { rookeryInProcess } from './rookery-here.js'
 import { expectAnswer } from './serve-schema.js'
 
 t.test('an invalid mode is rejected, also from the environment', async (t) => {
@@ -15,8 +15,8 @@ t.test('an invalid mode is rejected, also from the environment', async (t) => {
     exitCode: 2,
     stderr: /--traffic must be one of balanced, save-data, maximum, not fast\./,
   }
-  matches(t, await rookeryHere(['whoami', '--traffic', 'fast'], {}), refused)
-  matches(t, await rookeryHere(['whoami'], { ROOKERY_TRAFFIC: 'fast' }), refused)
+  matches(t, await rookeryInProcess(['whoami', '--traffic', 'fast'], {}), refused)
+  matches(t, await rookeryInProcess(['whoami'], { ROOKERY_TRAFFIC: 'fast' }), refused)
 })
 
 t.test('the methods report a transport that has no traffic modes', async (t) => {

@@ -1,8 +1,8 @@
 /** Two users who can message each other in this process, with a real node and the in-memory mixnet. */
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import type { Rookery } from '../../client/library/rookery.js'
-import type { CarrierEvents } from '../../client/mixnet/carrier.js'
+import type { TransportEvents } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { NodeSettings } from '../../node/settings.js'
 import { parseInvite } from '../../proto/invites/invite.js'
@@ -12,7 +12,7 @@ import { startTestNode } from '../node/support/node.js'
 export async function twoPeople(
   t: Parameters<typeof startTestNode>[0],
 ): Promise<readonly [ann: Rookery, ben: Rookery]> {
-  const { open } = await placeForPeople(t)
+  const { open } = await startNodeForUsers(t)
   return [await open('ann'), await open('ben')]
 }
 
@@ -20,14 +20,14 @@ export async function twoPeople(
  * Starts a node, and returns it with a function that opens a user's `Rookery` there. Passing the same storage again
  * reopens that user's data.
  */
-export async function placeForPeople(
+export async function startNodeForUsers(
   t: Parameters<typeof startTestNode>[0],
   settings: Partial<NodeSettings> = {},
 ) {
   const network = createMemoryNetwork()
   const node = await startTestNode(t, { network, clock: Date.now, settings })
-  const openCarrier = (events: CarrierEvents) => network.open(events)
-  const open = async (name: string, place = forgetfulPlace()): Promise<Rookery> => {
+  const openCarrier = (events: TransportEvents) => network.open(events)
+  const open = async (name: string, place = createInMemoryStorage()): Promise<Rookery> => {
     const rookery = await openInPlace({
       place,
       invite: parseInvite(node.invite),

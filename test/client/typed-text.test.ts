@@ -1,7 +1,7 @@
 /** Tests how the text of a message is extracted from the command line. */
 import t from 'tap'
-import { spoken } from '../../client/cli/send-options.js'
-import { optionsFirst } from '../../client/cli/typed-text.js'
+import { splitCommandLine } from '../../client/cli/send-options.js'
+import { moveOptionsBeforeText } from '../../client/cli/typed-text.js'
 import { rookery } from './rookery.js'
 
 t.test('the text is everything after the name, as it was typed', (t) => {
@@ -53,9 +53,9 @@ t.test('the text is everything after the name, as it was typed', (t) => {
     ['--nymchat A send bob tea - or coffee', 'tea - or coffee', '--nymchat A send bob'],
   ]
   for (const [typed, text, forYargs = 'send bob'] of table) {
-    const line = spoken(typed.split(' '))
+    const line = splitCommandLine(typed.split(' '))
     t.strictSame([line.words.join(' '), line.text.join(' ')], [forYargs, text], typed)
-    const again = spoken(optionsFirst(typed.split(' '), line))
+    const again = splitCommandLine(moveOptionsBeforeText(typed.split(' '), line))
     t.strictSame([again.words, again.text], [line.words, line.text], 'for another process')
   }
   t.end()
@@ -63,10 +63,10 @@ t.test('the text is everything after the name, as it was typed', (t) => {
 
 t.test('a very long text is kept whole, and is not passed to yargs', (t) => {
   const book = Array.from({ length: 100_000 }, (_, i) => (i % 7 === 1 ? '--json' : `word${i}`))
-  const { words, text } = spoken(['send', 'bob', ...book, 'end'])
+  const { words, text } = splitCommandLine(['send', 'bob', ...book, 'end'])
   t.strictSame(words, ['send', 'bob'])
   t.strictSame(text, [...book, 'end'])
-  const mistyped = spoken(['sned', 'bob', ...book, '--json'])
+  const mistyped = splitCommandLine(['sned', 'bob', ...book, '--json'])
   t.ok(mistyped.words.length < 1_000)
   t.equal(mistyped.words.at(-1), '--json')
   t.end()
@@ -80,7 +80,7 @@ t.test('every option in the help of send is recognised after the text', async (t
     const names = [...stdout.matchAll(/^ +(?:-\w, )?--([a-z-]+)/gm)].map(([, name = '']) => name)
     t.ok(names.length > 10)
     for (const name of names.filter((name) => name !== 'group')) {
-      t.strictSame(spoken(['send', 'bob', 'hello', `--${name}`]).text, ['hello'], name)
+      t.strictSame(splitCommandLine(['send', 'bob', 'hello', `--${name}`]).text, ['hello'], name)
     }
   }
 })

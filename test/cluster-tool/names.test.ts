@@ -1,15 +1,15 @@
 /** Tests how users name nodes and partition groups, and which links a partition cuts. */
 import t from 'tap'
-import { cutOffFrom, nodeNamed, parseGroups, showGroups } from '../../tools/cluster/node-names.js'
+import { cutOffFrom, resolveNodeName, parseGroups, formatGroups } from '../../tools/cluster/node-names.js'
 
 const names = ['node-1', 'node-2', 'node-3', 'node-4', 'mirror-1']
 
 t.test('a node is identified by its name or its number', async (t) => {
-  t.equal(nodeNamed('node-2', names), 'node-2')
-  t.equal(nodeNamed(' 2 ', names), 'node-2')
-  t.equal(nodeNamed('mirror-1', names), 'mirror-1')
+  t.equal(resolveNodeName('node-2', names), 'node-2')
+  t.equal(resolveNodeName(' 2 ', names), 'node-2')
+  t.equal(resolveNodeName('mirror-1', names), 'mirror-1')
   for (const wrong of ['5', 'node-5', '', 'Node-1', '-1', 'mirror', '01', '1.0']) {
-    t.throws(() => nodeNamed(wrong, names), {
+    t.throws(() => resolveNodeName(wrong, names), {
       exitCode: 2,
       message: /There is no node '.*mirror-1/,
     })
@@ -26,7 +26,7 @@ const readings: [texts: string[], groups: string][] = [
 
 t.test('parses groups, and puts unlisted nodes into a group of their own', async (t) => {
   for (const [texts, groups] of readings) {
-    t.equal(showGroups(parseGroups(texts, names)), groups, texts.join(' '))
+    t.equal(formatGroups(parseGroups(texts, names)), groups, texts.join(' '))
   }
 })
 

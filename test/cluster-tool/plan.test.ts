@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import {
-  type ClusterWishes,
+  type ClusterLayout,
   clusterPaths,
-  expectLoopback,
+  assertLoopbackOnly,
   readPlan,
-  settlePlan,
+  loadOrCreatePlan,
 } from '../../tools/cluster/cluster-plan.js'
 import { freePorts } from '../../tools/cluster/free-ports.js'
 
@@ -22,21 +22,21 @@ function emptyPaths(t: Test) {
 t.test('a new plan is saved, and read back unchanged', async (t) => {
   const paths = emptyPaths(t)
   t.equal(readPlan(paths), undefined)
-  const plan = await settlePlan(paths, { members: 3, mirrors: 1 })
+  const plan = await loadOrCreatePlan(paths, { members: 3, mirrors: 1 })
   t.strictSame(
     plan.nodes.map(({ name, role }) => `${name} ${role}`),
     ['node-1 member', 'node-2 member', 'node-3 member', 'mirror-1 mirror'],
   )
   t.equal(new Set(plan.nodes.map(({ multiaddr }) => multiaddr)).size, 4, 'a port each')
-  t.doesNotThrow(() => expectLoopback(plan))
-  t.strictSame(await settlePlan(paths, {}), plan)
-  t.strictSame(await settlePlan(paths, { members: 3, mirrors: 1 }), plan)
+  t.doesNotThrow(() => assertLoopbackOnly(plan))
+  t.strictSame(await loadOrCreatePlan(paths, {}), plan)
+  t.strictSame(await loadOrCreatePlan(paths, { members: 3, mirrors: 1 }), plan)
 })
 
 t.test('mirrors can be added without changing the existing nodes', async (t) => {
   const paths = emptyPaths(t)
-  const before = await settlePlan(paths, { members: 1 })
-  const after = await settlePlan(paths, { mirrors: 2 })
+  const before = await loadOrCreatePlan(paths, { members: 1 })
+  const after = await loadOrCreatePlan(paths, { mirrors: 2 })
   t.strictSame(after.nodes.slice(0, 1), before.nodes)
   t.strictSame(
     after.nodes.map(({ name }) => name),
@@ -44,7 +44,7 @@ t.test('mirrors can be added without changing the existing nodes', async (t) => 
   )
 })
 
-const impossible: [wishes: ClusterWishes, reason: RegExp][] = [
+const impossible: [wishes: ClusterLayout, reason: RegExp][] = [
   [{ members: 2 }, /--nodes cannot be 2/],
   [{ members: 0 }, /--nodes must be 1, or a whole number from 3 to 64/],
   [{ members: -1 }, /--nodes must be 1/],
@@ -64,12 +64,12 @@ const impossible: [wishes: ClusterWishes, reason: RegExp][] = [
 t.test('invalid options change nothing', async (t) => {
   const paths = emptyPaths(t)
   for (const [wishes, message] of impossible) {
-    await t.rejects(settlePlan(paths, wishes), { exitCode: 2, message }, JSON.stringify(wishes))
+    await t.rejects(loadOrCreatePlan(paths, wishes), { exitCode: 2, message }, JSON.stringify(wishes))
   }
   t.equal(readPlan(paths), undefined)
 })
 
-const unfitting: [wishes: ClusterWishes, reason: RegExp][] = [
+const unfitting: [wishes: ClusterLayout, reason: RegExp][] = [
   [{ members: 4 }, /has a federation with 3 nodes, not 4/],
   [{ members: 1 }, /has a federation with 3 nodes, not 1/],
   [{ mirrors: 0 }, /has 1 mirror, not 0/],
@@ -78,10 +78,10 @@ const unfitting: [wishes: ClusterWishes, reason: RegExp][] = [
 
 t.test('options that conflict with the existing plan change nothing', async (t) => {
   const paths = emptyPaths(t)
-  await settlePlan(paths, { members: 3, mirrors: 1 })
+  await loadOrCreatePlan(paths, { members: 3, mirrors: 1 })
   const before = readFileSync(paths.plan, 'utf8')
   for (const [wishes, message] of unfitting) {
-    await t.rejects(settlePlan(paths, wishes), { exitCode: 2, message }, JSON.stringify(wishes))
+    await t.rejects(loadOrCreatePlan(paths, wishes), { exitCode: 2, message }, JSON.stringify(wishes))
   }
   t.equal(readFileSync(paths.plan, 'utf8'), before)
 })
@@ -90,22 +90,22 @@ t.test("rejects a directory that is not a cluster's, and a damaged plan", async 
   const strange = emptyPaths(t)
   mkdirSync(strange.node('node-1'), { recursive: true })
   writeFileSync(join(strange.node('node-1'), 'names.sqlite'), '')
-  await t.rejects(settlePlan(strange, {}), {
+  await t.rejects(loadOrCreatePlan(strange, {}), {
     exitCode: 2,
     message: /has node-1 and no cluster.json/,
   })
   const mounted = emptyPaths(t)
   mkdirSync(mounted.node('node-1'), { recursive: true })
-  t.equal((await settlePlan(mounted, {})).nodes.length, 4, 'an empty one is a mount point')
+  t.equal((await loadOrCreatePlan(mounted, {})).nodes.length, 4, 'an empty one is a mount point')
   const single = emptyPaths(t)
   mkdirSync(single.directory)
   writeFileSync(join(single.directory, 'node.key'), '')
-  await t.rejects(settlePlan(single, {}), { message: /has node.key and no cluster.json/ })
+  await t.rejects(loadOrCreatePlan(single, {}), { message: /has node.key and no cluster.json/ })
   for (const text of ['', '{}', '{"rookery":"cluster","version":2,"nodes":[]}']) {
     const damaged = emptyPaths(t)
     mkdirSync(damaged.directory)
     writeFileSync(damaged.plan, text)
-    await t.rejects(settlePlan(damaged, {}), { exitCode: 1, message: /cannot be used/ }, text)
+    await t.rejects(loadOrCreatePlan(damaged, {}), { exitCode: 1, message: /cannot be used/ }, text)
   }
   const outside = emptyPaths(t)
   mkdirSync(outside.directory)
@@ -118,12 +118,12 @@ t.test("rejects a directory that is not a cluster's, and a damaged plan", async 
 t.test('members configured for other machines are not run locally', async (t) => {
   const paths = emptyPaths(t)
   const addresses = ['/dns4/a/tcp/7470', '/dns4/b/tcp/7470', '/dns4/c/tcp/7470']
-  const plan = await settlePlan(paths, { members: 3, addresses })
-  t.throws(() => expectLoopback(plan), { exitCode: 2, message: /created for other machines/ })
-  t.strictSame(await settlePlan(paths, { members: 3, addresses }), plan)
+  const plan = await loadOrCreatePlan(paths, { members: 3, addresses })
+  t.throws(() => assertLoopbackOnly(plan), { exitCode: 2, message: /created for other machines/ })
+  t.strictSame(await loadOrCreatePlan(paths, { members: 3, addresses }), plan)
   const [first, ...others] = addresses
   const turned = [...others, `${first}`]
-  await t.rejects(settlePlan(paths, { members: 3, addresses: turned }), /other addresses/)
+  await t.rejects(loadOrCreatePlan(paths, { members: 3, addresses: turned }), /other addresses/)
 })
 
 t.test('allocated ports are free, and exclude reserved ones', async (t) => {

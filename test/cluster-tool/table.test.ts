@@ -1,8 +1,8 @@
 /** Tests the status table in a terminal: columns, truncation, and lines that are redrawn in place. */
 import t from 'tap'
-import { isWell, rowOf } from '../../tools/cluster/node-facts.js'
-import { redrawn } from '../../tools/cluster/redrawn.js'
-import { ago, cut, tableLines } from '../../tools/cluster/table.js'
+import { isNodeHealthy, rowOf } from '../../tools/cluster/node-facts.js'
+import { createLiveRegion } from '../../tools/cluster/redrawn.js'
+import { formatAge, truncateLine, tableLines } from '../../tools/cluster/table.js'
 import { matches } from '../support/matches.js'
 
 const base = {
@@ -51,15 +51,15 @@ t.test('shows a row for each node', async (t) => {
 })
 
 t.test('a node is healthy if it runs, serves and is in sync with the others', async (t) => {
-  t.ok(isWell({ state: 'running', status }))
-  t.ok(isWell({ state: 'running', status: { ...status, synced: undefined } }), 'alone')
-  t.notOk(isWell({ state: 'running', status: { ...status, synced: false } }))
-  t.notOk(isWell({ state: 'running', status: { ...status, state: 'synchronising' } }))
-  t.notOk(isWell({ state: 'running', status: undefined }), 'it does not answer')
-  t.notOk(isWell({ state: 'killed', status }))
+  t.ok(isNodeHealthy({ state: 'running', status }))
+  t.ok(isNodeHealthy({ state: 'running', status: { ...status, synced: undefined } }), 'alone')
+  t.notOk(isNodeHealthy({ state: 'running', status: { ...status, synced: false } }))
+  t.notOk(isNodeHealthy({ state: 'running', status: { ...status, state: 'synchronising' } }))
+  t.notOk(isNodeHealthy({ state: 'running', status: undefined }), 'it does not answer')
+  t.notOk(isNodeHealthy({ state: 'killed', status }))
   const member = (connected: boolean) => ({ member: 1, connected })
   const among = (role: string, ...peers: object[]) =>
-    isWell({ state: 'running', status: { ...status, role, quorum: 3, peers } })
+    isNodeHealthy({ state: 'running', status: { ...status, role, quorum: 3, peers } })
   t.ok(among('member', member(true), member(true), member(false)))
   t.notOk(among('member', member(true), member(false)), 'two of three')
   t.notOk(
@@ -80,13 +80,13 @@ t.test('a row shows that a node does not vote, or is not synced', async (t) => {
 })
 
 t.test('formats times, and truncates text', async (t) => {
-  t.strictSame([0, 60_000, 600_000, 7_200_000].map(ago), [
+  t.strictSame([0, 60_000, 600_000, 7_200_000].map(formatAge), [
     'just now',
     '60 s ago',
     '10 min ago',
     '2 h ago',
   ])
-  t.strictSame([cut('abc', 3), cut('abcd', 3), cut('abc', 1)], ['abc', 'ab…', '…'])
+  t.strictSame([truncateLine('abc', 3), truncateLine('abcd', 3), truncateLine('abc', 1)], ['abc', 'ab…', '…'])
 })
 
 t.test('lines are redrawn in place, and messages stay above them', async (t) => {
@@ -94,7 +94,7 @@ t.test('lines are redrawn in place, and messages stay above them', async (t) => 
   const write = (more: string) => {
     text += more
   }
-  const lines = redrawn({ columns: 10, rows: 4, write })
+  const lines = createLiveRegion({ columns: 10, rows: 4, write })
   lines.draw(['one', 'two'])
   lines.say('hello')
   lines.draw(['a line that is too long', 'b', 'c', 'd', 'e'])

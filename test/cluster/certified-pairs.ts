@@ -12,7 +12,7 @@ export function pairs(count: number, label: string): CertifiedSlot[] {
 }
 
 /** Returns a pair whose slot hash begins with `prefix`, as if an attacker had searched for it. */
-export function crowded(prefix: string, label: string): CertifiedSlot {
+export function pairWithPrefix(prefix: string, label: string): CertifiedSlot {
   const { slot, id } = pair(label)
   return { slot: hexToBytes(prefix + bytesToHex(slot).slice(prefix.length)), id }
 }
@@ -20,6 +20,6 @@ export function crowded(prefix: string, label: string): CertifiedSlot {
 /** A mix of evenly spread slots, slots with a long common prefix, and slots that differ only in the last digit. */
 export const somePairs = [
   ...pairs(60, 'some'),
-  ...[0, 1, 2, 3].map((i) => crowded('abcdef0123', `near ${i}`)),
-  ...[0, 1].map((i) => crowded('a'.repeat(63), `neighbour ${i + 1}`)),
+  ...[0, 1, 2, 3].map((i) => pairWithPrefix('abcdef0123', `near ${i}`)),
+  ...[0, 1].map((i) => pairWithPrefix('a'.repeat(63), `neighbour ${i + 1}`)),
 ]

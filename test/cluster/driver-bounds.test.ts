@@ -14,7 +14,7 @@ import { type Signatures, verified } from '../../proto/signatures/signatures.js'
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
 import {
   batchOf,
-  castIn,
+  formatCastVotes,
   certificateOf,
   claimMessage,
   diskWith,
@@ -96,7 +96,7 @@ t.test('buffered votes for unknown claims are limited per voter, not per sender'
   // The buffered vote, this member's vote and that of member 1 form a quorum.
   const locksAfter = (one: Registration) => {
     member.receive(1, claimMessage(one), votesBy([1], [voteFor(genesis, one)], 1_000))
-    return castIn(member.sent()).length === 2
+    return formatCastVotes(member.sent()).length === 2
   }
   t.equal(locksAfter(slots[0] as Registration), false)
   t.equal(locksAfter(slots[299] as Registration), true)

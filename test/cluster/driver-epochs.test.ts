@@ -2,7 +2,7 @@
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import type { ClosingCover, Lock } from '../../proto/decisions/closing.js'
+import type { CloseContentPart, Lock } from '../../proto/decisions/closing.js'
 import { decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
 import { workBits } from '../../proto/names/proof-of-work.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -36,7 +36,7 @@ const named = (member: number): PeerMessage => ({
   kind: 'closing',
   closing: closingOf(genesis, member),
 })
-const covered = (member: number, cover: ClosingCover = emptyCover): PeerMessage => ({
+const covered = (member: number, cover: CloseContentPart = emptyCover): PeerMessage => ({
   kind: 'closing',
   closing: closingOf(genesis, member, cover),
   cover,
@@ -101,7 +101,7 @@ t.test('a settled member scans the content of a CLOSE only once', async (t) => {
   member.receive(1, manifest, covered(1), covered(2))
   t.equal(member.driver.status.settled, true)
   let looks = 0
-  const cover: ClosingCover = {
+  const cover: CloseContentPart = {
     get certified() {
       looks += 1
       return []
@@ -138,7 +138,7 @@ t.test('a CLOSE does not count if its own copy of a locked claim is invalid', as
   const vote = voteFor(worked, one, { round: 1 })
   const prevotes = [1, 2, 3].map((i) => proofOf(vote, i, 9))
   const liar: Lock = { registration: spoilt, epoch: 0, round: 1, prevotes }
-  const close = (member: number, cover: ClosingCover): PeerMessage => ({
+  const close = (member: number, cover: CloseContentPart): PeerMessage => ({
     kind: 'closing',
     closing: closingOf(worked, member, cover),
     cover,

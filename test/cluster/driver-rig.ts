@@ -5,14 +5,14 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { createDriver } from '../../cluster/driver.js'
 import type { MessageOf, PeerMessage } from '../../cluster/messages.js'
-import type { DriverParts, DriverSettings, NodeId } from '../../cluster/ports.js'
+import type { DriverDeps, DriverSettings, NodeId } from '../../cluster/ports.js'
 import { proposerOf } from '../../cluster/rules/proposer.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import {
-  type Closing,
-  type ClosingCover,
-  coverSummary,
-  signClosing,
+  type EpochClose,
+  type CloseContentPart,
+  summariseCloseContent,
+  signEpochClose,
 } from '../../proto/decisions/closing.js'
 import {
   type ProvenVote,
@@ -205,16 +205,16 @@ export function certificateOf(
   return { ...bare, precommits: voters.reverse().map((member) => proofOf(vote, member, number)) }
 }
 
-export const emptyCover: ClosingCover = { certified: [], locks: [] }
+export const emptyCover: CloseContentPart = { certified: [], locks: [] }
 
 export function closingOf(
   { manifest }: CertifiedManifest,
   member: number,
-  cover: ClosingCover = emptyCover,
-): Closing {
+  cover: CloseContentPart = emptyCover,
+): EpochClose {
   const { federationId, epoch } = manifest
-  const content = { federationId, epoch, member, ...coverSummary(cover) }
-  return signClosing(content, votingKeyOf(member, epoch))
+  const content = { federationId, epoch, member, ...summariseCloseContent(cover) }
+  return signEpochClose(content, votingKeyOf(member, epoch))
 }
 
 // ---------------------------------------------------------------- a member under test
@@ -250,7 +250,7 @@ export interface MemberPlan {
   readonly index?: number
   readonly disk?: Disk
   readonly settings?: Partial<DriverSettings>
-  readonly parts?: Partial<DriverParts>
+  readonly parts?: Partial<DriverDeps>
   /**
    * Whether peers have already confirmed that they know of no later votes by this member. If false, the member is still
    * waiting for their answers.
@@ -374,12 +374,12 @@ export function startMember(genesis: CertifiedManifest, plan: MemberPlan = {}): 
     },
   }
   turns()
-  if (sure) answerStart(member, genesis.manifest.members.length)
+  if (sure) completeRestartCheck(member, genesis.manifest.members.length)
   return member
 }
 
 /** Completes the restart check: the other members answer that they know of no vote by this member in the epoch. */
-export function answerStart(member: RigMember, count: number, epoch = 0): void {
+export function completeRestartCheck(member: RigMember, count: number, epoch = 0): void {
   for (let from = 0; from < count; from++) {
     if (from === member.index) continue
     member.receive(from, { kind: 'batch-number', epoch, member: member.index, vote: undefined })
@@ -421,7 +421,7 @@ export function recipientsOf(sent: readonly SentMessage[], kind: PeerMessage['ki
 }
 
 /** Formats the votes that a member cast as `epoch/round phase value`, with the value in hex or `nil`. */
-export function castIn(sent: readonly SentMessage[]): string[] {
+export function formatCastVotes(sent: readonly SentMessage[]): string[] {
   return ofKind(sent, 'batch').flatMap(({ batch }) =>
     batch.votes.map(
       ({ epoch, round, phase, value }) =>

@@ -6,9 +6,9 @@ import { signProposal, verifyProposalOffer } from '../../proto/decisions/proposa
 import { simulatedSignatures } from '../../tools/simulator/signatures.js'
 import { matches } from '../support/matches.js'
 import {
-  answerStart,
+  completeRestartCheck,
   batchOf,
-  castIn,
+  formatCastVotes,
   certificateOf,
   claimMessage,
   closingOf,
@@ -49,7 +49,7 @@ t.test('votes of different epochs never add up, even while they are buffered for
   const later = [voteFor(next, registration), voteFor(next, registration, { phase: 'precommit' })]
   member.receive(3, { kind: 'batch', batch: batchOf(later, 3) }, claimMessage(registration))
   t.equal(member.disk.certificateOf(registration.slot), undefined)
-  t.strictSame(castIn(member.sent()), [`1/0 prevote ${bytesToHex(registration.id)}`])
+  t.strictSame(formatCastVotes(member.sent()), [`1/0 prevote ${bytesToHex(registration.id)}`])
   t.equal(member.driver.status.voting, true)
   t.strictSame(member.faults, [])
 })
@@ -132,7 +132,7 @@ t.test('a member stops voting when it receives a vote of its own that is newer t
       member.receive(1, message)
       matches(t, member.driver.status.voting, { code: 'restored' })
       member.receive(2, claimMessage(rival))
-      t.strictSame(castIn(member.sent()), [])
+      t.strictSame(formatCastVotes(member.sent()), [])
       t.strictSame(member.driver.status.exposed, [])
     })
     await t.test(`${where}, in the turn in which it would have voted`, async (t) => {
@@ -141,7 +141,7 @@ t.test('a member stops voting when it receives a vote of its own that is newer t
       member.queue(1, message)
       member.turns()
       matches(t, member.driver.status.voting, { code: 'restored' })
-      t.strictSame(castIn(member.sent()), [])
+      t.strictSame(formatCastVotes(member.sent()), [])
       t.strictSame(member.faults, [])
     })
   }
@@ -157,7 +157,7 @@ t.test('a member fails the restart check even if it received its newer votes bef
   matches(t, member.driver.status.voting, { code: 'restored', reason: /old copy/ })
   member.sent()
   member.receive(2, claimMessage(rival))
-  t.strictSame(castIn(member.sent()), [])
+  t.strictSame(formatCastVotes(member.sent()), [])
 })
 
 t.test('receiving an own vote that is already on disk is harmless', async (t) => {
@@ -241,7 +241,7 @@ t.test('a member signs no absence during its restart check', async (t) => {
   const known = registrationOf(genesis, 'known', 'ann')
   member.receive(1, { kind: 'certificate', certificate: certificateOf(genesis, known) })
   matches(t, member.driver.look('known'), { kind: 'certificate', settled: false })
-  answerStart(member, 4)
+  completeRestartCheck(member, 4)
   matches(t, member.driver.look('known'), { kind: 'certificate', settled: true })
   t.strictSame(member.driver.look('alice'), { kind: 'absent', epoch: 0 })
   const own = { vote: prevote, proof: proofOf(prevote, 0, 7) }

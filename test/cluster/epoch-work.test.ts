@@ -5,9 +5,9 @@
 import t from 'tap'
 import { Settling } from '../../cluster/epochs/settling.js'
 import type { PeerMessage } from '../../cluster/messages.js'
-import type { CoveredClosing } from '../../cluster/ports.js'
+import type { CloseWithContent } from '../../cluster/ports.js'
 import { openSlot } from '../../cluster/rules/opening.js'
-import { knownVote } from '../../cluster/slots/signature-checks.js'
+import { toKnownVote } from '../../cluster/slots/signature-checks.js'
 import { EvidencePool } from '../../cluster/state/evidence-pool.js'
 import { OwnMembership } from '../../cluster/state/own-membership.js'
 import { Turn } from '../../cluster/state/turn.js'
@@ -15,8 +15,8 @@ import { bytesToHex, compareBytes, equalBytes, uint32Bytes } from '../../proto/b
 import {
   type CertifiedList,
   type CertifiedSlot,
-  type ClosingCover,
-  verifyCover,
+  type CloseContentPart,
+  verifyCloseContent,
 } from '../../proto/decisions/closing.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import { verified } from '../../proto/signatures/signatures.js'
@@ -57,9 +57,9 @@ const start = (disk: Disk) => startMember(genesis, { disk, settings })
 const closed = ({ disk }: RigMember) => disk.closings(0).find(({ closing }) => closing.member === 0)
 
 /** Verifies the content of a CLOSE as a peer would, and returns its certified slots. */
-function expectTaken({ closing, cover }: CoveredClosing): readonly CertifiedSlot[] {
+function expectTaken({ closing, cover }: CloseWithContent): readonly CertifiedSlot[] {
   const whole = { certified: [...cover.certified], locks: cover.locks }
-  return verifyCover(closing, whole, [genesis, next], simulatedSignatures).certified
+  return verifyCloseContent(closing, whole, [genesis, next], simulatedSignatures).certified
 }
 
 /** Runs turns until the CLOSE is written, and calls `between` after each earlier turn. */
@@ -168,7 +168,7 @@ t.test('a shutdown during the epoch change completes after the current turn and 
 t.test('verifies and compares the CLOSEs of peers over several turns, and then settles', async (t) => {
   const member = start(diskWith(genesis, count))
   const certified = member.disk.certifiedSlots()
-  const cover: ClosingCover = { certified, locks: [] }
+  const cover: CloseContentPart = { certified, locks: [] }
   member.receive(1, manifest)
   for (const other of [1, 2]) {
     t.equal(member.driver.status.settled, false)
@@ -186,7 +186,7 @@ t.test('verifies and compares the CLOSEs of peers over several turns, and then s
 t.test('members that close with the same names need not send them to each other', async (t) => {
   const member = start(diskWith(genesis, count))
   const certified = member.disk.certifiedSlots()
-  const named = (other: number, cover: ClosingCover): PeerMessage => ({
+  const named = (other: number, cover: CloseContentPart): PeerMessage => ({
     kind: 'closing',
     closing: closingOf(genesis, other, cover),
   })
@@ -206,7 +206,7 @@ t.test('members that close with the same names need not send them to each other'
 t.test('a corrupt copy of CLOSE content does not block a valid copy that arrives during its check', async (t) => {
   const member = start(diskWith(genesis, count))
   const certified = member.disk.certifiedSlots()
-  const cover: ClosingCover = { certified, locks: [] }
+  const cover: CloseContentPart = { certified, locks: [] }
   const closing = closingOf(genesis, 1, cover)
   const spoilt = { ...cover, certified: [...certified].reverse() }
   member.receive(1, manifest)
@@ -249,7 +249,7 @@ t.test('requests missing names in limited batches', async (t) => {
 
 t.test('a member with an empty store fetches the names in the CLOSEs of its peers', async (t) => {
   const others = diskWith(genesis, count)
-  const cover: ClosingCover = { certified: others.certifiedSlots(), locks: [] }
+  const cover: CloseContentPart = { certified: others.certifiedSlots(), locks: [] }
   const member = startMember(genesis, { settings })
   member.receive(1, manifest)
   for (const other of [1, 2]) {
@@ -272,7 +272,7 @@ t.test(
     )
     const bySlot = new Map(names.map((name) => [bytesToHex(name.slot), name]))
     const certified = diskWith(genesis, names.length).certifiedSlots()
-    const cover: ClosingCover = { certified, locks: [] }
+    const cover: CloseContentPart = { certified, locks: [] }
     const spoilt = { certified: [...certified].reverse(), locks: [] }
     const member = startMember(genesis, { settings: { namesOfTurn: 20, namesOfPage: 128 } })
     member.receive(1, manifest)
@@ -321,7 +321,7 @@ t.test('scans a CLOSE that hides many locks only up to the first piece of eviden
   const hidden = Array.from({ length: 50 }, (_, i) => {
     const registration = registrationOf(genesis, `hidden${i}`, 'ann')
     const vote = voteFor(genesis, registration, { phase: 'precommit' })
-    const votes = [knownVote({ vote, proof: proofOf(vote, 1, i + 1) })]
+    const votes = [toKnownVote({ vote, proof: proofOf(vote, 1, i + 1) })]
     return { ...openSlot(verified({ kind: 'registration', registration } as const), 0), votes }
   })
   const keys = { signer: () => undefined, erase: () => undefined }
@@ -329,7 +329,7 @@ t.test('scans a CLOSE that hides many locks only up to the first piece of eviden
   const witness = new EvidencePool(place, simulatedSignatures, disk)
   const turn = new Turn(0)
   const closing = closingOf(genesis, 1, { certified: pairs, locks: [] })
-  witness.onClosing(closing, { certified, locks: [] }, hidden, [], turn)
+  witness.findHiddenLock(closing, { certified, locks: [] }, hidden, [], turn)
   t.strictSame(witness.exposed, [1])
   t.equal(turn.evidence.length, 1)
   t.ok(looks <= Math.ceil(Math.log2(count)) + 1, `${looks} looks`)

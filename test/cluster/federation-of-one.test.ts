@@ -5,12 +5,12 @@
 import { join } from 'node:path'
 import t from 'tap'
 import { createDriver } from '../../cluster/driver.js'
-import type { Answer, DriverParts } from '../../cluster/ports.js'
-import { expectValid } from '../../cluster/rules/validity.js'
-import { LateOverlay } from '../../node/peers/peering.js'
+import type { ClaimOutcome, DriverDeps } from '../../cluster/ports.js'
+import { expectValidRegistration } from '../../cluster/rules/validity.js'
+import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
 import { openStore } from '../../node/store/store.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import { openCertificate } from '../../proto/names/certificate.js'
 import { type RegistrationContent, signRegistration } from '../../proto/names/registration.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
@@ -20,7 +20,7 @@ import { claimContent, labelBytes, testFederation, testOwner } from '../support/
 import { matches } from '../support/matches.js'
 
 const federation = testFederation(1)
-const { manifest } = newestOf(federation.chain)
+const { manifest } = newestManifestOf(federation.chain)
 const [member] = federation.members
 if (member === undefined) throw new Error('a federation of one has a member')
 const nodeKey = member.node.publicKey
@@ -33,11 +33,11 @@ function claim(name: string, owner: string, changes: Partial<RegistrationContent
     ...changes,
   })
   const signed = signRegistration(content, signer, 0)
-  return expectValid(signed, manifest, undefined, portableSignatures)
+  return expectValidRegistration(signed, manifest, undefined, portableSignatures)
 }
 
 /** Starts a driver on a real store. Its turns run only when the test triggers them. */
-function drive(t: CleanUp, changes: Partial<DriverParts> = {}, path = storePath(t)) {
+function drive(t: CleanUp, changes: Partial<DriverDeps> = {}, path = storePath(t)) {
   const store = openStore(path, { nodeKey })
   t.teardown(() => store.close())
   if (store.manifests().length === 0) store.addManifest(federation.chain[0])
@@ -45,7 +45,7 @@ function drive(t: CleanUp, changes: Partial<DriverParts> = {}, path = storePath(
   const faults: unknown[] = []
   const driver = createDriver({
     store,
-    overlay: new LateOverlay(),
+    overlay: new DeferredOverlay(),
     timers: {
       now: () => 1_000_000,
       after: () => () => undefined,
@@ -61,7 +61,7 @@ function drive(t: CleanUp, changes: Partial<DriverParts> = {}, path = storePath(
   const turn = () => deferred.shift()?.()
   turn()
   const submit = (registration: ReturnType<typeof claim>) => {
-    const answers: Answer[] = []
+    const answers: ClaimOutcome[] = []
     const one = verified({ kind: 'registration', registration } as const)
     driver.submit(one, (answer) => answers.push(answer))
     return answers
@@ -72,7 +72,7 @@ function drive(t: CleanUp, changes: Partial<DriverParts> = {}, path = storePath(
 const storePath = (t: CleanUp) => join(temporaryDirectory(t), 'names.sqlite')
 
 /** Returns the answer to a decided claim, and checks that there was exactly one. */
-function decided(answers: readonly Answer[]) {
+function decided(answers: readonly ClaimOutcome[]) {
   const [answer, ...more] = answers
   if (more.length > 0) throw new Error('a claim is answered exactly once')
   if (answer?.outcome === 'certified' || answer?.outcome === 'taken') return answer

@@ -4,7 +4,7 @@
  */
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
-import type { DriverParts } from '../../cluster/ports.js'
+import type { DriverDeps } from '../../cluster/ports.js'
 import type { Registration } from '../../proto/names/registration.js'
 import {
   batchOf,
@@ -42,17 +42,17 @@ function* namesInOrder(count: number): Iterable<string> {
   }
 }
 
-function start(index: number, parts: Partial<DriverParts> = {}): RigMember {
+function start(index: number, deps: Partial<DriverDeps> = {}): RigMember {
   return startMember(genesis, {
     index,
-    parts,
+    parts: deps,
     settings: { firstQuorumMs: 2 * intervalMs },
     reachable: everyone.filter((other) => other !== index).map(nodeIdOf),
   })
 }
 
-function startAll(parts: (index: number) => Partial<DriverParts> = () => ({})): RigMember[] {
-  return everyone.map((index) => start(index, parts(index)))
+function startAll(deps: (index: number) => Partial<DriverDeps> = () => ({})): RigMember[] {
+  return everyone.map((index) => start(index, deps(index)))
 }
 
 function claimOf(number: number, owner = 'ann'): Registration {

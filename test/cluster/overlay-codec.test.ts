@@ -1,7 +1,7 @@
 /** Tests the wire encoding of peer messages: each message has one valid encoding, and all other input is refused. */
 import fc from 'fast-check'
 import t from 'tap'
-import { coverParts, createCoverJoiner } from '../../cluster/wire/cover-parts.js'
+import { splitCloseContent, createCloseContentJoiner } from '../../cluster/wire/cover-parts.js'
 import { decodePeerFrame, encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import {
   decodePeerMessage,
@@ -11,10 +11,10 @@ import {
 import { topicOf, topics } from '../../cluster/wire/topics.js'
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { encode } from '../../proto/codec.js'
-import { coverSummary, signClosing } from '../../proto/decisions/closing.js'
+import { summariseCloseContent, signEpochClose } from '../../proto/decisions/closing.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
-  coverPartsMax,
+  closeContentPartsMax,
   frameMessagesMax,
   gossipFrameBytesMax,
   messagePairsMax,
@@ -186,48 +186,48 @@ function largeCover(count: number) {
 
 t.test('large CLOSE content is split into parts and reassembled', async (t) => {
   const cover = largeCover(2 * partCertifiedMax + 1)
-  const closing = signClosing(
-    { federationId, epoch: 4, member: 1, ...coverSummary(cover) },
+  const closing = signEpochClose(
+    { federationId, epoch: 4, member: 1, ...summariseCloseContent(cover) },
     member.voting(4),
   )
-  const parts = coverParts(closing, cover).map((part) => {
+  const parts = splitCloseContent(closing, cover).map((part) => {
     const bytes = encodePeerMessage(part)
     t.ok(bytes.length <= peerMessageBytesMax)
     return decodePeerMessage(bytes)
   })
   t.equal(parts.length, 3)
-  const take = (joiner: ReturnType<typeof createCoverJoiner>, order: readonly number[]) =>
+  const take = (joiner: ReturnType<typeof createCloseContentJoiner>, order: readonly number[]) =>
     order.map((i) => {
       const part = parts[i]
       return part?.kind === 'cover-part' ? joiner.take(part) : undefined
     })
-  const joiner = createCoverJoiner()
+  const joiner = createCloseContentJoiner()
   t.strictSame(take(joiner, [0, 1, 2]), [undefined, undefined, undefined], 'nobody asked')
   joiner.ask(4, 1)
   t.strictSame(take(joiner, [1, 2]), [undefined, undefined], 'without the first')
   t.strictSame(take(joiner, [0, 2, 1]), [undefined, undefined, undefined], 'out of order')
   const whole = take(joiner, [0, 1, 2]).at(-1)
   t.equal(whole?.cover?.certified.length, cover.certified.length)
-  t.strictSame(coverSummary(whole?.cover ?? { certified: [], locks: [] }), coverSummary(cover))
+  t.strictSame(summariseCloseContent(whole?.cover ?? { certified: [], locks: [] }), summariseCloseContent(cover))
   t.strictSame(take(joiner, [0, 1, 2]), [undefined, undefined, undefined], 'once for each question')
 })
 
 t.test('small CLOSE content is sent in one message, and content above the limit is not sent', async (t) => {
   const { closing } = messages.closing as Extract<WireMessage, { kind: 'closing' }>
-  t.equal(coverParts(closing, largeCover(partCertifiedMax)).length, 1)
+  t.equal(splitCloseContent(closing, largeCover(partCertifiedMax)).length, 1)
   const { cover } = messages['closing with its cover'] as Extract<WireMessage, { kind: 'closing' }>
   t.strictSame(
-    coverParts(closing, cover ?? largeCover(0)).map(({ kind }) => kind),
+    splitCloseContent(closing, cover ?? largeCover(0)).map(({ kind }) => kind),
     ['closing'],
   )
   const full = { certified: largeCover(partCertifiedMax).certified, locks: cover?.locks ?? [] }
   t.strictSame(
-    coverParts(closing, full).map(({ kind }) => kind),
+    splitCloseContent(closing, full).map(({ kind }) => kind),
     ['cover-part', 'cover-part'],
     'pairs and locks apart',
   )
   const [lock] = cover?.locks ?? []
   if (lock === undefined) throw new Error('no sample')
-  const locks = many(partLocksMax * (coverPartsMax + 1), () => lock)
-  t.throws(() => coverParts(closing, { certified: [], locks }), RangeError)
+  const locks = many(partLocksMax * (closeContentPartsMax + 1), () => lock)
+  t.throws(() => splitCloseContent(closing, { certified: [], locks }), RangeError)
 })

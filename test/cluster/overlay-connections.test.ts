@@ -5,7 +5,7 @@ import type { KnownNode } from '../../cluster/overlay/open-overlay.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { topicOf } from '../../cluster/wire/topics.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { coverSummary, signClosing } from '../../proto/decisions/closing.js'
+import { summariseCloseContent, signEpochClose } from '../../proto/decisions/closing.js'
 import { labelBytes, testSigner } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
@@ -84,8 +84,8 @@ t.test('large CLOSE content is requested and arrives complete', async (t) => {
   const whole = { certified, locks: [] }
   const [member] = federation.members
   if (member === undefined) throw new Error('a federation has members')
-  const content = { federationId, epoch: 0, member: 0, ...coverSummary(whole) }
-  const closing = signClosing(content, member.voting(0))
+  const content = { federationId, epoch: 0, member: 0, ...summariseCloseContent(whole) }
+  const closing = signEpochClose(content, member.voting(0))
   b.overlay.send(a.id, { kind: 'want-cover', epoch: closing.epoch, member: closing.member })
   await until(() => a.received.length === 1)
   a.overlay.send(b.id, { kind: 'closing', closing, cover: whole })

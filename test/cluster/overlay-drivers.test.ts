@@ -1,15 +1,15 @@
 /** Tests members that run the production driver over real libp2p on loopback. */
 import t from 'tap'
-import type { Answer } from '../../cluster/ports.js'
+import type { ClaimOutcome } from '../../cluster/ports.js'
 import { testMember } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import {
   claimOf,
-  type Meeting,
+  type RigNetwork,
   openFederation,
   openMember,
-  quick,
+  fastDriverSettings,
   type RigMember,
 } from './overlay-rig.js'
 
@@ -18,13 +18,13 @@ function named(prefix: string, count: number): string[] {
 }
 
 /** Registers the names at the members in round-robin order. */
-function registerAll(meeting: Meeting, members: readonly RigMember[], names: readonly string[]) {
+function registerAll(meeting: RigNetwork, members: readonly RigMember[], names: readonly string[]) {
   return Promise.all(
     names.map((name, i) => members[i % members.length]?.register(claimOf(meeting, name))),
   )
 }
 
-function outcomes(answers: readonly (Answer | undefined)[]): string[] {
+function outcomes(answers: readonly (ClaimOutcome | undefined)[]): string[] {
   return [...new Set(answers.map((answer) => answer?.outcome ?? 'none'))]
 }
 
@@ -46,7 +46,7 @@ t.test('four members register names through libp2p, and all decide', async (t) =
 
 t.test('in a federation of five, votes go to the member that received the claim', async (t) => {
   // The timeouts are so long that no member falls back to broadcasting, even on a slow machine.
-  const settings = { ...quick, resendMs: 600_000, firstQuorumMs: 600_000 }
+  const settings = { ...fastDriverSettings, resendMs: 600_000, firstQuorumMs: 600_000 }
   const { meeting, members } = await openFederation(t, 5, 'five', {}, settings)
   const [first, ...others] = members
   if (first === undefined) throw new Error('five members')

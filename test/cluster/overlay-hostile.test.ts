@@ -8,17 +8,17 @@ import { runInNewContext } from 'node:vm'
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { Dialer } from '../../cluster/overlay/dialer.js'
-import { framed, frameReader } from '../../cluster/overlay/framing.js'
+import { withLengthPrefix, createFrameReader } from '../../cluster/overlay/framing.js'
 import { topicName } from '../../cluster/overlay/gossip.js'
 import { peerIdOf } from '../../cluster/overlay/identity.js'
 import { createInboundFrames } from '../../cluster/overlay/inbound-frames.js'
 import { createPeerScores } from '../../cluster/overlay/peer-scores.js'
 import {
-  createStrangerLimits,
+  createTokenBucket,
   messageCostBytes,
   strangerRate,
 } from '../../cluster/overlay/stranger-limits.js'
-import { createCoverJoiner } from '../../cluster/wire/cover-parts.js'
+import { createCloseContentJoiner } from '../../cluster/wire/cover-parts.js'
 import { encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
@@ -70,7 +70,7 @@ function earOf(isExpected: boolean, judge: () => Judgement) {
   )
   const ear = createInboundFrames({
     federationId,
-    conduct,
+    scores: conduct,
     now: () => 0,
     isMember: () => isExpected,
     isExpected: () => isExpected,
@@ -85,8 +85,8 @@ function earOf(isExpected: boolean, judge: () => Judgement) {
     usableSinceMs: 0,
     isAwaited: false,
     received: { frames: 0, messages: 0, bytes: 0 },
-    allowance: createStrangerLimits(() => 0, strangerRate),
-    joiner: createCoverJoiner(),
+    allowance: createTokenBucket(() => 0, strangerRate),
+    joiner: createCloseContentJoiner(),
   }
   return { ear, peer }
 }
@@ -123,7 +123,7 @@ t.test(
       if (isExpected) t.equal(received, 100_000)
       else
         t.ok(
-          received < strangerRate.bytesAtOnce / messageCostBytes,
+          received < strangerRate.burstBytes / messageCostBytes,
           `${received} questions at once`,
         )
     }
@@ -169,8 +169,8 @@ t.test('a frame that arrives byte by byte is buffered without overhead per chunk
     return heapUsed + external
   }
   const length = 400_000
-  const whole = framed(new Uint8Array(length).fill(7))
-  const cut = frameReader(length)
+  const whole = withLengthPrefix(new Uint8Array(length).fill(7))
+  const cut = createFrameReader(length)
   const before = memory()
   for (let at = 0; at < whole.length - 1; at++) cut(whole.slice(at, at + 1))
   t.ok(memory() - before < 10 * length, 'and not as objects')

@@ -1,13 +1,13 @@
 /** Tests the overlay components that need no network: framing, peer scores, rate limits, batching and identities. */
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
-import { framed, frameReader } from '../../cluster/overlay/framing.js'
+import { withLengthPrefix, createFrameReader } from '../../cluster/overlay/framing.js'
 import { createPublisher, topicName } from '../../cluster/overlay/gossip.js'
 import { nodeIdOf, peerIdOf, privateKeyOf } from '../../cluster/overlay/identity.js'
 import { createInboundFrames } from '../../cluster/overlay/inbound-frames.js'
 import { createPeerScores } from '../../cluster/overlay/peer-scores.js'
-import { createStrangerLimits, strangerRate } from '../../cluster/overlay/stranger-limits.js'
-import { createCoverJoiner } from '../../cluster/wire/cover-parts.js'
+import { createTokenBucket, strangerRate } from '../../cluster/overlay/stranger-limits.js'
+import { createCloseContentJoiner } from '../../cluster/wire/cover-parts.js'
 import { decodePeerFrame, encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { bytesToHex, concatBytes, hexToBytes } from '../../proto/basics/bytes.js'
@@ -26,9 +26,9 @@ const frames = [0, 1, 127, 128, 300, 16_383, 16_384, 70_000].map((length) =>
 )
 
 t.test('reassembles frames from a stream, however it is chunked', async (t) => {
-  const stream = concatBytes(...frames.map(framed))
+  const stream = concatBytes(...frames.map(withLengthPrefix))
   for (const size of [1, 2, 3, 1_000, 65_536, stream.length]) {
-    const cut = frameReader(70_000)
+    const cut = createFrameReader(70_000)
     const out: Uint8Array[] = []
     for (let at = 0; at < stream.length; at += size) out.push(...cut(stream.slice(at, at + size)))
     t.strictSame(out.map(bytesToHex), frames.map(bytesToHex), `in pieces of ${size}`)
@@ -36,12 +36,12 @@ t.test('reassembles frames from a stream, however it is chunked', async (t) => {
 })
 
 t.test('refuses an oversized frame as soon as its length prefix arrives', async (t) => {
-  const long = framed(new Uint8Array(200)).slice(0, 2)
-  t.throws(() => frameReader(199)(long), { code: 'oversized' })
-  t.strictSame(frameReader(200)(long), [], 'as long as it may be: the rest is awaited')
-  t.throws(() => frameReader(2 ** 30)(hexToBytes('ffffffff01')), { code: 'oversized' })
-  t.throws(() => frameReader(100)(hexToBytes('8000')), { code: 'malformed' }, 'padded')
-  t.strictSame(frameReader(100)(new Uint8Array()), [])
+  const long = withLengthPrefix(new Uint8Array(200)).slice(0, 2)
+  t.throws(() => createFrameReader(199)(long), { code: 'oversized' })
+  t.strictSame(createFrameReader(200)(long), [], 'as long as it may be: the rest is awaited')
+  t.throws(() => createFrameReader(2 ** 30)(hexToBytes('ffffffff01')), { code: 'oversized' })
+  t.throws(() => createFrameReader(100)(hexToBytes('8000')), { code: 'malformed' }, 'padded')
+  t.strictSame(createFrameReader(100)(new Uint8Array()), [])
 })
 
 // ---------------------------------------------------------------- peer scores and rate limits
@@ -55,15 +55,15 @@ t.test('bans a peer after a number of faults that no honest peer commits', async
   const faulty = (count: number) => Array.from({ length: count }, () => conduct.fault('liar'))
   t.notOk(faulty(16).includes(true), '16 are borne')
   t.equal(conduct.faults('liar'), 16)
-  t.notOk(conduct.isCutOff('liar'))
+  t.notOk(conduct.isBanned('liar'))
   t.strictSame(faulty(1), [true])
-  t.ok(conduct.isCutOff('liar'))
+  t.ok(conduct.isBanned('liar'))
   now = 999
-  t.ok(conduct.isCutOff('liar'))
+  t.ok(conduct.isBanned('liar'))
   now = 1_000
-  t.notOk(conduct.isCutOff('liar'), 'for a while')
+  t.notOk(conduct.isBanned('liar'), 'for a while')
   t.equal(conduct.faults('liar'), 0, 'and begins anew')
-  t.notOk(conduct.isCutOff('another'))
+  t.notOk(conduct.isBanned('another'))
 })
 
 t.test('never bans an honest busy peer', async (t) => {
@@ -91,7 +91,7 @@ t.test('tracks only a bounded number of peers, because identities are free', asy
 
 t.test('limits a stranger to a burst size and a sustained rate', async (t) => {
   let now = 0
-  const allowance = createStrangerLimits(() => now, { bytesPerSecond: 1_000, bytesAtOnce: 5_000 })
+  const allowance = createTokenBucket(() => now, { bytesPerSecond: 1_000, burstBytes: 5_000 })
   t.ok(allowance.take(5_000))
   t.equal(allowance.waitMs, 0)
   t.notOk(allowance.take(1_000))
@@ -118,7 +118,7 @@ function gossipOf(isExpected: boolean, count: number) {
   )
   const inboundFrames = createInboundFrames({
     federationId,
-    conduct,
+    scores: conduct,
     now: () => 0,
     isMember: () => false,
     isExpected: () => isExpected,
@@ -133,8 +133,8 @@ function gossipOf(isExpected: boolean, count: number) {
     usableSinceMs: 0,
     isAwaited: false,
     received: { frames: 0, messages: 0, bytes: 0 },
-    allowance: createStrangerLimits(() => 0, strangerRate),
-    joiner: createCoverJoiner(),
+    allowance: createTokenBucket(() => 0, strangerRate),
+    joiner: createCloseContentJoiner(),
   }
   const messages = [encodePeerMessage(votes as PeerMessage)]
   const frame = encodePeerFrame({ federationId, number: 1, messages })
@@ -147,7 +147,7 @@ t.test('rate-limits gossip from a stranger, but not from a member', async (t) =>
   t.strictSame(new Set(busy.verdicts), new Set(['accept']))
   t.strictSame(busy.sent, [])
   const stranger = gossipOf(false, 20_000)
-  const allowed = Math.floor(strangerRate.bytesAtOnce / stranger.frame.length)
+  const allowed = Math.floor(strangerRate.burstBytes / stranger.frame.length)
   t.equal(stranger.received, allowed)
   t.equal(stranger.verdicts.filter((verdict) => verdict === 'accept').length, allowed)
   t.strictSame(stranger.sent, ['cut off node'])

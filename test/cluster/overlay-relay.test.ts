@@ -3,10 +3,10 @@
  * penalties.
  */
 import t, { type Test } from 'tap'
-import { framed, frameReader } from '../../cluster/overlay/framing.js'
+import { withLengthPrefix, createFrameReader } from '../../cluster/overlay/framing.js'
 import type { KnownNode, OverlayOptions } from '../../cluster/overlay/open-overlay.js'
-import { takingMax } from '../../cluster/overlay/relay-intake.js'
-import { onTheWayMax, relayProtocol } from '../../cluster/overlay/relay-streams.js'
+import { concurrentMessagesMax } from '../../cluster/overlay/relay-intake.js'
+import { inFlightMax, relayProtocol } from '../../cluster/overlay/relay-streams.js'
 import { strangerRate } from '../../cluster/overlay/stranger-limits.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { envelopeBytesMax, relayFrameBytesMax } from '../../proto/limits.js'
@@ -41,9 +41,9 @@ const storedOf = ({ recipient, messageId }: RelayedMessage): RelayOutcome => ({
   refusal: undefined,
 })
 const frameOf = (message: RelayedMessage) =>
-  framed(encodeRelayFrame(federationId, { kind: 'message', message }))
+  withLengthPrefix(encodeRelayFrame(federationId, { kind: 'message', message }))
 const outcomeFrameOf = (outcome: RelayOutcome) =>
-  framed(encodeRelayFrame(federationId, { kind: 'outcome', outcome }))
+  withLengthPrefix(encodeRelayFrame(federationId, { kind: 'outcome', outcome }))
 
 /** Creates a fake mailbox that records incoming messages. It holds back its answers while `isShut` is set. */
 function mailbox(answer: (message: RelayedMessage) => RelayOutcome = storedOf) {
@@ -191,12 +191,12 @@ t.test('a slow mailbox applies backpressure and loses no message', async (t) => 
   await stranger.meet(victim)
   const stream = await stranger.stream(protocol)
   const outcomes = outcomesOf(stream)
-  const many = Array.from({ length: 3 * takingMax }, (_, i) => messageOf(`hasty ${i}`))
+  const many = Array.from({ length: 3 * concurrentMessagesMax }, (_, i) => messageOf(`hasty ${i}`))
   for (const one of many) stream.send(frameOf(one))
-  await until(() => box.taken.length >= takingMax)
+  await until(() => box.taken.length >= concurrentMessagesMax)
   // If the node kept reading, more messages would have arrived by the end of this wait.
   await new Promise((resolve) => setTimeout(resolve, 100))
-  t.equal(box.taken.length, takingMax)
+  t.equal(box.taken.length, concurrentMessagesMax)
   t.equal(outcomes.length, 0)
   while (outcomes.length < many.length) {
     box.open()
@@ -210,7 +210,7 @@ t.test('refuses locally as busy when too much is in flight to one peer', async (
   const box = mailbox()
   box.isShut = true
   const { a, b } = await openPair(t, ['eager', 'takes its time'], { relay: box })
-  const small = Array.from({ length: onTheWayMax }, (_, i) => messageOf(`small ${i}`))
+  const small = Array.from({ length: inFlightMax }, (_, i) => messageOf(`small ${i}`))
   const waiting = small.map((one) => a.overlay.relay(b.id, one))
   await t.rejects(a.overlay.relay(b.id, messageOf('one more')), {
     name: 'RelayError',
@@ -232,7 +232,7 @@ t.test('refuses locally as busy when too much is in flight to one peer', async (
 /** Collects the ids of the messages whose outcomes arrive on the stream. */
 function outcomesOf(stream: Awaited<ReturnType<Stranger['stream']>>): string[] {
   const heard: string[] = []
-  const cut = frameReader(relayFrameBytesMax)
+  const cut = createFrameReader(relayFrameBytesMax)
   stream.addEventListener('message', ({ data }) => {
     for (const frame of cut(data.subarray())) {
       const one = decodeRelayFrame(frame, federationId)
@@ -244,7 +244,7 @@ function outcomesOf(stream: Awaited<ReturnType<Stranger['stream']>>): string[] {
 
 /** Sends 10% more than a stranger's burst limit at once, and checks that all of it arrives. */
 async function sendBurst(t: Test, from: 'a member' | 'a stranger'): Promise<{ tookMs: number }> {
-  const count = Math.ceil((1.1 * strangerRate.bytesAtOnce) / envelopeBytesMax)
+  const count = Math.ceil((1.1 * strangerRate.burstBytes) / envelopeBytesMax)
   const many = Array.from({ length: count }, (_, i) => messageOf(`much ${i}`, envelopeBytesMax))
   const box = mailbox()
   const victim = await openNode(t, federationId, `reader of ${from}`, {
@@ -265,7 +265,7 @@ async function sendBurst(t: Test, from: 'a member' | 'a stranger'): Promise<{ to
 
 t.test('a stranger has to wait until its rate limit has refilled', async (t) => {
   const { tookMs } = await sendBurst(t, 'a stranger')
-  const leastMs = ((0.05 * strangerRate.bytesAtOnce) / strangerRate.bytesPerSecond) * 1_000
+  const leastMs = ((0.05 * strangerRate.burstBytes) / strangerRate.bytesPerSecond) * 1_000
   t.ok(tookMs > leastMs, `${tookMs} ms, at least ${leastMs}`)
 })
 
@@ -284,10 +284,10 @@ t.test('malformed frames count as faults, and enough of them get the peer banned
   await liar.meet(victim)
   const stream = await liar.stream(protocol)
   const nonsense = [
-    framed(Uint8Array.of(1, 2, 3)),
-    framed(new Uint8Array()),
+    withLengthPrefix(Uint8Array.of(1, 2, 3)),
+    withLengthPrefix(new Uint8Array()),
     outcomeFrameOf(storedOf(messageOf('never asked'))),
-    framed(
+    withLengthPrefix(
       encodeRelayFrame(labelBytes('elsewhere'), { kind: 'message', message: messageOf('foreign') }),
     ),
   ]
@@ -308,7 +308,7 @@ t.test('an oversized frame closes its stream and counts as a fault', async (t) =
   await liar.meet(victim)
   const stream = await liar.stream(protocol)
   const closed = new Promise((resolve) => stream.addEventListener('close', resolve))
-  stream.send(framed(new Uint8Array(relayFrameBytesMax + 1)).subarray(0, 4))
+  stream.send(withLengthPrefix(new Uint8Array(relayFrameBytesMax + 1)).subarray(0, 4))
   await closed
   t.equal(faultsOf(victim, liar.id), 1)
 })
@@ -317,7 +317,7 @@ t.test('unsolicited outcomes count as faults and resolve no pending relay', asyn
   const asker = await openNode(t, federationId, 'asks', {})
   const liar = await openStranger(t, federationId, 'answers wrongly')
   await liar.libp2p.handle(protocol, (stream) => {
-    const cut = frameReader(relayFrameBytesMax)
+    const cut = createFrameReader(relayFrameBytesMax)
     stream.addEventListener('message', ({ data }) => {
       for (const frame of cut(data.subarray())) {
         const asked = decodeRelayFrame(frame, federationId)

@@ -10,18 +10,18 @@ import {
   openOverlay,
 } from '../../cluster/overlay/open-overlay.js'
 import type {
-  Answer,
+  ClaimOutcome,
   Driver,
   DriverSettings,
   MemberStore,
   NodeId,
   VotingKeys,
 } from '../../cluster/ports.js'
-import { expectValid } from '../../cluster/rules/validity.js'
+import { expectValidRegistration } from '../../cluster/rules/validity.js'
 import { nodeEd25519Signer, nodeSignatures } from '../../node/keys/signatures.js'
 import { realTimers } from '../../node/timers.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
 import { type Signer, verified } from '../../proto/signatures/signatures.js'
 import { createDisk, type Disk } from '../../tools/simulator/disk.js'
@@ -104,11 +104,11 @@ export async function openNode(
 export interface RigMember extends RigNode {
   readonly driver: Driver
   readonly disk: MemberStore
-  register(registration: Registration): Promise<Answer>
+  register(registration: Registration): Promise<ClaimOutcome>
   stop(): Promise<void>
 }
 
-export const quick: DriverSettings = {
+export const fastDriverSettings: DriverSettings = {
   timeouts: { firstMs: 500, growthMs: 500 },
   resendMs: 500,
   reconcileMs: 1_000,
@@ -117,17 +117,17 @@ export const quick: DriverSettings = {
   slotsMax: 16_384,
 }
 
-export interface Meeting {
+export interface RigNetwork {
   readonly federation: TestFederation
   /** The current address of each node. Members and mirrors use this map as their known nodes. */
   readonly places: Map<string, KnownNode>
 }
 
-export function newMeeting(count: number, label: string): Meeting {
+export function createRigNetwork(count: number, label: string): RigNetwork {
   return { federation: testFederation(count, undefined, label), places: new Map() }
 }
 
-function newDisk({ federation }: Meeting, nodeKey: Uint8Array): Disk {
+function newDisk({ federation }: RigNetwork, nodeKey: Uint8Array): Disk {
   return createDisk({
     nodeKey,
     genesis: federation.chain[0],
@@ -160,12 +160,12 @@ export interface MemberChanges {
 /** Starts a driver on a libp2p overlay. It acts as a mirror if the manifest does not list it. */
 export async function openMember(
   t: CleanUp,
-  meeting: Meeting,
+  meeting: RigNetwork,
   member: TestMember,
   changes: MemberChanges = {},
 ): Promise<RigMember> {
   const { federation, places } = meeting
-  const { members } = newestOf(federation.chain).manifest
+  const { members } = newestManifestOf(federation.chain).manifest
   const memberIds = new Set(members.map(({ nodeKey }) => bytesToHex(nodeKey)))
   const nodeKey = member.node.publicKey
   const disk = changes.disk ?? newDisk(meeting, nodeKey)
@@ -193,7 +193,7 @@ export async function openMember(
     keys: votingKeysOf(member),
     signatures: nodeSignatures,
     nodeKey,
-    settings: changes.settings ?? quick,
+    settings: changes.settings ?? fastDriverSettings,
     onFault: (fault) => {
       throw fault
     },
@@ -210,9 +210,9 @@ export async function openMember(
   }
   t.teardown(stop)
   const register = (registration: Registration) =>
-    new Promise<Answer>((resolve) => {
-      const { manifest } = newestOf(federation.chain)
-      expectValid(registration, manifest, undefined, nodeSignatures)
+    new Promise<ClaimOutcome>((resolve) => {
+      const { manifest } = newestManifestOf(federation.chain)
+      expectValidRegistration(registration, manifest, undefined, nodeSignatures)
       driver.submit(verified({ kind: 'registration', registration }), resolve)
     })
   return { ...node, received, connected, driver, disk, register, stop }
@@ -224,9 +224,9 @@ export async function openFederation(
   count: number,
   label: string,
   options: Partial<OverlayOptions> = {},
-  settings: DriverSettings = quick,
-): Promise<{ readonly meeting: Meeting; readonly members: RigMember[] }> {
-  const meeting = newMeeting(count, label)
+  settings: DriverSettings = fastDriverSettings,
+): Promise<{ readonly meeting: RigNetwork; readonly members: RigMember[] }> {
+  const meeting = createRigNetwork(count, label)
   const members: RigMember[] = []
   for (const member of meeting.federation.members) {
     members.push(await openMember(t, meeting, member, { options, settings }))
@@ -236,7 +236,7 @@ export async function openFederation(
   return { meeting, members }
 }
 
-export function claimOf({ federation }: Meeting, name: string): Registration {
+export function claimOf({ federation }: RigNetwork, name: string): Registration {
   const owner = testOwner(`owner of ${name}`)
   const content = claimContent(federation, name, {
     ownerKey: owner.publicKey,

@@ -9,7 +9,7 @@ import { tcp } from '@libp2p/tcp'
 import { yamux } from '@libp2p/yamux'
 import { multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p } from 'libp2p'
-import { framed } from '../../cluster/overlay/framing.js'
+import { withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { topicName } from '../../cluster/overlay/gossip.js'
 import { privateKeyOf } from '../../cluster/overlay/identity.js'
 import { syncProtocol } from '../../cluster/overlay/streams.js'
@@ -36,7 +36,7 @@ export interface Stranger {
 const meshProtocol = '/meshsub/1.2.0'
 
 /** Opens a peer that subscribes to all topics with hand-built frames, and never reads the gossip that follows. */
-export async function openDeaf(t: CleanUp, node: RigNode, federationId: Uint8Array, label: string) {
+export async function openNonReadingPeer(t: CleanUp, node: RigNode, federationId: Uint8Array, label: string) {
   const libp2p = await createLibp2p({
     privateKey: await privateKeyOf(seedOf(label)),
     transports: [tcp()],
@@ -53,7 +53,7 @@ export async function openDeaf(t: CleanUp, node: RigNode, federationId: Uint8Arr
   for (const topic of topics) {
     const name = asciiBytes(topicName(federationId, topic))
     const option = concatBytes(Uint8Array.of(0x08, 1, 0x12, name.length), name)
-    stream.send(framed(concatBytes(Uint8Array.of(0x0a, option.length), option)))
+    stream.send(withLengthPrefix(concatBytes(Uint8Array.of(0x0a, option.length), option)))
   }
   return libp2p
 }

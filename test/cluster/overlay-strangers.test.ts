@@ -4,15 +4,15 @@
 import { connect, type Socket } from 'node:net'
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
-import { strangersMax } from '../../cluster/overlay/connection-limits.js'
-import { framed } from '../../cluster/overlay/framing.js'
+import { strangerConnectionsMax } from '../../cluster/overlay/connection-limits.js'
+import { withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { encodePeerFrame } from '../../cluster/wire/peer-frame.js'
 import { encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { gossipFrameBytesMax, streamFrameBytesMax } from '../../proto/limits.js'
 import { until } from '../support/until.js'
 import { claimOf, knownAs, openFederation, openNode } from './overlay-rig.js'
-import { openDeaf, openStranger } from './overlay-stranger.js'
+import { openNonReadingPeer, openStranger } from './overlay-stranger.js'
 import { federation, messages } from './peer-samples.js'
 
 const { federationId } = federation
@@ -87,10 +87,10 @@ t.test('bans a peer after repeated garbage frames on a stream', async (t) => {
   const liar = await openStranger(t, federationId, 'stream liar')
   await liar.meet(victim)
   const stream = await liar.stream()
-  const good = framed(frameOf(0, standing))
+  const good = withLengthPrefix(frameOf(0, standing))
   stream.send(good)
   await until(() => victim.received.length === 1)
-  const bad = framed(Uint8Array.of(1, 2, 3))
+  const bad = withLengthPrefix(Uint8Array.of(1, 2, 3))
   for (let i = 0; i < 16; i++) stream.send(bad)
   stream.send(good)
   await until(() => victim.received.length === 2)
@@ -104,7 +104,7 @@ t.test('oversized frames close their stream, and eventually the connection', asy
   const victim = await openNode(t, federationId, 'victim of size')
   const liar = await openStranger(t, federationId, 'large liar')
   await liar.meet(victim)
-  const prefix = framed(new Uint8Array(streamFrameBytesMax + 1)).subarray(0, 4)
+  const prefix = withLengthPrefix(new Uint8Array(streamFrameBytesMax + 1)).subarray(0, 4)
   let streams = 0
   while (liar.isConnected()) {
     const stream = await liar.stream().catch(() => undefined)
@@ -141,7 +141,7 @@ t.test('a peer that never reads costs a bounded amount of memory', async (t) => 
 
 t.test('a peer that does not read gossip is dropped', async (t) => {
   const victim = await openNode(t, federationId, 'victim of deafness')
-  const deaf = await openDeaf(t, victim, federationId, 'deaf to gossip')
+  const deaf = await openNonReadingPeer(t, victim, federationId, 'deaf to gossip')
   await until(() => victim.overlay.peers().length === 1)
   const manifest = messages.manifest as PeerMessage
   while (deaf.getConnections().length > 0) {
@@ -169,13 +169,13 @@ t.test('hundreds of strangers cannot crowd out known peers', async (t) => {
     socket.on('error', () => undefined)
     silent.push(socket)
   }
-  for (let i = 0; i < strangersMax + 8; i++) {
+  for (let i = 0; i < strangerConnectionsMax + 8; i++) {
     const stranger = await openStranger(t, federationId, `crowd ${i}`)
     await stranger.dial(victim).catch(() => undefined)
   }
   await until(() => victim.overlay.peers().includes(expected.id))
   const { connections } = victim.overlay.stats()
-  t.ok(connections <= strangersMax + 1, `${connections} connections`)
+  t.ok(connections <= strangerConnectionsMax + 1, `${connections} connections`)
   victim.overlay.send(expected.id, { kind: 'standing', epoch: 1, settled: true })
   await t.resolves(
     until(() => expected.received.length === 1),

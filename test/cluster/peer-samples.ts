@@ -3,7 +3,7 @@ import type { PeerMessage } from '../../cluster/messages.js'
 import { emptySummary } from '../../cluster/rules/range-set.js'
 import type { WireMessage } from '../../cluster/wire/peer-message.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
-import { coverSummary, signClosing } from '../../proto/decisions/closing.js'
+import { summariseCloseContent, signEpochClose } from '../../proto/decisions/closing.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
 import type { ProvenVote } from '../../proto/decisions/votes.js'
 import { signNymNodeList } from '../../proto/members/nym-node-list.js'
@@ -36,8 +36,8 @@ const slot = vote.slot
 const value = labelBytes('value')
 const votes: ProvenVote[] = [{ vote, proof: proofs[0] as ProvenVote['proof'] }]
 const prevotes = testProofs({ ...vote, phase: 'prevote' }, members, [0, 1, 2])
-const closing = signClosing(
-  { federationId, epoch: 0, member: 0, ...coverSummary(cover) },
+const closing = signEpochClose(
+  { federationId, epoch: 0, member: 0, ...summariseCloseContent(cover) },
   first.voting(0),
 )
 const proposal = signProposal(

@@ -3,7 +3,7 @@
  * and parse, and bytes that it must refuse. See docs/protocol/peer-wire.md.
  */
 import { createHash } from 'node:crypto'
-import { framed } from '../../cluster/overlay/framing.js'
+import { withLengthPrefix } from '../../cluster/overlay/framing.js'
 import { topicName } from '../../cluster/overlay/gossip.js'
 import { syncProtocol } from '../../cluster/overlay/streams.js'
 import { decodePeerFrame, encodePeerFrame } from '../../cluster/wire/peer-frame.js'
@@ -149,7 +149,7 @@ export function makePeerVectors() {
       Object.entries(byName).map(([name, bytes]) => [name, bytesToHex(bytes)]),
     ),
     frames: {
-      stream: { bytes: bytesToHex(frameOf(...two)), onStream: bytesToHex(framed(frameOf(...two))) },
+      stream: { bytes: bytesToHex(frameOf(...two)), onStream: bytesToHex(withLengthPrefix(frameOf(...two))) },
       gossip: {
         topic: topicName(federationId, 'votes'),
         bytes: bytesToHex(gossip),

@@ -6,11 +6,11 @@ import fc from 'fast-check'
 import t from 'tap'
 import { emptySummary, type RangeSummary, rangeSetOf } from '../../cluster/rules/range-set.js'
 import {
-  answer,
-  askAbout,
-  compare,
+  answerRangeRequest,
+  buildRangeRequest,
+  compareRangeAnswer,
   type RangeMessage,
-  readAskedRanges,
+  readRangeRequest,
   readRangeMessage,
   type SlotRange,
 } from '../../cluster/rules/reconciliation.js'
@@ -187,14 +187,14 @@ t.test('an arbitrary request is either refused or gets a bounded response, and c
   let answered = 0
   fc.assert(
     fc.property(anyMessage, (message) => {
-      let asked: ReturnType<typeof readAskedRanges>
+      let asked: ReturnType<typeof readRangeRequest>
       try {
-        asked = readAskedRanges(message)
+        asked = readRangeRequest(message)
       } catch (error) {
         return error instanceof RefusedError && error.code === 'malformed'
       }
       answered += 1
-      readRangeMessage(answer(set, asked))
+      readRangeMessage(answerRangeRequest(set, asked))
       return true
     }),
     { seed, numRuns: 3_000 },
@@ -206,16 +206,16 @@ t.test('a request has a limited number of ranges and no lists of pairs', async (
   const many = Array.from({ length: askedRangesMax + 1 }, (_, i) =>
     short(i.toString(16).padStart(4, '0')),
   )
-  t.ok(readAskedRanges({ ranges: many.slice(1) }))
-  t.throws(() => readAskedRanges({ ranges: many }), { code: 'malformed' })
-  t.throws(() => readAskedRanges({ ranges: [list('a', 'a0')] }), { code: 'malformed' })
+  t.ok(readRangeRequest({ ranges: many.slice(1) }))
+  t.throws(() => readRangeRequest({ ranges: many }), { code: 'malformed' })
+  t.throws(() => readRangeRequest({ ranges: [list('a', 'a0')] }), { code: 'malformed' })
 })
 
 t.test('accepts only a response that matches the request', async (t) => {
   const set = rangeSetOf(pairs(500, 'honest'))
-  const question = askAbout(set, ['0', '1', '3'])
+  const question = buildRangeRequest(set, ['0', '1', '3'])
   const told = (...ranges: readonly SlotRange[]) =>
-    compare(set, question, readRangeMessage({ ranges }))
+    compareRangeAnswer(set, question, readRangeMessage({ ranges }))
   const children = (prefix: string) =>
     Array.from({ length: 16 }, (_, digit) => short(prefix + digit.toString(16)))
   const [same, other, third] = question.ranges as [SlotRange, SlotRange, SlotRange]
@@ -242,7 +242,7 @@ t.test('a lying peer cannot drive a comparison deeper than 64 digits', async (t)
   let prefixes = ['']
   let questions = 0
   for (; prefixes.length > 0; questions += 1) {
-    const question = askAbout(set, prefixes.slice(0, 4))
+    const question = buildRangeRequest(set, prefixes.slice(0, 4))
     const lies = question.ranges.flatMap(({ prefix }) =>
       prefix.length === 64
         ? [list(prefix)]
@@ -250,7 +250,7 @@ t.test('a lying peer cannot drive a comparison deeper than 64 digits', async (t)
             short(prefix + digit.toString(16), { count: 1 }),
           ),
     )
-    prefixes = [...compare(set, question, readRangeMessage({ ranges: lies })).differing]
+    prefixes = [...compareRangeAnswer(set, question, readRangeMessage({ ranges: lies })).differing]
   }
   t.equal(questions, 65)
 })

@@ -4,13 +4,13 @@
  */
 import fc from 'fast-check'
 import t from 'tap'
-import { type GrowingRangeSet, type RangeSet, rangeSetOf } from '../../cluster/rules/range-set.js'
+import { type InMemoryRangeSet, type RangeSet, rangeSetOf } from '../../cluster/rules/range-set.js'
 import {
-  answer,
-  askAbout,
-  compare,
+  answerRangeRequest,
+  buildRangeRequest,
+  compareRangeAnswer,
   type RangeMessage,
-  readAskedRanges,
+  readRangeRequest,
   readRangeMessage,
 } from '../../cluster/rules/reconciliation.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -24,7 +24,7 @@ import {
   rangePairsMax,
 } from '../../proto/limits.js'
 import { labelBytes } from '../support/federation.js'
-import { crowded, pair, pairs } from './certified-pairs.js'
+import { pairWithPrefix, pair, pairs } from './certified-pairs.js'
 
 const seed = 20_261_121
 
@@ -37,7 +37,7 @@ function all(set: RangeSet): readonly CertifiedSlot[] {
 }
 
 interface Walked {
-  readonly set: GrowingRangeSet
+  readonly set: InMemoryRangeSet
   readonly questions: number
   /** The number of ranges sent by both sides together. */
   readonly ranges: number
@@ -47,14 +47,14 @@ interface Walked {
 }
 
 /** Queries an honest peer until no range differs, and then adds the missing pairs. */
-function walk(asker: GrowingRangeSet, asked: RangeSet): Walked {
+function walk(asker: InMemoryRangeSet, asked: RangeSet): Walked {
   const missing: CertifiedSlot[] = []
   const cost = { questions: 0, ranges: 0, pairs: 0, missingThere: 0, contradictions: 0 }
   const waiting = ['']
   while (waiting.length > 0) {
-    const question = askAbout(asker, waiting.splice(0, askedRangesMax))
-    const said = answer(asked, readAskedRanges(question))
-    const found = compare(asker, question, readRangeMessage(said))
+    const question = buildRangeRequest(asker, waiting.splice(0, askedRangesMax))
+    const said = answerRangeRequest(asked, readRangeRequest(question))
+    const found = compareRangeAnswer(asker, question, readRangeMessage(said))
     cost.questions += 1
     cost.ranges += question.ranges.length + said.ranges.length
     cost.pairs += pairsIn(said)
@@ -66,7 +66,7 @@ function walk(asker: GrowingRangeSet, asked: RangeSet): Walked {
   return { set: missing.reduce((grown, one) => grown.with(one), asker), ...cost }
 }
 
-function grown(set: GrowingRangeSet, more: readonly CertifiedSlot[]): GrowingRangeSet {
+function grown(set: InMemoryRangeSet, more: readonly CertifiedSlot[]): InMemoryRangeSet {
   return more.reduce((all, one) => all.with(one), set)
 }
 
@@ -84,7 +84,7 @@ function setFrom(parts: readonly { prefix: string; count: number }[], label: str
   const bySlot = new Map<string, CertifiedSlot>()
   for (const [part, { prefix, count }] of parts.entries()) {
     for (let i = 0; i < count; i++) {
-      const one = crowded(prefix, `${label} ${part} ${i}`)
+      const one = pairWithPrefix(prefix, `${label} ${part} ${i}`)
       bySlot.set(bytesToHex(one.slot), one)
     }
   }
@@ -189,30 +189,30 @@ t.test('a response fits into one message, however large the set is', async (t) =
   const crowd = (count: number) =>
     rangeSetOf(
       prefixes.flatMap((prefix) =>
-        Array.from({ length: count }, (_, i) => crowded(prefix, `${prefix} ${i}`)),
+        Array.from({ length: count }, (_, i) => pairWithPrefix(prefix, `${prefix} ${i}`)),
       ),
     )
-  const nothing = readAskedRanges(askAbout(rangeSetOf([]), prefixes))
-  const listed = readRangeMessage(answer(crowd(rangePairsMax), nothing))
+  const nothing = readRangeRequest(buildRangeRequest(rangeSetOf([]), prefixes))
+  const listed = readRangeMessage(answerRangeRequest(crowd(rangePairsMax), nothing))
   t.equal(pairsIn(listed), messagePairsMax)
-  const split = readRangeMessage(answer(crowd(rangePairsMax + 1), nothing))
+  const split = readRangeMessage(answerRangeRequest(crowd(rangePairsMax + 1), nothing))
   t.equal(split.ranges.length, messageRangesMax)
-  const something = readAskedRanges(askAbout(crowd(1), prefixes))
-  t.equal(pairsIn(answer(crowd(listedPairsMax), something)), listedPairsMax * askedRangesMax)
-  t.equal(pairsIn(answer(crowd(listedPairsMax + 1), something)), 0)
+  const something = readRangeRequest(buildRangeRequest(crowd(1), prefixes))
+  t.equal(pairsIn(answerRangeRequest(crowd(listedPairsMax), something)), listedPairsMax * askedRangesMax)
+  t.equal(pairsIn(answerRangeRequest(crowd(listedPairsMax + 1), something)), 0)
 })
 
 t.test('lists the slots that the peer lacks only while they are few', async (t) => {
-  const question = (set: RangeSet) => askAbout(set, [''])
+  const question = (set: RangeSet) => buildRangeRequest(set, [''])
   const said = (set: RangeSet, ranges: RangeMessage) =>
-    readRangeMessage(answer(set, readAskedRanges(ranges)))
+    readRangeMessage(answerRangeRequest(set, readRangeRequest(ranges)))
   const nothing = rangeSetOf([])
   const little = rangeSetOf(pairs(comparedPairsMax, 'little'))
-  const found = compare(little, question(little), said(nothing, question(little)))
+  const found = compareRangeAnswer(little, question(little), said(nothing, question(little)))
   t.strictSame(found.missingThere, all(little))
   t.notOk(found.muchMissingThere)
   const more = rangeSetOf(pairs(comparedPairsMax + 1, 'more'))
-  const much = compare(more, question(more), said(nothing, question(more)))
+  const much = compareRangeAnswer(more, question(more), said(nothing, question(more)))
   t.strictSame(much.missingThere, [])
   t.ok(much.muchMissingThere)
 })

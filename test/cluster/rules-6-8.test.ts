@@ -1,6 +1,6 @@
 /** Table tests for rules 6 to 8 of docs/protocol/deciding.md, "The rules". slot-rows.ts explains the notation. */
 import t from 'tap'
-import { repeatedMessages } from '../../cluster/rules/repeated-messages.js'
+import { messagesToResend } from '../../cluster/rules/repeated-messages.js'
 import { step } from '../../cluster/rules/step.js'
 import {
   checkRows,
@@ -76,7 +76,7 @@ const skips: readonly Row[] = [
 t.test('rule 6: skips to a later round once f+1 members have reached it', async (t) => checkRows(t, skips))
 
 function again(given: Given) {
-  const { votes, claims, polka, proposal } = repeatedMessages(slotOf(given), contextOf({}))
+  const { votes, claims, polka, proposal } = messagesToResend(slotOf(given), contextOf({}))
   return {
     votes: votes.map((one) => `${one.member} ${one.phase} ${one.round} ${letterOf(one.value)}`),
     claims: claims.map((claim) => 'abcdef'[[...'abcdef'].findIndex((l) => claimOf(l) === claim)]),

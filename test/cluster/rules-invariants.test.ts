@@ -3,13 +3,13 @@
  * handled as a refusal.
  */
 import t from 'tap'
-import { Draft } from '../../cluster/rules/draft.js'
+import { MutableSlot } from '../../cluster/rules/draft.js'
 import { assertCast } from '../../cluster/rules/invariants.js'
 import { openSlot } from '../../cluster/rules/opening.js'
 import type { Slot } from '../../cluster/rules/slot.js'
 import { step } from '../../cluster/rules/step.js'
 import { AssertionError, assert } from '../../proto/basics/assert.js'
-import { RefusedError, refusedBy } from '../../proto/errors.js'
+import { RefusedError, catchRefusal } from '../../proto/errors.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import { matches } from '../support/matches.js'
 import {
@@ -27,7 +27,7 @@ import { contextOf, type Given, polkaOf, slotOf, valueNamed } from './slot-rows.
 t.test('a failed assertion is not treated as a refusal', async (t) => {
   assert(true, 'this holds')
   t.throws(
-    () => refusedBy(() => assert(false, 'one is two')),
+    () => catchRefusal(() => assert(false, 'one is two')),
     new AssertionError('Broken: one is two'),
   )
   t.notOk(new AssertionError('') instanceof RefusedError)
@@ -111,7 +111,7 @@ const votes: readonly Vote[] = [
 
 for (const { says, given, phase, value, broken } of votes) {
   t.test(`${says} ${broken === undefined ? 'may' : 'must not'} be cast`, async (t) => {
-    const draft = new Draft(slotOf(given), contextOf({}))
+    const draft = new MutableSlot(slotOf(given), contextOf({}))
     const cast = () => assertCast(draft, phase, valueNamed(value))
     if (broken === undefined) t.doesNotThrow(cast)
     else t.throws(cast, { name: 'AssertionError', message: broken })

@@ -1,25 +1,25 @@
 /** Table tests for closing and settling an epoch (docs/protocol/epochs.md). slot-rows.ts explains the notation. */
 import t from 'tap'
 import {
-  closingCover,
+  closeContentOf,
   epochOf,
-  type HeldLock,
+  type LockWithClaim,
   highestLocks,
-  settledSlots,
+  settleSlots,
 } from '../../cluster/rules/membership.js'
 import { openSlot, restartSlot } from '../../cluster/rules/opening.js'
 import { type Slot, type ValidClaim, valueOfClaim } from '../../cluster/rules/slot.js'
 import { step } from '../../cluster/rules/step.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import {
-  coverSummary,
+  summariseCloseContent,
   type Lock,
-  signClosing,
-  verifyClosing,
-  verifyCover,
+  signEpochClose,
+  verifyEpochClose,
+  verifyCloseContent,
 } from '../../proto/decisions/closing.js'
 import type { Vote } from '../../proto/decisions/votes.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import {
@@ -76,7 +76,7 @@ t.test('a CLOSE contains the certified set and the lock of each undecided slot',
     ...['zoe', 'yan', 'xia', 'wim'].map((name, i) => realSlot(name, i)),
     realSlot('una', undefined),
   ]
-  const cover = closingCover(certified, undecided)
+  const cover = closeContentOf(certified, undecided)
   t.equal(cover.certified, certified)
   t.strictSame(
     cover.locks.map(({ registration, round }) => [registration.name, round]).sort(),
@@ -91,11 +91,11 @@ t.test('a CLOSE contains the certified set and the lock of each undecided slot',
   const slots = cover.locks.map(({ registration }) => bytesToHex(registration.slot))
   t.strictSame(slots, [...slots].sort(), 'by rising slot')
 
-  const content = { federationId, epoch: 0, member: 2, ...coverSummary(cover) }
-  const signed = signClosing(content, testMember('test 2').voting(0))
-  const closing = verifyClosing(signed, chain, portableSignatures)
+  const content = { federationId, epoch: 0, member: 2, ...summariseCloseContent(cover) }
+  const signed = signEpochClose(content, testMember('test 2').voting(0))
+  const closing = verifyEpochClose(signed, chain, portableSignatures)
   t.equal(
-    verifyCover(closing, cover, chain, portableSignatures),
+    verifyCloseContent(closing, cover, chain, portableSignatures),
     cover,
     'whoever settles finds it proved',
   )
@@ -106,7 +106,7 @@ t.test('a CLOSE omits the lock on the next manifest, which is already decided', 
   const claim: ValidClaim = verified({ kind: 'manifest', ...next } as const)
   const polka = { value: valueOfClaim(claim), epoch: 0, round: 1, prevotes: [] }
   const slot = { ...openSlot(claim, 0), locked: polka, valid: polka }
-  t.strictSame(closingCover([], [slot, realSlot('zoe', 2)]).locks.length, 1)
+  t.strictSame(closeContentOf([], [slot, realSlot('zoe', 2)]).locks.length, 1)
 })
 
 // ---------------------------------------------------------------- settling
@@ -236,7 +236,7 @@ function settle({ given, shown, untimely, isDecided = false }: Row) {
     slots.set(slot.key, slot)
   }
   const { isTimely } = contextOf({ ...(untimely && { untimely }) })
-  return settledSlots(slots, locks, tableEpoch + 1, () => isDecided, isTimely)
+  return settleSlots(slots, locks, tableEpoch + 1, () => isDecided, isTimely)
 }
 
 /** The initial state of a slot in a new epoch, before any vote or proposal. */
@@ -278,7 +278,7 @@ t.test('each undecided slot adopts the lock of the highest round', async (t) => 
 
 t.test('an adopted lock carries the polka that proves it', async (t) => {
   const locks = highestLocks([{ locks: [lockOf('b@2.1')] }, { locks: [lockOf('b@2.1')] }])
-  const [held] = [...locks.values()] as [HeldLock]
+  const [held] = [...locks.values()] as [LockWithClaim]
   t.equal(held.polka.prevotes.length, 3)
   t.equal(valueOfClaim(held.claim), held.polka.value)
 })
@@ -336,7 +336,7 @@ t.test('votes of different epochs never add up', async (t) => {
 })
 
 t.test("derives the rules' view of an epoch from its manifest", async (t) => {
-  const { manifest } = newestOf(extendFederation(federation).chain)
+  const { manifest } = newestManifestOf(extendFederation(federation).chain)
   t.strictSame(epochOf(manifest, 2, true), {
     number: 1,
     members: 4,

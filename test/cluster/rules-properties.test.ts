@@ -6,16 +6,16 @@ import fc from 'fast-check'
 import t from 'tap'
 import type { StepOutput } from '../../cluster/rules/draft.js'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
-import { openSlot, restartSlot, takesClaim } from '../../cluster/rules/opening.js'
+import { openSlot, restartSlot, acceptsClaim } from '../../cluster/rules/opening.js'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
-import { repeatedMessages } from '../../cluster/rules/repeated-messages.js'
+import { messagesToResend } from '../../cluster/rules/repeated-messages.js'
 import {
-  type Cast,
-  type Context,
+  type UnsignedVote,
+  type StepContext,
   type Hex,
   type KnownVote,
   type Polka,
-  type Propose,
+  type UnsignedProposal,
   type Slot,
   valueOfClaim,
 } from '../../cluster/rules/slot.js'
@@ -134,7 +134,7 @@ class Subject {
     this.apply({ kind: 'wake' })
   }
 
-  get context(): Context {
+  get context(): StepContext {
     return contextOf({ ...this.settings, members: this.members, epoch: this.slot.epoch })
   }
 
@@ -154,7 +154,7 @@ class Subject {
       }
       case 'claim': {
         const claim = claimOf(happened.letter)
-        return takesClaim(this.slot, valueOfClaim(claim)) ? [{ kind: 'claim', claim }] : []
+        return acceptsClaim(this.slot, valueOfClaim(claim)) ? [{ kind: 'claim', claim }] : []
       }
       case 'proposal': {
         const at = now + happened.ahead
@@ -235,7 +235,7 @@ class Subject {
       this.settings.votes || (output.casts.length === 0 && output.proposes.length === 0),
       'who does not vote says nothing',
     )
-    repeatedMessages(output.slot, this.context)
+    messagesToResend(output.slot, this.context)
     this.slot = output.slot
     this.decided = output.decided !== undefined
   }
@@ -258,7 +258,7 @@ class Subject {
       expect(after.claims.has(after.valid.value), 'the valid claim too')
   }
 
-  #onCast(cast: Cast, before: Slot, output: StepOutput): void {
+  #onCast(cast: UnsignedVote, before: Slot, output: StepOutput): void {
     const { epoch } = before
     const key = `${epoch} ${cast.round} ${cast.phase}`
     expect(!this.#cast.has(key), `one ${key}`)
@@ -272,7 +272,7 @@ class Subject {
   }
 
   /** Checks the safety rules: a precommit sets the lock, and a lock yields only to a polka of a later round. */
-  #expectAllowed({ phase, round, value }: Cast, before: Slot, { slot }: StepOutput): void {
+  #expectAllowed({ phase, round, value }: UnsignedVote, before: Slot, { slot }: StepOutput): void {
     if (phase === 'precommit') {
       expect(slot.locked?.value === value && slot.locked?.round === round, 'a precommit locks')
       expect(slot.locked?.epoch === slot.epoch, 'in its own epoch')
@@ -285,7 +285,7 @@ class Subject {
     expect(proof && compareRounds(proof, locked) >= 0, 'a lock binds')
   }
 
-  #onPropose({ round, value, polka: validRound }: Propose, slot: Slot): void {
+  #onPropose({ round, value, polka: validRound }: UnsignedProposal, slot: Slot): void {
     const key = `${slot.epoch} ${round}`
     expect(!this.#proposed.has(key), 'one proposal a round')
     this.#proposed.add(key)

@@ -1,6 +1,6 @@
 /** Tests that the cache skips verification for signatures that were verified or created locally, and for no others. */
 import t from 'tap'
-import { cachedSignatures } from '../../cluster/signature-cache.js'
+import { withSignatureCache } from '../../cluster/signature-cache.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { ed25519Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
@@ -21,7 +21,7 @@ function counting() {
       return portableSignatures.verifyP256(...checked)
     },
   }
-  return { counts, remembering: cachedSignatures(signatures) }
+  return { counts, remembering: withSignatureCache(signatures) }
 }
 
 function changed(bytes: Uint8Array, at: number): Uint8Array {
@@ -67,7 +67,7 @@ t.test('verifies an invalid signature every time', async (t) => {
 
 t.test('does not verify a signature that it created itself', async (t) => {
   const { counts, remembering } = counting()
-  const own = remembering.signing(signer)
+  const own = remembering.wrapSigner(signer)
   t.strictSame(own.publicKey, signer.publicKey)
   const signature = own.sign(message)
   t.strictSame(signature, signer.sign(message))

@@ -4,19 +4,19 @@
  * Proofs and signatures are empty, because the rules only see input that was already verified.
  */
 import type { Test } from 'tap'
-import type { Conflict } from '../../cluster/rules/draft.js'
+import type { Equivocation } from '../../cluster/rules/draft.js'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
-import { openSlot, takesClaim } from '../../cluster/rules/opening.js'
+import { openSlot, acceptsClaim } from '../../cluster/rules/opening.js'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { proposerOf } from '../../cluster/rules/proposer.js'
 import {
-  type Cast,
-  type Context,
+  type UnsignedVote,
+  type StepContext,
   type Hex,
   type KnownProposal,
   type KnownVote,
   type Polka,
-  type Propose,
+  type UnsignedProposal,
   type Slot,
   type Step,
   type ValidClaim,
@@ -189,7 +189,7 @@ export function contextOf({
 }: Pick<Row, 'members' | 'self' | 'votes' | 'untimely'> & {
   readonly epoch?: number
   readonly planted?: PlantedFault
-}): Context {
+}): StepContext {
   return {
     epoch: {
       number: epoch,
@@ -269,7 +269,7 @@ export function play(row: Row): { readonly outcome: Outcome; readonly slot: Slot
     }
     if (slot === undefined) throw new RangeError('A row begins with its claim, or a given slot')
     const input = parseInput(one, members)
-    if (input.kind === 'claim' && !takesClaim(slot, valueOfClaim(input.claim))) continue
+    if (input.kind === 'claim' && !acceptsClaim(slot, valueOfClaim(input.claim))) continue
     feed(input)
   }
   if (slot === undefined) throw new RangeError('A row has an input')
@@ -346,11 +346,11 @@ export function parseInput(text: string | readonly string[], members: number): S
   return { kind: 'votes', votes: [parseVote(text)] }
 }
 
-function castText({ phase, round, value }: Cast): string {
+function castText({ phase, round, value }: UnsignedVote): string {
   return `${phase} ${round} ${letterOf(value)}`
 }
 
-function proposeText({ round, value, polka: validRound }: Propose): string {
+function proposeText({ round, value, polka: validRound }: UnsignedProposal): string {
   const proof = validRound && ` by prevotes of ${validRound.epoch}.${validRound.round}`
   return `${round} ${letterOf(value)}${proof ?? ''}`
 }
@@ -359,7 +359,7 @@ export function polkaText(polka: Polka | undefined): string | undefined {
   return polka && `${letterOf(polka.value)}@${polka.epoch}.${polka.round}`
 }
 
-function conflictText({ kind, first, second }: Conflict): string {
+function conflictText({ kind, first, second }: Equivocation): string {
   const member = kind === 'votes' ? second.member : second.proposal.member
   return `${member}: ${kind} for ${letterOf(first.value)} and ${letterOf(second.value)}`
 }

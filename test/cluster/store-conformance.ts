@@ -1,10 +1,10 @@
 /** The conformance suite that every implementation of `MemberStore` must pass. */
 import type { Test } from 'tap'
-import type { CoveredClosing, MemberStore, StoredCertificate, Writes } from '../../cluster/ports.js'
+import type { CloseWithContent, MemberStore, StoredCertificate, Writes } from '../../cluster/ports.js'
 import { emptySummary, rangeSetOf } from '../../cluster/rules/range-set.js'
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedList, CertifiedSlot, ClosingCover } from '../../proto/decisions/closing.js'
-import { coverSummary, signClosing } from '../../proto/decisions/closing.js'
+import type { CertifiedList, CertifiedSlot, CloseContentPart } from '../../proto/decisions/closing.js'
+import { summariseCloseContent, signEpochClose } from '../../proto/decisions/closing.js'
 import { partCertifiedMax } from '../../proto/limits.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import { signVoucher } from '../../proto/members/voucher.js'
@@ -15,7 +15,7 @@ import { voucher } from '../proto/samples.js'
 import { certify, claimContent, claimName, testOwner } from '../support/federation.js'
 import {
   federation,
-  keptOf,
+  persistedPartOf,
   lockOf,
   manifestSlotSample,
   next,
@@ -58,12 +58,12 @@ const stored = (certificate: Certificate, storedAtMs = 1_000): StoredCertificate
 })
 const certificateFor = (name: string) => certify(federation, claimName(federation, name))
 
-function coveredClosing(member: number, cover: ClosingCover): CoveredClosing {
+function coveredClosing(member: number, cover: CloseContentPart): CloseWithContent {
   const signer = federation.members[member]?.voting(0)
   if (signer === undefined) throw new RangeError(`No member ${member}`)
   const { federationId } = federation
-  const content = { federationId, epoch: 0, member, ...coverSummary(cover) }
-  return { closing: verified(signClosing(content, signer)), cover: verified(cover) }
+  const content = { federationId, epoch: 0, member, ...summariseCloseContent(cover) }
+  return { closing: verified(signEpochClose(content, signer)), cover: verified(cover) }
 }
 
 export function storeConformance(t: Test, name: string, open: OpenStore): void {
@@ -121,7 +121,7 @@ export function storeConformance(t: Test, name: string, open: OpenStore): void {
     one.commit({ slots: [richSlot, bare, manifestSlotSample] })
     t.strictSame(keysOf(one.store), [richSlot.key, bare.key, manifestSlotSample.key].sort())
     const again = [...one.reopen().slots()].sort((a, b) => compareBytes(a.slot, b.slot))
-    const expected = [richSlot, bare, manifestSlotSample].map(keptOf)
+    const expected = [richSlot, bare, manifestSlotSample].map(persistedPartOf)
     t.strictSame(
       again,
       expected.sort((a, b) => compareBytes(a.slot, b.slot)),
@@ -438,6 +438,6 @@ function keysOf(store: MemberStore): string[] {
     .sort()
 }
 
-function keysOfClaims(slots: readonly ReturnType<typeof keptOf>[], key: string): string[] {
+function keysOfClaims(slots: readonly ReturnType<typeof persistedPartOf>[], key: string): string[] {
   return [...(slots.find((slot) => slot.key === key)?.claims.keys() ?? [])]
 }

@@ -138,7 +138,7 @@ export const manifestSlotSample: Slot = {
 }
 
 /** Returns the part of a slot that a store persists: only this member's own votes and proposals, and no timers. */
-export function keptOf(slot: Slot): Slot {
+export function persistedPartOf(slot: Slot): Slot {
   return {
     ...slot,
     votes: slot.votes.filter(({ member }) => member === ownMember),

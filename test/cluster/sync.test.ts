@@ -1,7 +1,7 @@
 /** Tests catching up with one peer at a time, and the sync status. See docs/protocol/peer-wire.md, "Catching up". */
 import t from 'tap'
 import type { EncodedCertificate, PeerMessage } from '../../cluster/messages.js'
-import type { DriverParts, Verification, Writes } from '../../cluster/ports.js'
+import type { DriverDeps, CertificateVerifier, Writes } from '../../cluster/ports.js'
 import { emptySummary } from '../../cluster/rules/range-set.js'
 import type { SlotRange } from '../../cluster/rules/reconciliation.js'
 import { messageCertificatesMax, wantedSlotsMax } from '../../proto/limits.js'
@@ -53,11 +53,11 @@ function store(disk: Disk, held: readonly string[], storedAtMs = nowMs - 2 * rec
 function memberWith(
   index: number,
   held: readonly string[],
-  parts: Partial<DriverParts> = {},
+  deps: Partial<DriverDeps> = {},
 ): RigMember {
   const disk = newDisk(genesis, index)
   store(disk, held)
-  return startMember(genesis, { index, disk, parts, reachable: others, now: () => nowMs })
+  return startMember(genesis, { index, disk, parts: deps, reachable: others, now: () => nowMs })
 }
 
 let nowMs = rigTimeMs
@@ -324,7 +324,7 @@ function unsigned(name: string): Uint8Array {
 
 t.test('ignores unsolicited certificates without verifying them', async (t) => {
   let opened = 0
-  const verification: Verification = {
+  const verification: CertificateVerifier = {
     open(_, __, done) {
       opened += 1
       queueMicrotask(() => done(undefined))
@@ -338,7 +338,7 @@ t.test('ignores unsolicited certificates without verifying them', async (t) => {
 
 t.test('verifies a bounded number of certificates, however many the peer sends', async (t) => {
   let waiting = 0
-  const verification: Verification = {
+  const verification: CertificateVerifier = {
     open(certificates) {
       waiting += certificates.length
     },
@@ -378,7 +378,7 @@ t.test('accepts certificates verified in the background, and verifies the rest d
     [[], 'an answer too short'],
   ] as const) {
     const waiting: (() => void)[] = []
-    const verification: Verification = {
+    const verification: CertificateVerifier = {
       open: (_, __, done) => waiting.push(() => done(holds)),
     }
     const late = memberWith(1, [], { verification })

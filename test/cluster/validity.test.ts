@@ -1,6 +1,6 @@
 import t from 'tap'
-import { expectLiveEpoch, expectQuarantineOver, expectValid } from '../../cluster/rules/validity.js'
-import { type Manifest, newestOf } from '../../proto/members/manifest.js'
+import { expectLiveEpoch, expectQuarantineOver, expectValidRegistration } from '../../cluster/rules/validity.js'
+import { type Manifest, newestManifestOf } from '../../proto/members/manifest.js'
 import { findWork, workBits } from '../../proto/names/proof-of-work.js'
 import {
   type Registration,
@@ -19,7 +19,7 @@ import {
 } from '../support/federation.js'
 
 const federation = testFederation(1)
-const { manifest } = newestOf(federation.chain)
+const { manifest } = newestManifestOf(federation.chain)
 const alice = testOwner('owner of alice')
 const mallory = testOwner('mallory')
 const first = claimName(federation, 'alice')
@@ -180,7 +180,7 @@ const rules: readonly Rule[] = [
 
 t.test('enforces each validity rule for registrations', async (t) => {
   for (const { rule, claim, superseded, refused, ...one } of rules) {
-    const check = () => expectValid(claim, one.manifest ?? manifest, superseded, portableSignatures)
+    const check = () => expectValidRegistration(claim, one.manifest ?? manifest, superseded, portableSignatures)
     if (refused === undefined) t.equal(check(), claim, rule)
     else t.throws(check, { name: 'RefusedError', code: refused }, rule)
   }
@@ -200,22 +200,22 @@ t.test('the name grammar applies only to a first claim', async (t) => {
     action: 'update',
   })
   const update = signRegistration(content, testOwner('owner of a--b'), 0)
-  t.equal(expectValid(update, manifest, odd, portableSignatures), update)
+  t.equal(expectValidRegistration(update, manifest, odd, portableSignatures), update)
 })
 
 t.test('the required proof of work is that of the epoch which the claim names', async (t) => {
   const demanding = testFederation(1, { ...testPolicy, admissionBits: 6 })
-  const genesis = newestOf(demanding.chain).manifest
+  const genesis = newestManifestOf(demanding.chain).manifest
   const owner = testOwner('owner of alice')
   const content = claimContent(demanding, 'alice')
   const search = findWork(content, 6)
   let found = search.next()
   while (!found.done) found = search.next()
   const enough = signRegistration(content, owner, found.value)
-  t.equal(expectValid(enough, genesis, undefined, portableSignatures), enough)
+  t.equal(expectValidRegistration(enough, genesis, undefined, portableSignatures), enough)
   t.throws(
     () =>
-      expectValid(
+      expectValidRegistration(
         { ...enough, admissionCounter: found.value + 1 },
         { ...genesis, policy: { ...genesis.policy, admissionBits: 40 } },
         undefined,
@@ -227,9 +227,9 @@ t.test('the required proof of work is that of the epoch which the claim names', 
 
 t.test('each registration of a name needs its own proof of work, which stays valid in a new epoch', async (t) => {
   const demanding = testFederation(1, { ...testPolicy, admissionBits: 12 })
-  const genesis = newestOf(demanding.chain).manifest
+  const genesis = newestManifestOf(demanding.chain).manifest
   const valid = (claim: Registration, superseded?: Registration) =>
-    expectValid(claim, genesis, superseded, portableSignatures)
+    expectValidRegistration(claim, genesis, superseded, portableSignatures)
   const workFor = (content: RegistrationContent) => {
     const search = findWork(content, 12)
     let found = search.next()
@@ -252,9 +252,9 @@ t.test('each registration of a name needs its own proof of work, which stays val
 })
 
 t.test('throws a RangeError if the caller passes the wrong manifest or predecessor', async (t) => {
-  const later = newestOf(extendFederation(federation).chain).manifest
-  t.throws(() => expectValid(first, later, undefined, portableSignatures), RangeError)
-  t.throws(() => expectValid(first, manifest, otherName, portableSignatures), RangeError)
+  const later = newestManifestOf(extendFederation(federation).chain).manifest
+  t.throws(() => expectValidRegistration(first, later, undefined, portableSignatures), RangeError)
+  t.throws(() => expectValidRegistration(first, manifest, otherName, portableSignatures), RangeError)
 })
 
 t.test('a claim must name the current or the previous epoch', async (t) => {

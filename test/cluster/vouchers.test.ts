@@ -3,7 +3,7 @@
  */
 
 import t from 'tap'
-import type { Answer } from '../../cluster/ports.js'
+import type { ClaimOutcome } from '../../cluster/ports.js'
 import { expectVoucher, expectVoucherDay } from '../../cluster/rules/vouching.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { dayOf } from '../../proto/basics/days.js'
@@ -72,7 +72,7 @@ t.test('a first claim is decided once its voucher is present, in either order of
 
 t.test("refuses an owner's claim without a voucher at once", async (t) => {
   const [member] = startAll()
-  const answers: Answer[] = []
+  const answers: ClaimOutcome[] = []
   const claim = {
     kind: 'registration',
     registration: registrationOf(genesis, 'ann', 'ann'),
@@ -129,7 +129,7 @@ t.test('a member that requests a claim also learns that its voucher number was u
   if (first === undefined || second === undefined) throw new Error('two members')
   const [ann, bob] = [registrationOf(genesis, 'zoe', 'ann'), registrationOf(genesis, 'zoe', 'bob')]
   for (const member of [first, second]) member.receive(3, vouched(ann, 7, 3), claimMessage(ann))
-  const answers: Answer[] = []
+  const answers: ClaimOutcome[] = []
   const rival = verified({ kind: 'registration', registration: bob } as const)
   first.driver.submit(rival, (answer) => answers.push(answer), voucherFor(bob, 7, 3))
   first.turns()

@@ -4,8 +4,8 @@
  */
 
 import type { SlotInput } from '../../cluster/rules/inputs.js'
-import { openSlot, takesClaim } from '../../cluster/rules/opening.js'
-import { repeatedMessages } from '../../cluster/rules/repeated-messages.js'
+import { openSlot, acceptsClaim } from '../../cluster/rules/opening.js'
+import { messagesToResend } from '../../cluster/rules/repeated-messages.js'
 import { type Slot, valueOfClaim } from '../../cluster/rules/slot.js'
 import { step } from '../../cluster/rules/step.js'
 import { claimOf, contextOf, letterOf, parseInput, proposalOf, voteOf } from './slot-rows.js'
@@ -92,7 +92,7 @@ class World {
   /** Lets all members resend simultaneously, so each sends only what it knew before this call. */
   sendAgain(): void {
     const again = honest.map((from) => {
-      return { from, ...repeatedMessages(this.#slot(from), contextOf({ self: from, epoch })) }
+      return { from, ...messagesToResend(this.#slot(from), contextOf({ self: from, epoch })) }
     })
     for (const { from, votes, claims, polka } of again) {
       for (const to of honest) {
@@ -106,7 +106,7 @@ class World {
 
   #receiveClaim(member: Member, letter: string): void {
     const claim = claimOf(letter)
-    if (takesClaim(this.#slot(member), valueOfClaim(claim))) {
+    if (acceptsClaim(this.#slot(member), valueOfClaim(claim))) {
       this.#feed(member, { kind: 'claim', claim })
     }
   }

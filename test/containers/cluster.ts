@@ -3,7 +3,7 @@
  */
 import { fileURLToPath } from 'node:url'
 import { repositoryFile } from '../support/vectors.js'
-import { type Outcome, type RunOptions, run, runWell, until } from './commands.js'
+import { type Outcome, type RunOptions, run, runOrThrow, until } from './commands.js'
 
 export interface NodeStatus {
   readonly federationId: string
@@ -24,7 +24,7 @@ export function clusterOf({ project, environment }: ClusterOptions) {
   const withProject = ['compose', '--ansi', 'never', '-f', file, '-p', project]
 
   const compose = (args: readonly string[], options: RunOptions = {}): Promise<Outcome> =>
-    runWell('docker', [...withProject, ...args], {
+    runOrThrow('docker', [...withProject, ...args], {
       ...options,
       environment: { ...environment, ...options.environment },
     })
@@ -34,7 +34,7 @@ export function clusterOf({ project, environment }: ClusterOptions) {
 
   const inspect = async (service: string, format: string): Promise<string> => {
     const container = await containerOf(service)
-    return (await runWell('docker', ['inspect', '-f', format, container])).stdout.trim()
+    return (await runOrThrow('docker', ['inspect', '-f', format, container])).stdout.trim()
   }
 
   const health = (service: string) => inspect(service, '{{.State.Health.Status}}')
@@ -71,17 +71,17 @@ export function clusterOf({ project, environment }: ClusterOptions) {
       ),
 
     disconnect: async (service: string) =>
-      runWell('docker', ['network', 'disconnect', network, await containerOf(service)]),
+      runOrThrow('docker', ['network', 'disconnect', network, await containerOf(service)]),
 
     /** Reconnects a container. Containers find each other by service name, so its alias has to be set again. */
     connect: async (service: string) => {
       const container = await containerOf(service)
-      await runWell('docker', ['network', 'connect', '--alias', service, network, container])
+      await runOrThrow('docker', ['network', 'connect', '--alias', service, network, container])
     },
 
     /** Takes the cluster down. The client's profile has to be named, or else its volume remains. */
     down: (...args: string[]) =>
-      runWell('docker', [...withProject, '--profile', 'client', 'down', ...args], { environment }),
+      runOrThrow('docker', [...withProject, '--profile', 'client', 'down', ...args], { environment }),
 
     /** Returns the containers, volumes and networks of this project that still exist. */
     leftovers: async (): Promise<string[]> => {

@@ -46,7 +46,7 @@ export function run(
  * Runs a program that must succeed.
  * @throws Error If it fails, with the end of its output.
  */
-export async function runWell(
+export async function runOrThrow(
   program: string,
   args: readonly string[],
   options?: RunOptions,

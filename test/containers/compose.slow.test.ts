@@ -12,7 +12,7 @@ import { engineArchitecture, makeImage } from '../../tools/release/image.js'
 import { containing, matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { clusterOf } from './cluster.js'
-import { runWell, until } from './commands.js'
+import { runOrThrow, until } from './commands.js'
 import { findEngine, nodeImage } from './engine.js'
 
 const nodes = ['node-1', 'node-2', 'node-3', 'node-4'] as const
@@ -40,7 +40,7 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
   t.teardown(async () => {
     rmSync(home, { recursive: true, force: true })
     await cluster.down('--volumes', '--timeout', '5')
-    await runWell('docker', ['image', 'rm', '--force', image])
+    await runOrThrow('docker', ['image', 'rm', '--force', image])
     await engine.stop()
   })
   const timed = async <Result>(what: string, doing: () => Promise<Result>): Promise<Result> => {
@@ -232,8 +232,8 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
     // and need not unpack them.
     const seconds = Math.floor(Date.now() / 1_000)
     await makeImage({ source, version, seconds, architecture, file })
-    await runWell('docker', ['image', 'rm', image])
-    await runWell('docker', ['load', '--input', file])
+    await runOrThrow('docker', ['image', 'rm', image])
+    await runOrThrow('docker', ['load', '--input', file])
     rmSync(file)
   }
 
@@ -244,8 +244,8 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
     t.equal(touched.stdout.trim(), 'refused', 'a system that it cannot change')
     const open = await sh('grep --files-without-match \'"sealed"\' /var/lib/rookery/*.key || true')
     t.equal(open.stdout.trim(), '', 'no key without the passphrase')
-    const size = await runWell('docker', ['image', 'inspect', '-f', '{{.Size}}', image])
-    const base = await runWell('docker', ['image', 'inspect', '-f', '{{.Size}}', nodeImage])
+    const size = await runOrThrow('docker', ['image', 'inspect', '-f', '{{.Size}}', image])
+    const base = await runOrThrow('docker', ['image', 'inspect', '-f', '{{.Size}}', nodeImage])
     const mebibytes = (Number(size.stdout) - Number(base.stdout)) / 1_024 / 1_024
     t.comment(`image: ${mebibytes.toFixed(0)} MiB above ${nodeImage}`)
     t.ok(mebibytes < 120, 'the image carries no compiler')

@@ -1,5 +1,5 @@
 /** Checks that the programs accept the command lines in the manual. */
-import { isProgram, optionsOfAll, type Taken, understoodBy } from './programs.js'
+import { isProgram, optionsOfAll, type ArgumentCount, syntaxOf } from './programs.js'
 import type { CommandLine, Word } from './shell.js'
 
 /**
@@ -33,7 +33,7 @@ export async function commandFault(
   const { path, rest, taken, fault } = await followCommands(program, plainWords(typed))
   if (fault !== undefined) return fault
   const shown = [program, ...path].join(' ')
-  const { options, lists } = await understoodBy(program, path)
+  const { options, lists } = await syntaxOf(program, path)
   const unknown = typed.find(({ text, isQuoted }) => !isQuoted && !hasOption(options, text))
   if (unknown !== undefined) return `'${shown}' has no option ${unknown.text}`
   if (taken === undefined || rest.some(({ text }) => text.includes('…'))) return undefined
@@ -105,7 +105,7 @@ interface Followed {
   readonly path: readonly string[]
   /** The arguments after the last command. */
   readonly rest: readonly PlainWord[]
-  readonly taken?: Taken | undefined
+  readonly taken?: ArgumentCount | undefined
   readonly fault?: string
 }
 
@@ -113,9 +113,9 @@ interface Followed {
 async function followCommands(program: string, words: readonly PlainWord[]): Promise<Followed> {
   const path: string[] = []
   let rest = words
-  let taken: Taken | undefined
+  let taken: ArgumentCount | undefined
   for (;;) {
-    const { commands, unsaid } = await understoodBy(program, path)
+    const { commands, unsaid } = await syntaxOf(program, path)
     if (commands.size === 0) return { path, rest, taken }
     const isCommand = ({ text }: PlainWord) => text.split('|').every((one) => commands.has(one))
     const sure = rest.find(({ mayBeValue }) => !mayBeValue)

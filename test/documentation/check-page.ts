@@ -2,7 +2,7 @@
 import { posix } from 'node:path'
 import { commandFault, optionFault, scriptFault } from './check-commands.js'
 import { pathFault } from './check-paths.js'
-import { type Page, type Placed, readPage } from './markdown.js'
+import { type Page, type TextAtLine, readPage } from './markdown.js'
 import { type CommandLine, commandsIn, commandsOf } from './shell.js'
 
 export interface Repository {
@@ -27,7 +27,7 @@ export async function faultsOf(path: string, repository: Repository): Promise<re
   const { files, scripts, labels, read } = repository
   const page = readPage(read(path))
   const shown = page.blocks.flatMap(commandsIn)
-  const isLabel = ({ text }: Placed) => labels.has(text.replace(/\\n$/, ''))
+  const isLabel = ({ text }: TextAtLine) => labels.has(text.replace(/\\n$/, ''))
   const mentioned = page.spans.filter((span) => !isLabel(span)).flatMap(commandsOf)
   const commands = [...shown, ...mentioned]
   const named = [...page.spans, ...commands.flatMap(fileRun)]
@@ -48,7 +48,7 @@ export async function faultsOf(path: string, repository: Repository): Promise<re
 }
 
 /** Returns the file that a command such as `node dist/test/proto/names.test.js` runs. */
-function fileRun({ words: [program, file], line }: CommandLine): readonly Placed[] {
+function fileRun({ words: [program, file], line }: CommandLine): readonly TextAtLine[] {
   return program?.text === 'node' && file !== undefined ? [{ text: file.text, line }] : []
 }
 

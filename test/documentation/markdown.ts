@@ -1,6 +1,6 @@
 /** Extracts the checkable parts of a Markdown page: headings, links and code, with their line numbers. */
 
-export interface Placed {
+export interface TextAtLine {
   readonly text: string
   /** The line number, starting at 1. */
   readonly line: number
@@ -9,7 +9,7 @@ export interface Placed {
 export interface CodeBlock {
   /** The language after the opening fence, or an empty string if there is none. */
   readonly language: string
-  readonly lines: readonly Placed[]
+  readonly lines: readonly TextAtLine[]
 }
 
 export interface Page {
@@ -18,9 +18,9 @@ export interface Page {
   /** The valid `#…` link targets, as GitHub derives them from the headings. */
   readonly anchors: ReadonlySet<string>
   /** The link targets as written. */
-  readonly links: readonly Placed[]
+  readonly links: readonly TextAtLine[]
   /** The code spans in backticks. */
-  readonly spans: readonly Placed[]
+  readonly spans: readonly TextAtLine[]
   readonly blocks: readonly CodeBlock[]
 }
 
@@ -44,7 +44,7 @@ function withoutBlocks(lines: readonly string[]): {
   readonly prose: string
   readonly blocks: readonly CodeBlock[]
 } {
-  const blocks: { language: string; lines: Placed[] }[] = []
+  const blocks: { language: string; lines: TextAtLine[] }[] = []
   const prose: string[] = []
   let fence: string | undefined
   let isIndented = false
@@ -76,7 +76,7 @@ function withoutBlocks(lines: readonly string[]): {
   return { prose: prose.join('\n'), blocks }
 }
 
-function linksIn(prose: string): Placed[] {
+function linksIn(prose: string): TextAtLine[] {
   const inline = prose.matchAll(/\]\(\s*<?([^\s<>()]+)>?(?:\s+"[^"]*")?\s*\)/g)
   const definitions = prose.matchAll(/^ {0,3}\[[^\]]+\]:\s*<?([^\s<>]+)/gm)
   return [...inline, ...definitions].map((found) => ({

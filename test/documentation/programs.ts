@@ -4,20 +4,20 @@ import { fileURLToPath } from 'node:url'
 import yargs, { type CommandModule } from 'yargs'
 import { runProgram } from '../../client/cli/program.js'
 import { completionCommand } from '../../client/platform/command-line/completion.js'
-import { runHere } from '../node/support/program.js'
+import { runInProcess } from '../node/support/program.js'
 import { silentTerminal } from '../support/silent-terminal.js'
 
 /** The number of positional arguments that a command takes. */
-export interface Taken {
+export interface ArgumentCount {
   readonly min: number
   readonly max: number
 }
 
-export interface Understood {
+export interface CommandSyntax {
   /** The subcommands that may follow. */
-  readonly commands: ReadonlyMap<string, Taken>
+  readonly commands: ReadonlyMap<string, ArgumentCount>
   /** The arguments of the default command, if there is one. */
-  readonly unsaid: Taken | undefined
+  readonly unsaid: ArgumentCount | undefined
   /** The option names, without the dashes. */
   readonly options: ReadonlySet<string>
   /** The array options, which take all arguments up to the next option. */
@@ -29,11 +29,11 @@ type ShowHelp = (words: readonly string[]) => Promise<string>
 const helps: Readonly<Record<string, ShowHelp>> = {
   rookery: helpOfClient,
   'rookery --nymchat': (words) => helpOfClient(['--nymchat', 'ADDRESS', ...words]),
-  'rookery-node': async (words) => (await runHere([...words, '--help'])).stdout,
+  'rookery-node': async (words) => (await runInProcess([...words, '--help'])).stdout,
   'rookery-cluster': helpOfCluster,
 }
 
-const known = new Map<string, Promise<Understood>>()
+const known = new Map<string, Promise<CommandSyntax>>()
 /** The last queued help request. Requests run one at a time, because the output of yargs has to be captured. */
 let last: Promise<unknown> = Promise.resolve()
 
@@ -45,7 +45,7 @@ export function isProgram(word: string): boolean {
  * Returns the subcommands and options of a command.
  * @param path The commands typed so far, such as `group` and `create`.
  */
-export function understoodBy(program: string, path: readonly string[]): Promise<Understood> {
+export function syntaxOf(program: string, path: readonly string[]): Promise<CommandSyntax> {
   const key = [program, ...path].join(' ')
   const earlier = known.get(key)
   if (earlier !== undefined) return earlier
@@ -66,12 +66,12 @@ export function optionsOfAll(): Promise<ReadonlySet<string>> {
 }
 
 async function optionsBelow(program: string, path: readonly string[]): Promise<string[]> {
-  const { commands, options } = await understoodBy(program, path)
+  const { commands, options } = await syntaxOf(program, path)
   const below = [...commands.keys()].map((command) => optionsBelow(program, [...path, command]))
   return [...options, ...(await Promise.all(below)).flat()]
 }
 
-async function readHelp(program: string, path: readonly string[]): Promise<Understood> {
+async function readHelp(program: string, path: readonly string[]): Promise<CommandSyntax> {
   const help = await helps[program]?.(path)
   if (!help?.includes('--help')) throw new Error(`'${program} ${path.join(' ')}' has no help`)
   const [beforeExamples = ''] = help.split(/^Examples:$/m)
@@ -107,7 +107,7 @@ function commandRows(help: string, mark = ''): string[] {
   return rows
 }
 
-function commandOf(row: string, depth: number): [command: string, taken: Taken] {
+function commandOf(row: string, depth: number): [command: string, taken: ArgumentCount] {
   const words = row.replace(/^(--nymchat ADDRESS|\S+) /, '').split(' ')
   const places = words.slice(depth + 1).filter((word) => /^[<[]/.test(word))
   const max = places.some((place) => place.includes('..'))

@@ -1,5 +1,5 @@
 /** Extracts command lines, as a reader would type them, from code blocks and code spans. */
-import type { CodeBlock, Placed } from './markdown.js'
+import type { CodeBlock, TextAtLine } from './markdown.js'
 
 export interface Word {
   readonly text: string
@@ -23,7 +23,7 @@ export function commandsIn({ language, lines }: CodeBlock): readonly CommandLine
   if (!shells.includes(language)) return []
   const prompt = /^\s*\$ /
   const hasPrompt = lines.some(({ text }) => prompt.test(text))
-  const typed: Placed[] = []
+  const typed: TextAtLine[] = []
   let isContinued = false
   for (const { text, line } of lines) {
     const before = isContinued ? typed.pop() : undefined
@@ -42,7 +42,7 @@ function withoutRemark(text: string): string {
 }
 
 /** Splits a line into its commands. There are several if one is piped into the next, or follows it. */
-export function commandsOf({ text, line }: Placed): readonly CommandLine[] {
+export function commandsOf({ text, line }: TextAtLine): readonly CommandLine[] {
   const commands: Word[][] = [[]]
   let isTarget = false
   for (const token of tokensOf(text)) {

@@ -10,11 +10,11 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { connect } from '../../client/core/connect.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import type { ClusterOverview } from '../../tools/cluster/cluster.js'
 import { clusterPaths } from '../../tools/cluster/cluster-plan.js'
 import { askCluster } from '../../tools/cluster/control-client.js'
-import { isWell, type NodeOverview, rowOf } from '../../tools/cluster/node-facts.js'
+import { isNodeHealthy, type NodeOverview, rowOf } from '../../tools/cluster/node-facts.js'
 import { containing, matches } from '../support/matches.js'
 import { runProgram, startProgram } from '../support/run-program.js'
 
@@ -54,7 +54,7 @@ async function until(
   const deadline = performance.now() + 120_000
   for (;;) {
     const polled = (await askCluster(clusterPaths(data), { ask: 'status' })) as ClusterOverview
-    if (isSo({ ...polled, code: polled.nodes.every(isWell) ? 0 : 4 })) {
+    if (isSo({ ...polled, code: polled.nodes.every(isNodeHealthy) ? 0 : 4 })) {
       const seen = await overview()
       if (isSo(seen)) return seen
     }
@@ -164,7 +164,7 @@ t.test('a name registered at one node is found at every other, through the mixne
     const client = await connect({
       invite: `rookery:${status?.federationId}@${status?.mixnetAddress}`,
       openCarrier: (events) =>
-        openNymWasmCarrier(
+        openNymWasmTransport(
           { apiUrl: mixnet.apiUrl, coverTraffic: false, averageHopDelayMs: 0 },
           events,
         ),
@@ -192,7 +192,7 @@ t.test('registrations continue while a node is killed, and it catches up afterwa
   t.notOk(isAlive(pid))
   const { apiUrls } = (await overview()).mixnet
   t.equal(apiUrls.length, 5)
-  const newcomer = await openNymWasmCarrier(
+  const newcomer = await openNymWasmTransport(
     { apiUrl: [...apiUrls.slice(3), ...apiUrls.slice(0, 3)], coverTraffic: false },
     { onFrame() {} },
   )
@@ -216,7 +216,7 @@ t.test('a partitioned node reports it, the others continue, and it catches up af
   const { partition } = await done('partition', '1', '2,3,4,mirror-1')
   t.strictSame(partition, [['node-1'], ['node-2', 'node-3', 'node-4', 'mirror-1']])
   await until('only node-1 is not well', (seen) => {
-    const well = seen.nodes.filter(isWell).map(({ name }) => name)
+    const well = seen.nodes.filter(isNodeHealthy).map(({ name }) => name)
     const { synced } = nodeIn(seen, 'node-1').status ?? {}
     return synced === false && well.join() === 'node-2,node-3,node-4,mirror-1'
   })
@@ -231,7 +231,7 @@ t.test('a partitioned node reports it, the others continue, and it catches up af
   await done('kill', '1')
   await done('start', '1')
   const again = await overview()
-  t.notOk(isWell(nodeIn(again, 'node-1')))
+  t.notOk(isNodeHealthy(nodeIn(again, 'node-1')))
   t.equal(namesAt(again, 'node-1'), 21)
 
   await done('heal')

@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import type { Message } from '../../client/messaging/events.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { startNode } from '../../node/compose.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
@@ -16,10 +16,10 @@ import { defaultSettings } from '../../node/settings.js'
 import { startLocalnet } from '../../tools/localnet/index.js'
 import {
   claimName,
-  openConversing,
+  openPersonMessenger,
   openPerson,
   type Person,
-  type Surroundings,
+  type PersonEnvironment,
 } from '../../tools/people/person.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { until } from '../support/until.js'
@@ -46,7 +46,7 @@ async function startNodeAt(t: Test, folder: string, apiUrl: string, gateway: str
     loggers: createLoggers('silent', process.stderr),
     clock: Date.now,
     openCarrier: (events, identityStore) =>
-      openNymWasmCarrier(
+      openNymWasmTransport(
         {
           apiUrl,
           identityStore,
@@ -63,7 +63,7 @@ async function startNodeAt(t: Test, folder: string, apiUrl: string, gateway: str
 
 async function openTalker(
   t: Test,
-  surroundings: Surroundings,
+  surroundings: PersonEnvironment,
   {
     name,
     folder,
@@ -80,7 +80,7 @@ async function openTalker(
   t.teardown(() => person.close())
   await claimName(person, homes)
   const heard: Message[] = []
-  const messenger = await openConversing(person, {
+  const messenger = await openPersonMessenger(person, {
     onEvent: (event) => {
       const isText = event.kind === 'message' && event.message.kind === 'text'
       if (isText && event.message.direction === 'in') heard.push(event.message)

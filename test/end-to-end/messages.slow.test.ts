@@ -9,8 +9,8 @@ import { join } from 'node:path'
 import t from 'tap'
 import { observe } from '../../tools/observe/observe.js'
 import { scratchFolder } from '../../tools/soak/scratch.js'
-import { showFault } from '../../tools/soak/verdict.js'
-import { narrator } from '../../tools/start/narrator.js'
+import { formatFault } from '../../tools/soak/verdict.js'
+import { createNarrator } from '../../tools/start/narrator.js'
 
 /** The number of log lines to show for a failed run. The last ones are the most informative. */
 const toldMax = 30
@@ -23,7 +23,7 @@ t.test('every message arrives once, and no node can identify a contact of a care
   const directory = mkdtempSync(join(scratchFolder(), 'rookery-messages-'))
   t.teardown(() => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }))
   const told: string[] = []
-  const tells = narrator((line) => {
+  const tells = createNarrator((line) => {
     told.push(line)
     t.comment(line)
   })
@@ -46,7 +46,7 @@ t.test('every message arrives once, and no node can identify a contact of a care
   t.test('every message reaches each recipient exactly once, and its sender learns that', (t) => {
     const { faults } = run
     const why = faults.length > 0 ? { told: told.slice(-toldMax), warnings: run.warnings } : {}
-    t.strictSame(faults.map(showFault), [], why)
+    t.strictSame(faults.map(formatFault), [], why)
     t.ok(run.due > messages, 'some of them in groups')
     t.ok(run.figures.killedUsers > 0 && run.figures.nodeAwayMs > 0, 'it was no quiet time')
     t.end()

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { connect } from '../../client/core/connect.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { startNode } from '../../node/compose.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
@@ -31,7 +31,7 @@ t.test('requests are answered although the node’s gateway stops for three seco
     loggers: createLoggers('silent', process.stderr),
     clock: Date.now,
     openCarrier: (events, identityStore) =>
-      openNymWasmCarrier(
+      openNymWasmTransport(
         { ...local, identityStore, preferredGateway: nodeGateway.identity },
         events,
       ),
@@ -40,7 +40,7 @@ t.test('requests are answered although the node’s gateway stops for three seco
   const client = await connect({
     invite: node.invite,
     openCarrier: (events) =>
-      openNymWasmCarrier({ ...local, preferredGateway: clientGateway.identity }, events),
+      openNymWasmTransport({ ...local, preferredGateway: clientGateway.identity }, events),
   })
   t.teardown(() => client.close())
   t.not(node.address.split('@')[1], client.address.split('@')[1], 'two gateways carry this')

@@ -1,6 +1,6 @@
 /** Builds forged messages with wrong signatures, wrong roots, or proofs of something else. */
 import type { PeerMessage } from '../../cluster/messages.js'
-import { coverSummary, signClosing } from '../../proto/decisions/closing.js'
+import { summariseCloseContent, signEpochClose } from '../../proto/decisions/closing.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
 import {
   signBatch,
@@ -165,8 +165,8 @@ function accusation(forger: Forger, vote: Vote): PeerMessage {
 function foreignClosing(forger: Forger): PeerMessage {
   const { federationId, epoch } = forger.manifest
   const cover = { certified: [], locks: [] }
-  const content = { federationId, epoch, member: another(forger), ...coverSummary(cover) }
-  return { kind: 'closing', closing: signClosing(content, forger.votingKey), cover }
+  const content = { federationId, epoch, member: another(forger), ...summariseCloseContent(cover) }
+  return { kind: 'closing', closing: signEpochClose(content, forger.votingKey), cover }
 }
 
 /** Builds a presence that points another node's key to the forger's address. */

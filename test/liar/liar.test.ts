@@ -20,7 +20,7 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import { freePorts } from '../../tools/cluster/free-ports.js'
 import { type CleanUp, temporaryDirectory } from '../node/support/directory.js'
 import { Caller, expectKind, memoryIdentity, newOwner, nodeOptions } from '../node/support/node.js'
-import { freePolicy, hasty } from '../node/support/several.js'
+import { freePolicy, inProcessTimings } from '../node/support/several.js'
 import { until } from '../support/until.js'
 
 const liarProgram = fileURLToPath(new URL('main.js', import.meta.url))
@@ -39,7 +39,7 @@ t.test('a lying member is exposed, and its lies have no effect', async (t) => {
   const [, , , liarsKey] = genesis.manifest.members.map(({ nodeKey }) => bytesToHex(nodeKey))
   const network = createMemoryNetwork()
   const start = async (i: number) => {
-    const options = { network, identity: memoryIdentity(), settings: hasty, clock: Date.now }
+    const options = { network, identity: memoryIdentity(), settings: inProcessTimings, clock: Date.now }
     const overlay = { open: openOverlay, listen: [addresses[i] ?? ''] }
     const node = await startNode({ ...nodeOptions(directories[i] ?? '', options), overlay })
     t.teardown(() => node.close())

@@ -11,7 +11,7 @@ import { type Forger, forgeriesOf } from './forgeries.js'
 /** The maximum number of slots whose rival claims are remembered for double voting. */
 const rivalsMax = 1_000
 
-export interface LyingParts {
+export interface LyingDeps {
   readonly honest: Overlay
   readonly forger: () => Forger | undefined
 }
@@ -27,7 +27,7 @@ export interface LyingOverlay {
   readonly told: Readonly<Record<string, number>>
 }
 
-export function createLyingOverlay({ honest, forger }: LyingParts): LyingOverlay {
+export function createLyingOverlay({ honest, forger }: LyingDeps): LyingOverlay {
   const told: Record<string, number> = {}
   const lied = (kind: string) => {
     told[kind] = (told[kind] ?? 0) + 1

@@ -10,18 +10,18 @@ import { openOverlay } from '../../cluster/overlay/open-overlay.js'
 import type { Driver } from '../../cluster/ports.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeP256Signer, nodeSignatures } from '../../node/keys/signatures.js'
-import { openData } from '../../node/open-stores.js'
+import { openStores } from '../../node/open-stores.js'
 import { defaultSettings } from '../../node/settings.js'
 import { Shutdown } from '../../node/shutdown.js'
 import { realTimers } from '../../node/timers.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { Forger } from './forgeries.js'
 import { createLyingOverlay } from './lying-overlay.js'
 
 const [directory = '', listen = ''] = process.argv.slice(2)
 const closing = new Shutdown()
-const { store, federation, votingKeys, nodeSeed } = openData(
+const { store, federation, votingKeys, nodeSeed } = openStores(
   dataPaths(directory),
   { cachedNamesMax: 100 },
   closing,
@@ -30,7 +30,7 @@ const { nodeKey } = federation
 const thief = nodeP256Signer(new Uint8Array(32).fill(7))
 
 let driver: Driver | undefined
-const manifest = () => newestOf(driver?.chain ?? federation.chain).manifest
+const manifest = () => newestManifestOf(driver?.chain ?? federation.chain).manifest
 
 const overlay = await openOverlay({
   federationId: federation.id,

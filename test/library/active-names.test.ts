@@ -1,16 +1,16 @@
 /** Tests several active names in one storage. Each name has a single messenger, however many callers request it. */
 import t from 'tap'
-import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
-import { activeNamesIn } from '../../client/library/messenger/active-names.js'
+import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
+import { createActiveNames } from '../../client/library/messenger/active-names.js'
 import { fourMembers } from '../client/four-members.js'
-import { hasty } from '../client/rig.js'
+import { fastRetransmission } from '../client/rig.js'
 import { matches } from '../support/matches.js'
 
 t.test('active names share the storage and the client, and closing one leaves the others open', async (t) => {
   const federation = await fourMembers(t)
-  const place = forgetfulPlace()
+  const place = createInMemoryStorage()
   const { keys, memory } = place
-  const patience = { ...hasty, doubtMsMin: 1_000 }
+  const patience = { ...fastRetransmission, doubtMsMin: 1_000 }
   const client = await federation.enter(0, {
     keys,
     memory,
@@ -19,7 +19,7 @@ t.test('active names share the storage and the client, and closing one leaves th
   })
   const { federationId } = client
   const options = { receiptDelayMs: 0 }
-  const { activeName, close } = activeNamesIn({ place, client, federationId, options })
+  const { activeName, close } = createActiveNames({ place, client, federationId, options })
 
   const ann = await activeName()
   t.equal(ann.name, undefined)

@@ -6,11 +6,11 @@ import t from 'tap'
 import { openRookery, type Rookery } from '../../client/library/index.js'
 import type { CommonOptions } from '../../client/library/rookery.js'
 import { temporaryFolder } from '../client/local-federation.js'
-import { rookeryHere } from '../client/rookery-here.js'
+import { rookeryInProcess } from '../client/rookery-here.js'
 import { matches } from '../support/matches.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
 import { until } from '../support/until.js'
-import { heardBy } from './next-message.js'
+import { nextMessage } from './next-message.js'
 
 const folder = temporaryFolder('rookery-library-')
 t.teardown(folder.remove)
@@ -21,8 +21,8 @@ const carol = await federation.register('carol')
 const passphrase = 'correct horse'
 
 await alice.send('bob', 'hello')
-await (await heardBy(bob)).reply('hello alice')
-await heardBy(alice)
+await (await nextMessage(bob)).reply('hello alice')
+await nextMessage(alice)
 
 /** Holds back the results of lookups until `count` are waiting, then delivers them in reverse order. */
 function turnRound({ client }: Rookery, count: number): void {
@@ -54,12 +54,12 @@ t.test('markRead() lowers the unread count, and messages() skips the read messag
   const [first] = await bob.history('@alice', { limit: 2 })
   if (first !== undefined) await bob.markRead([first])
   t.equal(await bob.unread('@alice'), 1)
-  matches(t, await heardBy(bob), { text: 'two' })
+  matches(t, await nextMessage(bob), { text: 'two' })
 })
 
 t.test('reacts to, edits and deletes a message', async (t) => {
   const { key } = await alice.send('bob', 'three')
-  const heard = await heardBy(bob)
+  const heard = await nextMessage(bob)
   const lastOf = async (rookery: Rookery, conversation: string) =>
     (await rookery.history(conversation, { limit: 1 }))[0]
   matches(t, await bob.react(heard.key, '🎉'), { reactions: [{ name: 'bob', emoji: '🎉' }] })
@@ -94,7 +94,7 @@ t.test('send() reports why a message cannot be delivered', async (t) => {
   await t.rejects(dave.register('bob'), { code: 'taken', details: { holder: {} } })
   await dave.register('dave')
   matches(t, await alice.send('dave', 'are you there?'), { state: 'stored' })
-  matches(t, await heardBy(dave), { text: 'hello' }, 'what waited goes first')
+  matches(t, await nextMessage(dave), { text: 'hello' }, 'what waited goes first')
   await dave.close()
   await t.rejects(dave.lookup('bob'), { code: 'closed' })
   await t.rejects(dave.send('bob', 'hello'), { code: 'closed' })
@@ -116,8 +116,8 @@ t.test('concurrent sends keep their order, whichever state each one waits for', 
   await t.rejects(refused, { code: 'aborted' })
   const texts = (await Promise.all(sent)).map(({ text }) => text)
   t.strictSame(texts, ['1', '2', '3', '4', 'hello'])
-  for (const text of ['1', '2', '3', '4']) matches(t, await heardBy(bob), { sender: 'mia', text })
-  matches(t, await heardBy(carol), { text: 'hello' })
+  for (const text of ['1', '2', '3', '4']) matches(t, await nextMessage(bob), { sender: 'mia', text })
+  matches(t, await nextMessage(carol), { text: 'hello' })
   await newcomer.close()
 })
 
@@ -135,18 +135,18 @@ t.test('creates a group, sends to it and changes its members', async (t) => {
   const walks = await alice.groups.create('Walks', ['bob'])
   matches(t, walks, { title: 'Walks', members: ['bob'], standing: 'open' })
   matches(t, await alice.groups.send(walks.key, 'To the lake?'), { state: 'stored' })
-  const heard = await heardBy(bob)
+  const heard = await nextMessage(bob)
   matches(t, heard, { text: 'To the lake?', group: { title: 'Walks', key: walks.key } })
   matches(t, await heard.reply('Yes!'), { state: 'stored', conversation: walks.key })
-  matches(t, await heardBy(alice), { text: 'Yes!', sender: 'bob' })
+  matches(t, await nextMessage(alice), { text: 'Yes!', sender: 'bob' })
   matches(t, await alice.groups.invite(walks.key, ['carol']), { members: ['bob', 'carol'] })
-  matches(t, await heardBy(carol, true), {
+  matches(t, await nextMessage(carol, true), {
     kind: 'note',
     note: 'joined',
     group: { key: walks.key },
   })
   matches(t, await alice.groups.rename(walks.key, 'Swims'), { title: 'Swims' })
-  matches(t, await heardBy(carol, true), { note: 'renamed', text: 'Swims' })
+  matches(t, await nextMessage(carol, true), { note: 'renamed', text: 'Swims' })
   matches(t, await carol.groups.accept(walks.key), { standing: 'open', title: 'Swims' })
   matches(t, await carol.groups.leave(walks.key), { standing: 'left' })
   await t.rejects(carol.groups.send(walks.key, 'Still here'), { code: 'refused' })
@@ -173,7 +173,7 @@ t.test('users join a group through its link, also from the command line', async 
   matches(t, await nora.groups.join(link), { joining: { title: 'Swimmers', state: 'asked' } })
   await byNora
   matches(t, await alice.groups.letIn(key, 'nora'), { members: ['bob', 'nora'] })
-  matches(t, await heardBy(nora, true), { note: 'joined', group: { key, standing: 'open' } })
+  matches(t, await nextMessage(nora, true), { note: 'joined', group: { key, standing: 'open' } })
   matches(t, await nora.groups.join(link), { group: { key } })
   await t.rejects(nora.groups.join(link.slice(0, 50)), {
     code: 'invalid-input',
@@ -188,7 +188,7 @@ t.test('users join a group through its link, also from the command line', async 
   const passphraseFile = join(folder.path, 'passphrase')
   writeFileSync(passphraseFile, `${passphrase}\n`, { mode: 0o600 })
   const run = (...words: string[]) =>
-    rookeryHere(
+    rookeryInProcess(
       [...words, '--home', home],
       { ROOKERY_PASSPHRASE_FILE: passphraseFile },
       { ways: federation.ways },
@@ -229,8 +229,8 @@ t.test('a data directory holds several names, of which one is active', async (t)
   const gus = await open({ name: 'gus' })
   matches(t, await gus.login(), [{ state: 'live', isSupplied: true }])
   await alice.send('gus', 'hello gus')
-  matches(t, await heardBy(gus), { text: 'welcome' })
-  matches(t, await heardBy(gus), { text: 'hello gus' })
+  matches(t, await nextMessage(gus), { text: 'welcome' })
+  matches(t, await nextMessage(gus), { text: 'hello gus' })
   await gus.close()
   const stranger = await open({ name: 'hal' })
   await t.rejects(stranger.login(), { code: 'no-name' })
@@ -241,7 +241,7 @@ t.test('requests, adds and removes a second device', async (t) => {
   const desk = await federation.open()
   await desk.register('kim')
   await alice.send('kim', 'to the desk')
-  matches(t, await heardBy(desk), { text: 'to the desk' })
+  matches(t, await nextMessage(desk), { text: 'to the desk' })
 
   const phone = await federation.open()
   await t.rejects(phone.devices.joined('kim'), { code: 'invalid-input' })
@@ -266,12 +266,12 @@ t.test('requests, adds and removes a second device', async (t) => {
   matches(t, await phone.login(), [{ state: 'live', isSupplied: true }])
 
   await bob.send('kim', 'to both')
-  matches(t, await heardBy(desk), { text: 'to both' })
-  matches(t, await heardBy(phone), { text: 'to both' })
+  matches(t, await nextMessage(desk), { text: 'to both' })
+  matches(t, await nextMessage(phone), { text: 'to both' })
   // The first device adds the new one to its existing conversations.
   await until(async () => (await phone.conversations()).some(({ key }) => key === '@alice'))
   await phone.send('alice', 'from the phone')
-  matches(t, await heardBy(alice), { sender: 'kim', text: 'from the phone' })
+  matches(t, await nextMessage(alice), { sender: 'kim', text: 'from the phone' })
 
   const [here, other] = both.map(({ key }) => key)
   if (here === undefined || other === undefined) throw new Error('There are two.')
@@ -290,7 +290,7 @@ t.test('reads the history offline, and queues new messages until it is online ag
   const online = await federation.openFolder(home, passphrase)
   await online.register('ivy')
   await online.send('alice', 'hello')
-  matches(t, await heardBy(alice), { sender: 'ivy', text: 'hello' })
+  matches(t, await nextMessage(alice), { sender: 'ivy', text: 'hello' })
   await online.close()
   const offline = await openRookery({ home, passphrase, offline: true })
   matches(t, await offline.history('@alice'), [{ text: 'hello' }])
@@ -299,13 +299,13 @@ t.test('reads the history offline, and queues new messages until it is online ag
   await offline.close()
   const again = await federation.openFolder(home, passphrase)
   await again.login()
-  matches(t, await heardBy(alice), { text: 'from the train' })
+  matches(t, await nextMessage(alice), { text: 'from the train' })
   await again.close()
 })
 
 t.test('archives a conversation, sets its message lifetime and deletes it', async (t) => {
   await alice.send('carol', 'one')
-  await heardBy(carol)
+  await nextMessage(carol)
   await t.rejects(carol.setLifetime('@alice', 3_600_000), { code: 'refused' })
   await carol.contacts.accept('alice')
   matches(t, await carol.archive('@Alice'), { isArchived: true })
@@ -313,7 +313,7 @@ t.test('archives a conversation, sets its message lifetime and deletes it', asyn
   const stop = carol.onEvent(({ kind }) => heard.push(kind))
   matches(t, await carol.setLifetime('@alice', 3_600_000), { lifetimeMs: 3_600_000 })
   await alice.send('carol', 'two')
-  matches(t, await heardBy(carol), { text: 'two' })
+  matches(t, await nextMessage(carol), { text: 'two' })
   const conversation = async (rookery: Rookery, name: string) =>
     (await rookery.conversations()).find(({ key }) => key === `@${name}`)
   matches(t, await conversation(carol, 'alice'), { isArchived: false })
@@ -326,6 +326,6 @@ t.test('archives a conversation, sets its message lifetime and deletes it', asyn
   t.ok(heard.includes('conversation-deleted'))
   stop()
   await alice.send('carol', 'three')
-  matches(t, await heardBy(carol), { text: 'three' })
+  matches(t, await nextMessage(carol), { text: 'three' })
   matches(t, await carol.history('@alice'), [{ text: 'three' }])
 })

@@ -2,7 +2,7 @@
 import t from 'tap'
 import type { Client } from '../../client/core/connect.js'
 import { dropOtherDevices, keyToReplace } from '../../client/library/devices/lost-device.js'
-import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import { formerDevicesOf, saveFormerDevices } from '../../client/store/former-devices.js'
 import {
   certify,
@@ -13,7 +13,7 @@ import {
 } from '../support/federation.js'
 
 t.test('forgets the backed-up device only after it has been removed from the registration', async (t) => {
-  const place = forgetfulPlace()
+  const place = createInMemoryStorage()
   t.teardown(() => place.close())
   const lost = testOwner('lost phone').publicKey
   const federation = testFederation(1)

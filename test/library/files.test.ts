@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { saveFile } from '../../client/library/chats/save-file.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
 import type { CommonOptions, Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import { fileSizeMax } from '../../client/messaging/files/sealed-pieces.js'
 import { NothingSavedError } from '../../client/messaging/store/message-store.js'
@@ -38,7 +38,7 @@ interface Person {
 async function enter(
   { network, node }: { readonly network: MemoryNetwork; readonly node: RunningNode },
   name: string,
-  place: Place = forgetfulPlace(),
+  place: HomeStorage = createInMemoryStorage(),
   options: CommonOptions = {},
   pace?: MemoryPace,
 ): Promise<Person> {
@@ -226,9 +226,9 @@ t.test('a blocked stranger cannot use up the quota for the files of contacts', a
 t.test('sends no message if the file is too large or the local disk is full', async (t) => {
   const network = createMemoryNetwork()
   const node = await startTestNode(t, { network, clock: Date.now })
-  const place = forgetfulPlace()
+  const place = createInMemoryStorage()
   let piecesLeft = 2
-  const full: Place = {
+  const full: HomeStorage = {
     ...place,
     async messages(...account) {
       const memory = await place.messages(...account)

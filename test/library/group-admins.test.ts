@@ -2,7 +2,7 @@
 import t from 'tap'
 import { isAllowedTo, needsSuccessor } from '../../client/library/chats/roles.js'
 import type { Rookery } from '../../client/library/rookery.js'
-import { placeForPeople } from '../client/two-people.js'
+import { startNodeForUsers } from '../client/two-people.js'
 import { until } from '../support/until.js'
 
 const allRights = ['invite', 'rename', 'timer']
@@ -12,7 +12,7 @@ async function groupOf(user: Rookery, key: string) {
 }
 
 t.test('manages group roles through the library', async (t) => {
-  const { open } = await placeForPeople(t)
+  const { open } = await startNodeForUsers(t)
   const [ann, ben] = [await open('ann'), await open('ben')]
   const join = async (key: string) => {
     await until(async () => (await groupOf(ben, key)) !== undefined)

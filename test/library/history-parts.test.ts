@@ -2,10 +2,10 @@
 import t from 'tap'
 import { packPart } from '../../client/library/history/pack-part.js'
 import { decodePart } from '../../client/library/history/part-content.js'
-import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
+import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
 
 t.test('messages of different conversations that share a position all arrive', async (t) => {
-  const memory = forgetfulMessageMemory()
+  const memory = createInMemoryMessageStore()
   const senders = Array.from({ length: 20 }, (_, i) => `friend${i}`)
   for (const sender of senders) {
     const key = `@${sender}`

@@ -1,20 +1,20 @@
 /** Several loops over `messages()` share the work, and one of them stops in the middle of a message. */
 import t from 'tap'
-import { Incoming } from '../../client/library/messenger/incoming.js'
-import { shownMarks } from '../../client/library/messenger/read-marks.js'
-import { one, world } from '../messaging/conversations/people.js'
+import { IncomingQueue } from '../../client/library/messenger/incoming.js'
+import { createReadMarks } from '../../client/library/messenger/read-marks.js'
+import { openUser, createWorld } from '../messaging/conversations/people.js'
 import { closeAll } from '../messaging/conversations/three-members.js'
 
 t.test('hands an unfinished message to a loop that is still running', async (t) => {
-  const place = world(931)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(931)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   t.teardown(() => closeAll([alice, bob]))
   await alice.messenger.send('bob', 'Go ahead')
   await place.clock.pass(60_000)
   for (const text of ['one', 'two', 'three']) await bob.messenger.send('alice', text)
   await place.clock.pass(60_000)
 
-  const incoming = new Incoming(alice.messenger, shownMarks(alice.memory))
+  const incoming = new IncomingQueue(alice.messenger, createReadMarks(alice.memory))
   const [stopping, running] = [incoming.each(undefined), incoming.each(undefined)]
   const next = async (loop: typeof running) => (await loop.next()).value?.message.text
   t.equal(await next(stopping), 'one')

@@ -2,19 +2,19 @@
  * Tests that `messages()` yields every message once and in order, even with a large backlog or when a loop exits early.
  */
 import t from 'tap'
-import { hpkeOpener } from '../../client/core/hpke.js'
+import { createHpkeOpener } from '../../client/core/hpke.js'
 import { systemClock, systemRandom } from '../../client/core/ports.js'
-import { Incoming } from '../../client/library/messenger/incoming.js'
+import { IncomingQueue } from '../../client/library/messenger/incoming.js'
 import { offlineMail, offlineMailbox } from '../../client/library/messenger/offline.js'
-import { shownMarks } from '../../client/library/messenger/read-marks.js'
-import { newsRowOf } from '../../client/messaging/conversations/unread-messages.js'
+import { createReadMarks } from '../../client/library/messenger/read-marks.js'
+import { unreadRowOf } from '../../client/messaging/conversations/unread-messages.js'
 import { openMessenger } from '../../client/messaging/messenger.js'
 import type {
   ConversationRow,
   HistoryRow,
-  MessageMemory,
+  MessageStore,
 } from '../../client/messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
+import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
 import {
   p256PrivateKey,
   p256Signer,
@@ -32,7 +32,7 @@ interface Test {
  * Creates a store with received messages and an unreachable mixnet. `texts` gives the number of messages per sender.
  */
 async function homeWith(t: Test, texts: Readonly<Record<string, number>>) {
-  const memory = forgetfulMessageMemory()
+  const memory = createInMemoryMessageStore()
   let atMs = Date.now() - 1_000_000
   const say = async (sender: string, text: string) => {
     atMs += 10
@@ -52,7 +52,7 @@ async function homeWith(t: Test, texts: Readonly<Record<string, number>>) {
     }
     await memory.commit([
       { table: 'history', put: row },
-      { table: 'news', put: newsRowOf(row) },
+      { table: 'news', put: unreadRowOf(row) },
     ])
   }
   for (const [sender, count] of Object.entries(texts)) {
@@ -68,11 +68,11 @@ async function homeWith(t: Test, texts: Readonly<Record<string, number>>) {
     await memory.commit([{ table: 'conversations', put: row }])
     for (let i = 0; i < count; i++) await say(sender, `${sender} ${i}`)
   }
-  const open = async (used: MessageMemory = memory) => {
+  const open = async (used: MessageStore = memory) => {
     const messenger = await openMessenger({
       name: 'alice',
       federationId: filled(1),
-      device: { signer: p256Signer(privateKey), opener: hpkeOpener(privateKey) },
+      device: { signer: p256Signer(privateKey), opener: createHpkeOpener(privateKey) },
       mail: offlineMail,
       openMailbox: async () => offlineMailbox,
       memory: used,
@@ -81,7 +81,7 @@ async function homeWith(t: Test, texts: Readonly<Record<string, number>>) {
       random: systemRandom,
     })
     t.teardown(() => messenger.close())
-    return Object.assign(new Incoming(messenger, shownMarks(used)), { messenger })
+    return Object.assign(new IncomingQueue(messenger, createReadMarks(used)), { messenger })
   }
   return { say, open, memory }
 }

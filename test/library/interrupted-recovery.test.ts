@@ -3,15 +3,15 @@
  * end up removed.
  */
 import t from 'tap'
-import { devicesIn } from '../../client/library/devices/listed-devices.js'
-import { keyOfWords } from '../../client/library/devices/owner-words.js'
+import { listedDevices } from '../../client/library/devices/listed-devices.js'
+import { parseRecoveryPhrase } from '../../client/library/devices/owner-words.js'
 import {
-  finishReplacing,
+  resumeKeyReplacement,
   nameOfKey,
-  ownerWords,
+  recoveryPhraseOf,
   recoverName,
 } from '../../client/library/devices/recovery.js'
-import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { matches } from '../support/matches.js'
@@ -20,10 +20,10 @@ import { startMemoryFederation } from '../support/memory-federation.js'
 const federation = await startMemoryFederation(t)
 
 /** Opens a device on a storage that stays open when the device is closed. */
-const openIn = (place: Place) => federation.open({ ...place, close: () => {} })
+const openIn = (place: HomeStorage) => federation.open({ ...place, close: () => {} })
 
 interface Ending {
-  readonly place: Place
+  readonly place: HomeStorage
   /** Starts counting writes. */
   begin(): void
   /** Resolves when the first write beyond the allowed number is attempted. */
@@ -31,7 +31,7 @@ interface Ending {
 }
 
 /** Wraps a storage so that it hangs after `writes` writes, as if the program had been killed. */
-function endingAfter(writes: number, { keys, memory, ...place }: Place): Ending {
+function endingAfter(writes: number, { keys, memory, ...place }: HomeStorage): Ending {
   let left = Number.POSITIVE_INFINITY
   let end = (_: 'ended') => {}
   const ended = new Promise<'ended'>((resolve) => {
@@ -67,13 +67,13 @@ function endingAfter(writes: number, { keys, memory, ...place }: Place): Ending 
 }
 
 t.test('a recovery can be completed after an interruption at any write', async (t) => {
-  const desk = forgetfulPlace()
+  const desk = createInMemoryStorage()
   const lost = await openIn(desk)
   for (let writes = 0; ; writes++) {
     const name = `kim-${writes}`
     await lost.client?.register(name)
-    const words = await ownerWords(desk, name)
-    const place = forgetfulPlace()
+    const words = await recoveryPhraseOf(desk, name)
+    const place = createInMemoryStorage()
     const ending = endingAfter(writes, place)
     const first = await openIn(ending.place)
     ending.begin()
@@ -87,14 +87,14 @@ t.test('a recovery can be completed after an interruption at any write', async (
     const when = `after ${writes} writes`
     // Once the name is stored, the next page load resumes automatically. Before that, or outside a page, the user
     // enters the recovery phrase again.
-    if (next.name === name) await finishReplacing(place, client, name, {})
+    if (next.name === name) await resumeKeyReplacement(place, client, name, {})
     const registration = await recoverIn(place, next, name, words)
-    matches(t, devicesIn(registration, await place.keys.list()), [{ isHere: true, isOwner: false }])
+    matches(t, listedDevices(registration, await place.keys.list()), [{ isHere: true, isOwner: false }])
     t.equal(registration.devices.length, 1, `the lost device is out ${when}`)
-    t.not(await ownerWords(place, name), words, 'and its key is replaced')
+    t.not(await recoveryPhraseOf(place, name), words, 'and its key is replaced')
     t.equal(registration.sequence, 1, 'once')
-    t.equal(await finishReplacing(place, client, name, {}), false, 'nothing is left to do')
-    t.equal(await nameOfKey(place, keyOfWords(words)), name, 'the words need no name here')
+    t.equal(await resumeKeyReplacement(place, client, name, {}), false, 'nothing is left to do')
+    t.equal(await nameOfKey(place, parseRecoveryPhrase(words)), name, 'the words need no name here')
     await client.close()
     if (outcome !== 'ended') {
       await lost.client?.close()
@@ -105,11 +105,11 @@ t.test('a recovery can be completed after an interruption at any write', async (
 })
 
 async function recoverIn(
-  place: Place,
+  place: HomeStorage,
   { client }: Rookery,
   name: string,
   words: string,
 ): Promise<Registration> {
   if (client === undefined) throw new Error('It was opened offline.')
-  return recoverName(place, client, { name, privateKey: keyOfWords(words) }, { timeoutMs: 60_000 })
+  return recoverName(place, client, { name, privateKey: parseRecoveryPhrase(words) }, { timeoutMs: 60_000 })
 }

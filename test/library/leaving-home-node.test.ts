@@ -1,6 +1,6 @@
 /** Tests that no message is left behind at a home node that a name leaves. */
 import t from 'tap'
-import { changeHomes } from '../../client/library/home-nodes/home-changes.js'
+import { changeHomeNodes } from '../../client/library/home-nodes/home-changes.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
 import { labelBytes } from '../support/federation.js'
 
@@ -9,7 +9,7 @@ t.test('fetches a message that arrives while the change is being registered', as
   const homes = [leaving, staying].map((node) => ({ node, state: 'live' }))
   const mailbox = ['before']
   const fetched: string[] = []
-  const isChanged = await changeHomes({
+  const isChanged = await changeHomeNodes({
     before: [leaving, staying],
     after: [staying],
     async update() {
@@ -19,7 +19,7 @@ t.test('fetches a message that arrives while the change is being registered', as
     },
     withMessenger: (work) => work({ homes } as unknown as Messenger),
     fetchAll: async () => fetched.push(...mailbox.splice(0)),
-    expectLeavable: () => Promise.reject(new Error('Both nodes answer.')),
+    confirmRemoval: () => Promise.reject(new Error('Both nodes answer.')),
   })
   t.equal(isChanged, true)
   t.strictSame(fetched, ['before', 'meanwhile'])

@@ -1,10 +1,10 @@
 /** Tests that error messages stay short, however long the rejected input was. */
 import t from 'tap'
-import { groupMeant } from '../../client/cli/messaging/conversations.js'
+import { resolveGroup } from '../../client/cli/messaging/conversations.js'
 import { ClientError } from '../../client/core/errors.js'
-import { givenInvite } from '../../client/library/homes/given-invite.js'
+import { parseEnteredInvite } from '../../client/library/homes/given-invite.js'
 import { openRookery } from '../../client/library/index.js'
-import { optional, parametersOf, text } from '../../client/rpc/server/parameters.js'
+import { optional, parseParameters, text } from '../../client/rpc/server/parameters.js'
 
 const long = 'x'.repeat(3_000_000)
 const id = 'ab'.repeat(32)
@@ -14,15 +14,15 @@ const open = (options: object) => openRookery({ memory: true, invite, ...options
 
 /** Calls that must fail, keyed by a description of the overlong input. */
 const refused: Readonly<Record<string, () => unknown>> = {
-  'an invite that is none': () => givenInvite(long),
-  'an invite with a long address': () => givenInvite(`rookery:${id}@${long}`),
-  'an invite with a long id': () => givenInvite(`rookery:${'a'.repeat(long.length)}`),
+  'an invite that is none': () => parseEnteredInvite(long),
+  'an invite with a long address': () => parseEnteredInvite(`rookery:${id}@${long}`),
+  'an invite with a long id': () => parseEnteredInvite(`rookery:${'a'.repeat(long.length)}`),
   'an invite of a program': () => open({ invite: long }),
   'a kind of mixnet': () => open({ mixnet: { kind: long } }),
   'an address of nym-api': () => open({ mixnet: { kind: 'local', apiUrl: long } }),
   'an option of the mixnet': () => open({ mixnet: { kind: 'nym', [long]: 1 } }),
-  'a group on the command line': () => groupMeant([], long),
-  'a parameter of rookery serve': () => parametersOf({ [long]: 1 }, { name: optional(text) }),
+  'a group on the command line': () => resolveGroup([], long),
+  'a parameter of rookery serve': () => parseParameters({ [long]: 1 }, { name: optional(text) }),
   'any other sentence': () => {
     throw new ClientError('invalid-input', `Somebody typed ${long}!`)
   },

@@ -8,7 +8,7 @@ import type { Rookery } from '../../client/library/index.js'
 import { matches } from '../support/matches.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
 import { until } from '../support/until.js'
-import { heardBy } from './next-message.js'
+import { nextMessage } from './next-message.js'
 
 const federation = await startMemoryFederation(t)
 const alice = await federation.register('alice')
@@ -39,7 +39,7 @@ t.test('locks out a stolen first device that has the owner key', async (t) => {
   const stolen = await federation.openFolder(home, passphrase)
   await stolen.register('kim')
   await alice.send('kim', 'hello')
-  matches(t, await heardBy(stolen), { text: 'hello' })
+  matches(t, await nextMessage(stolen), { text: 'hello' })
   const backup = await backupOf(stolen)
   const phone = await addedBy(stolen, 'kim')
   const spy = await addedBy(stolen, 'kim')
@@ -56,7 +56,7 @@ t.test('locks out a stolen first device that has the owner key', async (t) => {
   await t.rejects(stolen.devices.add(code), { code: 'not-owner' })
   await t.rejects(stolen.devices.lost(), { code: 'not-owner', message: /took over the name/ })
   await carol.send('kim', 'for kim alone')
-  matches(t, await heardBy(phone), { sender: 'carol', text: 'for kim alone' })
+  matches(t, await nextMessage(phone), { sender: 'carol', text: 'for kim alone' })
   await stolen.close()
   const back = await federation.openFolder(home, passphrase, { name: 'kim' })
   for (const lost of [back, spy]) {
@@ -74,7 +74,7 @@ t.test('locks out a stolen first device that has the owner key', async (t) => {
   await alice.contacts.accept('kim')
   t.notOk('keyChange' in (await alice.contacts.check('kim')))
   await alice.send('kim', 'are you all right?')
-  matches(t, await heardBy(phone), { sender: 'alice' })
+  matches(t, await nextMessage(phone), { sender: 'alice' })
 
   // If the lost device turns up again, it can be added like a new one.
   await phone.devices.add(await back.devices.request('kim'))

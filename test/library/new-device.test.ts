@@ -1,7 +1,7 @@
 /** A second device takes part in chats that start right after it was added. */
 import t from 'tap'
 import { startMemoryFederation } from '../support/memory-federation.js'
-import { heardBy } from './next-message.js'
+import { nextMessage } from './next-message.js'
 
 t.test('the first chat of a name includes the device that was just added', async (t) => {
   const federation = await startMemoryFederation(t)
@@ -14,5 +14,5 @@ t.test('the first chat of a name includes the device that was just added', async
   await laptop.login()
   await phone.send('bob', 'hello')
   t.equal((await phone.conversations())[0]?.ownDevices, 2)
-  await heardBy(bob)
+  await nextMessage(bob)
 })

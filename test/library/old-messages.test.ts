@@ -2,19 +2,19 @@
 import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
 import { openPageDatabase } from '../../client/library/page/database.js'
-import { pageMessages } from '../../client/library/page/messages.js'
-import { pageVault } from '../../client/library/page/sealing.js'
+import { createPageMessageStore } from '../../client/library/page/messages.js'
+import { createPageVault } from '../../client/library/page/sealing.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import type { Message } from '../../client/messaging/events.js'
-import { textKey } from '../../client/messaging/runtime/messenger-parts.js'
+import { messageKeyOf } from '../../client/messaging/runtime/messenger-parts.js'
 import {
-  type Change,
-  type MessageMemory,
+  type RowChange,
+  type MessageStore,
   NothingSavedError,
 } from '../../client/messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
+import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openHome } from '../../client/store/home.js'
 import type { RunningNode } from '../../node/compose.js'
@@ -35,7 +35,7 @@ interface Device {
   readonly events: RookeryEvent[]
 }
 
-async function open({ t, network, node }: World, place: Place = forgetfulPlace()): Promise<Device> {
+async function open({ t, network, node }: World, place: HomeStorage = createInMemoryStorage()): Promise<Device> {
   const events: RookeryEvent[] = []
   const rookery = await openInPlace({
     place: { ...place, close: () => {} },
@@ -51,14 +51,14 @@ async function open({ t, network, node }: World, place: Place = forgetfulPlace()
   return { rookery, events }
 }
 
-async function enter(world: World, name: string, place?: Place): Promise<Device> {
+async function enter(world: World, name: string, place?: HomeStorage): Promise<Device> {
   const device = await open(world, place)
   await device.rookery.register(name)
   return device
 }
 
 /** Adds a new device to the name, and returns it with its device key. */
-async function addDevice(world: World, { rookery: desk }: Device, place?: Place) {
+async function addDevice(world: World, { rookery: desk }: Device, place?: HomeStorage) {
   const phone = await open(world, place)
   const { name = '' } = desk
   const listed = await desk.devices.add(await phone.rookery.devices.request(name))
@@ -142,15 +142,15 @@ t.test(
 const cheap = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
 /** Fills the store with `count` old messages, like a conversation of several years. */
-async function fill(memory: MessageMemory, count: number): Promise<void> {
-  const changes = Array.from({ length: count }, (_, i): Change => {
+async function fill(memory: MessageStore, count: number): Promise<void> {
+  const changes = Array.from({ length: count }, (_, i): RowChange => {
     const id = new Uint8Array(16)
     new DataView(id.buffer).setUint32(0, i + 1)
     const sentAtMs = 1_600_000_000_000 + i * 60_000
     const sender = i % 2 === 0 ? 'alice' : 'bob'
     const place = sentAtMs * 1_000
     const said = { conversation: '@bob', sender, id, text: `old ${i}`, sentAtMs, place }
-    const key = textKey('@bob', sender, id)
+    const key = messageKeyOf('@bob', sender, id)
     const direction = sender === 'alice' ? 'out' : 'in'
     const row = {
       ...said,
@@ -196,8 +196,8 @@ t.test('a transfer of thousands of messages resumes after restarts of both devic
 
   const database = await openPageDatabase(indexedDB, t.name)
   t.teardown(() => database.close())
-  const page = pageMessages(database, pageVault(new Uint8Array(32).fill(7)), 'alice')
-  const place = { ...forgetfulPlace(), messages: async () => page }
+  const page = createPageMessageStore(database, createPageVault(new Uint8Array(32).fill(7)), 'alice')
+  const place = { ...createInMemoryStorage(), messages: async () => page }
   const added = await addDevice(world, desk, place)
   let { phone } = added
   await desk.rookery.devices.bring(added.key)
@@ -227,9 +227,9 @@ t.test('a transfer completes once a full disk has space again', async (t) => {
   const world = await newWorld(t)
   const [desk] = [await enter(world, 'alice'), await enter(world, 'bob')]
   await desk.rookery.send('bob', 'one')
-  const memory = forgetfulMessageMemory()
+  const memory = createInMemoryMessageStore()
   let isFull = true
-  const full: MessageMemory = {
+  const full: MessageStore = {
     ...memory,
     async commit(changes) {
       const isOld = changes.some((one) => 'put' in one && 'isBrought' in one.put)
@@ -237,7 +237,7 @@ t.test('a transfer completes once a full disk has space again', async (t) => {
       await memory.commit(changes)
     },
   }
-  const place = { ...forgetfulPlace(), messages: async () => full }
+  const place = { ...createInMemoryStorage(), messages: async () => full }
   const { phone, key } = await addDevice(world, desk, place)
   await desk.rookery.devices.bring(key)
   const state = async () => (await phone.rookery.devices.bringing())[0]

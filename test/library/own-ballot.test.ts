@@ -1,13 +1,13 @@
 /** Tests how the next step and the reported state of this device's ballot are derived from stored data alone. */
 import t from 'tap'
 import {
-  nextStep,
+  nextBallotStep,
   ownBallotOf,
-  type PollFacts,
-  putOff,
+  type PollState,
+  postponeOverdueVote,
 } from '../../client/library/polls/own-ballot.js'
 import type { PollRow, VoteRow } from '../../client/messaging/store/message-store.js'
-import { endOf } from '../../proto/polls/poll-file.js'
+import { pollEndMs } from '../../proto/polls/poll-file.js'
 import { testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { manifestOf, testPoll } from '../support/polls.js'
@@ -15,7 +15,7 @@ import { manifestOf, testPoll } from '../support/polls.js'
 const four = testFederation(4)
 const { file } = testPoll(four)
 const manifest = manifestOf(four)
-const endsAtMs = endOf(file.head)
+const endsAtMs = pollEndMs(file.head)
 const hourMs = 3_600_000
 const nowMs = endsAtMs - 100 * hourMs
 const none = new Uint8Array()
@@ -24,7 +24,7 @@ const none = new Uint8Array()
  * Returns the stored state of a poll.
  * @param by The number of members that have signed the ticket.
  */
-function facts(by: number, more: Partial<PollRow> = {}): PollFacts {
+function facts(by: number, more: Partial<PollRow> = {}): PollState {
   const answers = Array.from({ length: by }, (_, member) => ({ member, signed: none }))
   const draw = { day: 0, seed: none, point: none, factor: none, notes: [], answers, refusals: [] }
   const row = { key: '', file: file.bytes, openedAtMs: nowMs, endsAtMs, draw, ...more }
@@ -36,8 +36,8 @@ t.test('a signed ticket stays valid when another device becomes the first one of
   const vote = { choice: 1, leavesAtMs: nowMs + hourMs, receipts: [] }
   const drawn = facts(3, { obstacle, vote })
   matches(t, ownBallotOf(drawn, nowMs), { state: 'waiting', choice: 1 })
-  matches(t, nextStep(drawn, nowMs), { kind: 'cast', atMs: nowMs + hourMs })
-  matches(t, nextStep(drawn, nowMs + hourMs), { kind: 'cast', isNeeded: true })
+  matches(t, nextBallotStep(drawn, nowMs), { kind: 'cast', atMs: nowMs + hourMs })
+  matches(t, nextBallotStep(drawn, nowMs + hourMs), { kind: 'cast', isNeeded: true })
   matches(t, ownBallotOf(facts(3, { obstacle }), nowMs), { state: 'drawn' })
 
   const undrawn = facts(2, { obstacle, vote })
@@ -46,7 +46,7 @@ t.test('a signed ticket stays valid when another device becomes the first one of
     code: 'other-device',
     reason: obstacle,
   })
-  t.equal(nextStep(undrawn, nowMs), undefined)
+  t.equal(nextBallotStep(undrawn, nowMs), undefined)
 })
 
 t.test(
@@ -56,7 +56,7 @@ t.test(
     const minuteMs = 60_000
     const vote: VoteRow = { choice: 1, leavesAtMs: nowMs - hourMs, receipts: [] }
     const waits = (one: VoteRow, atMs: number) => {
-      const later = putOff(facts(4, { vote: one }), atMs, latest)
+      const later = postponeOverdueVote(facts(4, { vote: one }), atMs, latest)
       return later && { later, minutes: Math.round((later.leavesAtMs - atMs) / minuteMs) }
     }
     const first = waits(vote, nowMs)
@@ -93,9 +93,9 @@ t.test(
 t.test('resends a ballot only a few times to a member that never signs a receipt', async (t) => {
   const receipts = [0, 1, 2].map((member) => ({ member, signature: none }))
   const vote = { choice: 1, leavesAtMs: nowMs, ballot: none, receipts }
-  matches(t, nextStep(facts(3, { vote }), nowMs), { kind: 'cast', isNeeded: false })
-  matches(t, nextStep(facts(3, { vote: { ...vote, further: 2 } }), nowMs), { kind: 'cast' })
-  t.equal(nextStep(facts(3, { vote: { ...vote, further: 3 } }), nowMs), undefined)
+  matches(t, nextBallotStep(facts(3, { vote }), nowMs), { kind: 'cast', isNeeded: false })
+  matches(t, nextBallotStep(facts(3, { vote: { ...vote, further: 2 } }), nowMs), { kind: 'cast' })
+  t.equal(nextBallotStep(facts(3, { vote: { ...vote, further: 3 } }), nowMs), undefined)
   const needed = { ...vote, receipts: receipts.slice(1), further: 3 }
-  matches(t, nextStep(facts(3, { vote: needed }), nowMs), { kind: 'cast', isNeeded: true })
+  matches(t, nextBallotStep(facts(3, { vote: needed }), nowMs), { kind: 'cast', isNeeded: true })
 })

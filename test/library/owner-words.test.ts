@@ -3,7 +3,7 @@
 import { p256 } from '@noble/curves/nist.js'
 import fc from 'fast-check'
 import t from 'tap'
-import { findWordsFault, keyOfWords, wordsOfKey } from '../../client/library/devices/owner-words.js'
+import { findRecoveryPhraseProblem, parseRecoveryPhrase, formatRecoveryPhrase } from '../../client/library/devices/owner-words.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 
 const last = p256.Point.Fn.ORDER - 1n
@@ -13,8 +13,8 @@ const keyOf = (scalar: bigint) => hexToBytes(scalar.toString(16).padStart(64, '0
 t.test('every valid key is recovered from its phrase', async (t) => {
   const comesBack = (scalar: bigint) => {
     const key = keyOf(scalar)
-    const words = wordsOfKey(key)
-    const isSame = bytesToHex(keyOfWords(words)) === bytesToHex(key)
+    const words = formatRecoveryPhrase(key)
+    const isSame = bytesToHex(parseRecoveryPhrase(words)) === bytesToHex(key)
     return isSame && words.split(' ').length === 24
   }
   for (const scalar of [1n, 2n, 255n, 1n << 200n, last]) t.ok(comesBack(scalar), `${scalar}`)
@@ -23,35 +23,35 @@ t.test('every valid key is recovered from its phrase', async (t) => {
 
 t.test('rejects numbers that are not valid keys, even with a correct checksum', async (t) => {
   for (const scalar of [0n, last + 1n, (1n << 256n) - 1n]) {
-    t.strictSame(findWordsFault(wordsOfKey(keyOf(scalar))), { kind: 'checksum' })
+    t.strictSame(findRecoveryPhraseProblem(formatRecoveryPhrase(keyOf(scalar))), { kind: 'checksum' })
   }
 })
 
 t.test('accepts abbreviated, numbered and upper-case words', async (t) => {
   const key = keyOf(sample)
-  const words = wordsOfKey(key).split(' ')
+  const words = formatRecoveryPhrase(key).split(' ')
   const typed = [
     words.map((word) => word.slice(0, 4)).join(' '),
     words.map((word, i) => `${i + 1}) ${word.toUpperCase()},`).join('\n'),
   ]
-  for (const text of typed) t.strictSame(keyOfWords(text), key, text)
+  for (const text of typed) t.strictSame(parseRecoveryPhrase(text), key, text)
 })
 
 t.test('reports a typo in the phrase', async (t) => {
-  const words = wordsOfKey(keyOf(sample)).split(' ')
+  const words = formatRecoveryPhrase(keyOf(sample)).split(' ')
   const withWord = (place: number, word: string) => words.with(place - 1, word).join(' ')
-  t.strictSame(findWordsFault(withWord(7, 'abandom')), {
+  t.strictSame(findRecoveryPhraseProblem(withWord(7, 'abandom')), {
     kind: 'unknown',
     place: 7,
     word: 'abandom',
     nearest: 'abandon',
   })
-  t.strictSame(findWordsFault(words.slice(1).join(' ')), { kind: 'count', count: 23 })
-  t.strictSame(findWordsFault(''), { kind: 'count', count: 0 })
+  t.strictSame(findRecoveryPhraseProblem(words.slice(1).join(' ')), { kind: 'count', count: 23 })
+  t.strictSame(findRecoveryPhraseProblem(''), { kind: 'count', count: 0 })
   const [first = '', second = ''] = words
   t.not(first, second)
-  t.strictSame(findWordsFault([second, first, ...words.slice(2)].join(' ')), { kind: 'checksum' })
-  t.throws(() => keyOfWords(withWord(1, 'zzz')), {
+  t.strictSame(findRecoveryPhraseProblem([second, first, ...words.slice(2)].join(' ')), { kind: 'checksum' })
+  t.throws(() => parseRecoveryPhrase(withWord(1, 'zzz')), {
     code: 'invalid-input',
     message: /Word 1, 'zzz'/,
   })

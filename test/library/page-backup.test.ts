@@ -6,15 +6,15 @@ import 'fake-indexeddb/auto'
 import './page-locks.js'
 import { restoreHome as restoreInPage } from '../../client/library/browser.js'
 import { backupFile, backupParts } from '../../client/library/homes/backing-up.js'
-import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
 import { restoreHome } from '../../client/library/index.js'
 import { openPageDatabase, write } from '../../client/library/page/database.js'
-import { openPageHome, pageHomeDatabase } from '../../client/library/page/home.js'
+import { openPageHome, homeDatabaseName } from '../../client/library/page/home.js'
 import { type BackupPart, encodeBackup } from '../../client/store/backup-content.js'
-import { sealBackupBy } from '../../client/store/backup-format.js'
+import { sealBackupWith } from '../../client/store/backup-format.js'
 import { openHome } from '../../client/store/home.js'
 import { formatInvite } from '../../proto/invites/invite.js'
-import { liveIn } from '../client/lived-in.js'
+import { populateHome } from '../client/lived-in.js'
 import { rookery } from '../client/rookery.js'
 import { filled } from '../client/small-federation.js'
 import { scryptCost } from '../support/cheap-home.js'
@@ -29,12 +29,12 @@ async function all<Value>(values: AsyncIterable<Value>): Promise<Value[]> {
 }
 
 /** Creates a backup file like `rookery.backup`, but with a cheap key derivation. */
-async function fileOf(home: Place, backupPassphrase = 'battery'): Promise<Uint8Array> {
+async function fileOf(home: HomeStorage, backupPassphrase = 'battery'): Promise<Uint8Array> {
   const content = encodeBackup(backupParts(home))
-  return Buffer.concat(await all(sealBackupBy(home.cipher, content, backupPassphrase, scryptCost)))
+  return Buffer.concat(await all(sealBackupWith(home.cipher, content, backupPassphrase, scryptCost)))
 }
 
-async function pageHome(t: Test, name: string): Promise<Place> {
+async function pageHome(t: Test, name: string): Promise<HomeStorage> {
   const place = await openPageHome({ name, passphrase, scryptCost })
   t.teardown(() => place.close())
   return place
@@ -50,7 +50,7 @@ function homeOnDisk(t: Test, folder: string) {
  * Returns the content of a backup without the details that differ after a restore: the time, the device and the order
  * of rows.
  */
-async function contentOf(home: Place): Promise<BackupPart[]> {
+async function contentOf(home: HomeStorage): Promise<BackupPart[]> {
   const [first, ...said] = await all(backupParts(home))
   if (first === undefined || !('facts' in first)) throw new Error('no facts')
   const accounts = first.facts.accounts.map((account) => {
@@ -66,7 +66,7 @@ const databases = async () => (await indexedDB.databases()).map(({ name }) => na
 t.test('the command line imports a backup made in a page', async (t) => {
   const folder = t.testdir({ passphrase: 'battery' })
   const place = await pageHome(t, 'alice')
-  const { device, history } = await liveIn(place)
+  const { device, history } = await populateHome(place)
   const address = `${'1'.repeat(31)}2.${'1'.repeat(31)}2@${'1'.repeat(31)}2`
   await place.saveSettings({
     invite: formatInvite({ federationId: filled(1), addresses: [address] }),
@@ -106,7 +106,7 @@ t.test('the command line imports a backup made in a page', async (t) => {
 t.test('a round trip from disk to a page and back loses nothing, including nymCHAT accounts', async (t) => {
   const folder = t.testdir()
   const lived = homeOnDisk(t, join(folder, 'lived'))
-  const { owner, device } = await liveIn(lived)
+  const { owner, device } = await populateHome(lived)
   const accounts = await lived.nymchat('server@gateway')
   accounts.save({ ...accounts.create('ada'), isRegistered: true, serverKeys: [filled(9, 33)] })
   const memory = accounts.memory('ada')
@@ -153,8 +153,8 @@ t.test('a round trip from disk to a page and back loses nothing, including nymCH
 
 t.test('a failed restore leaves nothing behind', async (t) => {
   const folder = t.testdir()
-  const lived = forgetfulPlace()
-  const { device } = await liveIn(lived)
+  const lived = createInMemoryStorage()
+  const { device } = await populateHome(lived)
   const messages = await lived.messages('alice', device.publicKey)
   const [row] = await messages.all('history')
   if (row === undefined) throw new Error('no row')
@@ -213,8 +213,8 @@ t.test('a failed restore leaves nothing behind', async (t) => {
 
 t.test('a restore does not overwrite existing data', async (t) => {
   const folder = t.testdir()
-  const lived = forgetfulPlace()
-  await liveIn(lived)
+  const lived = createInMemoryStorage()
+  await populateHome(lived)
   const path = join(folder, 'backup')
   writeFileSync(path, await fileOf(lived))
   const options = { home: 'mine', passphrase, scryptCost }
@@ -238,9 +238,9 @@ t.test('a restore does not overwrite existing data', async (t) => {
 
 t.test('treats half-restored or empty browser storage as absent', async (t) => {
   const half = await pageHome(t, 'half')
-  await liveIn(half)
+  await populateHome(half)
   await half.close()
-  const database = await openPageDatabase(indexedDB, pageHomeDatabase('half'))
+  const database = await openPageDatabase(indexedDB, homeDatabaseName('half'))
   await write(database, 'facts', (store) => store.put({ name: 'unfinished', content: true }))
   database.close()
   const opened = await openPageHome({ name: 'half', passphrase: 'another', scryptCost })
@@ -248,13 +248,13 @@ t.test('treats half-restored or empty browser storage as absent', async (t) => {
   t.equal(opened.setting('invite'), undefined)
   await opened.close()
 
-  const lived = forgetfulPlace()
-  await liveIn(lived)
+  const lived = createInMemoryStorage()
+  await populateHome(lived)
   const options = { home: 'half', passphrase, scryptCost }
   matches(t, await restoreInPage(options, await fileOf(lived), 'battery'), { messages: 3 })
   t.equal((await (await pageHome(t, 'half')).keys.list()).length, 2)
 })
 
 t.test('refuses to create a backup without a passphrase', async (t) => {
-  await t.rejects(backupFile(forgetfulPlace(), '').next(), { code: 'passphrase' })
+  await t.rejects(backupFile(createInMemoryStorage(), '').next(), { code: 'passphrase' })
 })

@@ -2,8 +2,8 @@
 import { forceCloseDatabase } from 'fake-indexeddb'
 import t from 'tap'
 import 'fake-indexeddb/auto'
-import { type FactRow, openPageDatabase, read, write } from '../../client/library/page/database.js'
-import { isNoRoom, onRoom } from '../../client/library/page/disk-room.js'
+import { type KeyValueRow, openPageDatabase, read, write } from '../../client/library/page/database.js'
+import { isQuotaExceeded, onStorageFullChange } from '../../client/library/page/disk-room.js'
 
 const connections: IDBDatabase[] = []
 
@@ -26,7 +26,7 @@ async function opened(name: string) {
   const put = (fact: string) =>
     write(database, 'facts', (store) => store.put({ name: fact, content: true }))
   const names = async () => {
-    const all = await read<FactRow[]>(database, 'facts', (store) => store.getAll())
+    const all = await read<KeyValueRow[]>(database, 'facts', (store) => store.getAll())
     return all.map((one) => one.name)
   }
   return { database, put, names }
@@ -75,7 +75,7 @@ t.test('retries transactions that were running when the browser closed the datab
 t.test('reports when the disk is full, and when it has space again', async (t) => {
   const { database, put } = await opened('full')
   const told: boolean[] = []
-  onRoom((isFull) => told.push(isFull))
+  onStorageFullChange((isFull) => told.push(isFull))
   const { put: keep } = IDBObjectStore.prototype
   t.teardown(() => {
     IDBObjectStore.prototype.put = keep
@@ -87,8 +87,8 @@ t.test('reports when the disk is full, and when it has space again', async (t) =
   await put('b').catch(() => {})
   await write(database, 'facts', (store) => store.delete('c'))
   t.strictSame(told, [true], 'also after something was deleted')
-  t.ok(isNoRoom(new Error('A message could not be saved.', { cause: refused })))
-  t.notOk(isNoRoom(new Error('Something else.')))
+  t.ok(isQuotaExceeded(new Error('A message could not be saved.', { cause: refused })))
+  t.notOk(isQuotaExceeded(new Error('Something else.')))
   IDBObjectStore.prototype.put = keep
   await put('c')
   t.strictSame(told, [true, false])

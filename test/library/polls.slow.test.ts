@@ -6,7 +6,7 @@ import 'fake-indexeddb/auto'
 import './page-locks.js'
 import { ClientError } from '../../client/core/errors.js'
 import { backupParts } from '../../client/library/homes/backing-up.js'
-import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
 import { openPageHome } from '../../client/library/page/home.js'
 import { copyPageHome } from '../../client/library/page/home-copy.js'
 import { countPollFile } from '../../client/library/polls/count-poll-file.js'
@@ -21,7 +21,7 @@ import { untilAllKnowEachOther } from '../client/four-members.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { labelBytes } from '../support/federation.js'
 import { matches } from '../support/matches.js'
-import { dayMs, ownIs, pollOf, type Twist, type Voter, votersWorld } from './voters.js'
+import { dayMs, waitForBallotState, pollOf, type ResponseRewriter, type Voter, votersWorld } from './voters.js'
 
 const passphrase = 'horse'
 const question = 'Where do we meet?'
@@ -40,7 +40,7 @@ t.test('each name votes once, and every count gives the same result', async (t) 
   for (const [i, voter] of voters.entries()) {
     const { own } = await voter.rookery.polls.open(`See https://chat.example/#/?${link} soon`)
     t.match(own.state, /none|drawn/)
-    t.strictSame(await ownIs(voter, link, 'drawn'), { state: 'drawn' })
+    t.strictSame(await waitForBallotState(voter, link, 'drawn'), { state: 'drawn' })
     const nowMs = clock.nowMs()
     const voted = await voter.rookery.polls.vote(link, i === 0 ? 0 : 1)
     matches(t, voted.own, { state: 'waiting', choice: i === 0 ? 0 : 1 })
@@ -52,7 +52,7 @@ t.test('each name votes once, and every count gives the same result', async (t) 
   await t.rejects(bob.rookery.polls.count(link), { code: 'refused' }, 'it is not over')
   clock.leap(13 * 3_600_000)
   // The clock jumps as if the voters' computers had slept. Their ballots are sent some minutes later.
-  for (const voter of voters) matches(t, await ownIs(voter, link, 'cast', clock), { holders: 4 })
+  for (const voter of voters) matches(t, await waitForBallotState(voter, link, 'cast', clock), { holders: 4 })
   const told = bob.events.filter((one): one is PollEvent => one.kind === 'poll-changed')
   t.strictSame(
     [...new Set(told.map(({ poll }) => poll.own.state))],
@@ -85,7 +85,7 @@ t.test('each name votes once, and every count gives the same result', async (t) 
 })
 
 const homes = {
-  'on disk': async (folder: string): Promise<Place> =>
+  'on disk': async (folder: string): Promise<HomeStorage> =>
     openHome({ folder, create: true, passphrase: async () => passphrase, scryptCost }),
   'in a page': (folder: string) => openPageHome({ name: folder, passphrase, scryptCost }),
 }
@@ -105,7 +105,7 @@ for (const [kind, openPlace] of Object.entries(homes)) {
     await run(async (bob) => {
       await bob.rookery.register('bob')
       await bob.rookery.polls.open(link)
-      await ownIs(bob, link, 'drawn')
+      await waitForBallotState(bob, link, 'drawn')
     })
     await run(async ({ rookery }) => {
       matches(t, await rookery.polls.vote(link, 1), { own: { state: 'waiting', choice: 1 } })
@@ -114,10 +114,10 @@ for (const [kind, openPlace] of Object.entries(homes)) {
     clock.leap(dayMs)
     await run(async (bob) => {
       await bob.rookery.login()
-      const { leavesAtMs = 0 } = (await ownIs(bob, link, 'waiting')) as { leavesAtMs?: number }
+      const { leavesAtMs = 0 } = (await waitForBallotState(bob, link, 'waiting')) as { leavesAtMs?: number }
       const nowMs = clock.nowMs()
       t.ok(leavesAtMs > nowMs && leavesAtMs < nowMs + 1_800_000, 'members have seen the login')
-      matches(t, await ownIs(bob, link, 'cast', clock), { choice: 1 })
+      matches(t, await waitForBallotState(bob, link, 'cast', clock), { choice: 1 })
       clock.leap(7 * dayMs)
       matches(t, (await bob.rookery.polls.count(link)).count, { votes: [0, 1], isOwnCounted: true })
     })
@@ -165,13 +165,13 @@ t.test('voting works if one member misses the creation of the poll and another f
   await nodes[3]?.close()
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
   await ann.rookery.polls.vote(link, 0, { isNow: true })
-  await ownIs(ann, link, 'cast', clock)
+  await waitForBallotState(ann, link, 'cast', clock)
   await ann.rookery.close()
   await untilAllKnowEachOther([...nodes.slice(0, 3), await start(3)])
   const bob = await enter('bob')
   await nodes[0]?.close()
   await bob.rookery.polls.vote(link, 1, { isNow: true })
-  t.strictSame(await ownIs(bob, link, 'cast', clock), { state: 'cast', choice: 1, holders: 3 })
+  t.strictSame(await waitForBallotState(bob, link, 'cast', clock), { state: 'cast', choice: 1, holders: 3 })
   clock.leap(8 * dayMs)
   const { count, file } = await bob.rookery.polls.count(link, { timeoutMs: 60_000 })
   matches(t, count, { votes: [1, 1], members: { counted: 3, all: 4 }, isOwnCounted: true })
@@ -180,7 +180,7 @@ t.test('voting works if one member misses the creation of the poll and another f
 
 t.test('does not warn about an older member that missed the creation and cannot join', async (t) => {
   const sentence = 'This node does not take part in this poll.'
-  const older: Twist = (truth) =>
+  const older: ResponseRewriter = (truth) =>
     ['open-poll', 'keep-poll', 'draw-ballot', 'cast-ballot'].includes(truth.kind)
       ? { kind: 'refusal', code: 'no-ballot', sentence, retry: false, retryAfterMs: 0 }
       : truth
@@ -200,7 +200,7 @@ t.test('ignores a member that signs the wrong value, and warns the voter', async
   })
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
-  matches(t, await ownIs(ann, link, 'drawn'), {
+  matches(t, await waitForBallotState(ann, link, 'drawn'), {
     warning: {
       code: 'lied',
       members: [2],
@@ -215,7 +215,7 @@ t.test('ignores a member that signs the wrong value, and warns the voter', async
 t.test('refuses to open a poll if members serve a different one than the link names', async (t) => {
   let other: ResponseBody | undefined
   let isLying = false
-  const swap: Twist = (truth) => {
+  const swap: ResponseRewriter = (truth) => {
     if (truth.kind !== 'read-poll') return truth
     other ??= truth
     return isLying ? other : truth
@@ -235,7 +235,7 @@ t.test('refuses to open a poll if members serve a different one than the link na
 
 t.test('warns if a single member refuses a ticket, and fails if too few members support polls', async (t) => {
   const refusal = { kind: 'refusal', code: 'no-ballot', sentence: 'Not you.' } as const
-  const refuse: Twist = (truth) =>
+  const refuse: ResponseRewriter = (truth) =>
     truth.kind === 'sign-ticket' ? { ...refusal, retry: false, retryAfterMs: 0 } : truth
   const twists = { 1: refuse }
   const { enter } = await votersWorld(t, { twists })
@@ -243,9 +243,9 @@ t.test('warns if a single member refuses a ticket, and fails if too few members 
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
   const sentence = 'Member 1 refuses you a ballot, but others do not: Not you.'
   const warning = { code: 'refused', members: [1], sentence }
-  matches(t, await ownIs(ann, link, 'drawn'), { warning })
+  matches(t, await waitForBallotState(ann, link, 'drawn'), { warning })
 
-  const earlier: Twist = (truth) => {
+  const earlier: ResponseRewriter = (truth) => {
     return truth.kind === 'hello' ? { ...truth, version: pollVersion - 1 } : truth
   }
   const old = await votersWorld(t, { twists: { 0: earlier, 1: earlier } })
@@ -258,7 +258,7 @@ t.test('warns if a single member refuses a ticket, and fails if too few members 
 
 t.test('does not warn about a member that has not learned of a new name yet', async (t) => {
   let isBehind = true
-  const behind: Twist = (truth) => {
+  const behind: ResponseRewriter = (truth) => {
     if (truth.kind !== 'draw-ballot' || !isBehind) return truth
     isBehind = false
     const sentence = 'Nobody has this name.'
@@ -267,7 +267,7 @@ t.test('does not warn about a member that has not learned of a new name yet', as
   const { enter } = await votersWorld(t, { twists: { 3: behind } })
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
-  t.strictSame(await ownIs(ann, link, 'drawn'), { state: 'drawn' })
+  t.strictSame(await waitForBallotState(ann, link, 'drawn'), { state: 'drawn' })
   t.notOk(isBehind)
 })
 
@@ -275,7 +275,7 @@ t.test('reports why a name or device gets no ballot', async (t) => {
   const { clock, open, enter } = await votersWorld(t)
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, { ageDays: 2 })
-  matches(t, await ownIs(ann, link, 'refused'), { code: 'too-young', reason: /./ })
+  matches(t, await waitForBallotState(ann, link, 'refused'), { code: 'too-young', reason: /./ })
   await t.rejects(ann.rookery.polls.vote(link, 0), { code: 'refused' })
 
   const { link: forEach } = await ann.rookery.polls.create('Which day?', choices, forAll)
@@ -284,11 +284,11 @@ t.test('reports why a name or device gets no ballot', async (t) => {
   await ann.rookery.devices.add(request)
   await phone.rookery.devices.joined('ann')
   await phone.rookery.polls.open(forEach)
-  matches(t, await ownIs(phone, forEach, 'refused'), {
+  matches(t, await waitForBallotState(phone, forEach, 'refused'), {
     code: 'other-device',
     reason: /on the first device of 'ann'/,
   })
-  await ownIs(ann, forEach, 'drawn')
+  await waitForBallotState(ann, forEach, 'drawn')
 
   const stranger = await open()
   matches(t, await stranger.rookery.polls.open(forEach), { question: 'Which day?', own: {} })
@@ -310,14 +310,14 @@ t.test('a device restored from a backup has no ballot, and tells the user where 
   const { open, enter } = await votersWorld(t)
   const ann = await enter('ann')
   const { link } = await ann.rookery.polls.create(question, choices, forAll)
-  await ownIs(ann, link, 'drawn')
-  const place = forgetfulPlace()
+  await waitForBallotState(ann, link, 'drawn')
+  const place = createInMemoryStorage()
   await restore(place, backupParts(ann.place))
   const restored = await open(place)
   t.strictSame(await restored.rookery.polls.list(), [])
   await restored.rookery.replaceDevices()
   await restored.rookery.polls.open(link)
-  matches(t, await ownIs(restored, link, 'refused'), {
+  matches(t, await waitForBallotState(restored, link, 'refused'), {
     code: 'has-ballot',
     reason: /where you opened the poll first/,
   })
@@ -366,12 +366,12 @@ t.test('a temporarily wrong clock does not lose a vote', async (t) => {
   clock.leap(600_000)
   while (!ann.events.some((one) => one.kind === 'poll-changed' && one.poll.isOver)) await pause(20)
   clock.aheadMs = 0
-  matches(t, await ownIs(ann, link, 'cast', clock), { choice: 0 })
+  matches(t, await waitForBallotState(ann, link, 'cast', clock), { choice: 0 })
 })
 
 t.test('a member that serves an endless list of ballots cannot block the count', async (t) => {
   let pages = 0
-  const endless: Twist = (truth) => {
+  const endless: ResponseRewriter = (truth) => {
     if (truth.kind !== 'read-ballots') return truth
     pages += 1
     const id = new Uint8Array(32)

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { matches } from '../support/matches.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
-import { heardBy } from './next-message.js'
+import { nextMessage } from './next-message.js'
 
 const federation = await startMemoryFederation(t)
 const alice = await federation.register('alice')
@@ -12,7 +12,7 @@ t.test('recovers a name from its phrase, after which the old phrase no longer wo
   const lost = await federation.open()
   await lost.register('kim')
   await alice.send('kim', 'hello')
-  await heardBy(lost)
+  await nextMessage(lost)
   const words = await lost.words()
   t.equal(words.split(' ').length, 24)
 
@@ -38,7 +38,7 @@ t.test('recovers a name from its phrase, after which the old phrase no longer wo
   matches(t, await alice.contacts.check('kim'), { keyChange: 'devices-dropped' })
   await alice.contacts.accept('kim')
   await alice.send('kim', 'welcome back')
-  matches(t, await heardBy(found), { text: 'welcome back' })
+  matches(t, await nextMessage(found), { text: 'welcome back' })
 
   t.not(await found.words(), words)
   const again = await found.recover(words, { name: 'kim' })

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import { platformOf } from '../../client/library/report/platform.js'
-import { noteProblem, recentProblems } from '../../client/library/report/problems.js'
+import { recordProblem, recentProblems } from '../../client/library/report/problems.js'
 import { version } from '../../client/library/report/version.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { parseInvite } from '../../proto/invites/invite.js'
@@ -27,11 +27,11 @@ t.test('records the error codes and source locations of a problem, but not its m
   const details = { node: 'address-of-a-node', refusal } as never
   const error = new ClientError('refused', "'alice' wrote to bob", details, { cause })
   const hour = 500_000
-  noteProblem('send', error, hour * 3_600_000 + 1)
-  noteProblem('send', error)
-  noteProblem('send', new ClientError('aborted', 'Stopped.'))
-  noteProblem('sendFile', Object.assign(new Error('no'), { code: 'alice@home', name: 'Alice' }))
-  noteProblem('key-changed', { kind: 'key-changed', name: 'alice', code: 'K7QX' })
+  recordProblem('send', error, hour * 3_600_000 + 1)
+  recordProblem('send', error)
+  recordProblem('send', new ClientError('aborted', 'Stopped.'))
+  recordProblem('sendFile', Object.assign(new Error('no'), { code: 'alice@home', name: 'Alice' }))
+  recordProblem('key-changed', { kind: 'key-changed', name: 'alice', code: 'K7QX' })
   const [sent, ...others] = recentProblems().slice(from)
   const codes = ['refused', 'rate-limited', 'ECONNREFUSED']
   matches(t, sent, { during: 'send', codes, hour, times: 1 })
@@ -40,7 +40,7 @@ t.test('records the error codes and source locations of a problem, but not its m
     others.map((one) => one.codes),
     [[], []],
   )
-  for (let i = 0; i < 3; i++) noteProblem('fetch', new TypeError(`alice ${i}`))
+  for (let i = 0; i < 3; i++) recordProblem('fetch', new TypeError(`alice ${i}`))
   matches(t, recentProblems().at(-1), { during: 'fetch', codes: ['TypeError'], times: 3 })
   t.notMatch(JSON.stringify(recentProblems()), /alice|bob|10\.1|address-of|K7QX/i)
 })
@@ -60,7 +60,7 @@ t.test('a report describes the current state and contains no names, addresses or
   const node = await startTestNode(t, { network, clock: Date.now })
   const open = (events: Parameters<typeof network.open>[0]) => network.open(events)
   const rookery = await openInPlace({
-    place: forgetfulPlace(),
+    place: createInMemoryStorage(),
     invite: parseInvite(node.invite),
     ways: { openCarrier: open, openSeparateCarrier: open },
     settings: { mixnet: '{"kind":"local","apiUrl":"http://10.1.2.3/api"}' },

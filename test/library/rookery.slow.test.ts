@@ -16,7 +16,7 @@ import { temporaryFolder } from '../client/local-federation.js'
 import { rookery as commandLine } from '../client/rookery.js'
 import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
-import { heardBy } from './next-message.js'
+import { nextMessage } from './next-message.js'
 
 const cluster = await startCluster({ users: ['alice', 'bob'] })
 const folder = temporaryFolder('rookery-library-')
@@ -30,16 +30,16 @@ const passphrase = 'correct horse'
 t.test('sends a message and a reply, and reports their delivery states', async (t) => {
   const sent = await alice.send('Bob', 'hello')
   matches(t, sent, { state: 'stored', text: 'hello', conversation: '@bob', sender: 'alice' })
-  const heard = await heardBy(bob)
+  const heard = await nextMessage(bob)
   matches(t, heard, { sender: 'alice', text: 'hello', id: sent.id, group: undefined })
   matches(t, await heard.reply('hello alice', { wait: 'delivered' }), { state: 'delivered' })
-  matches(t, await heardBy(alice), { text: 'hello alice', replyTo: sent.id })
+  matches(t, await nextMessage(alice), { text: 'hello alice', replyTo: sent.id })
   matches(t, await alice.history('@bob'), [{ text: 'hello' }, { text: 'hello alice' }])
   matches(t, await alice.send('bob', 'later', { wait: 'written' }), {
     state: 'waiting',
     reason: /sent as soon as possible/,
   })
-  matches(t, await heardBy(bob), { text: 'later' })
+  matches(t, await nextMessage(bob), { text: 'later' })
   matches(t, await alice.conversations(), [{ key: '@bob', kind: 'pair' }])
   t.equal(await bob.unread('@alice'), 0)
 })
@@ -71,7 +71,7 @@ t.test('programs and the command line take turns using one data directory', asyn
   const run = (...words: string[]) =>
     commandLine([...words, '--home', home], { ROOKERY_PASSPHRASE_FILE: passphraseFile })
   matches(t, await run('send', 'bob', 'by hand'), { exitCode: 0, stdout: 'stored\n' })
-  matches(t, await heardBy(bob), { sender: 'erin', text: 'by hand' })
+  matches(t, await nextMessage(bob), { sender: 'erin', text: 'by hand' })
 
   // The data directory remembers the settings that it was created with.
   const second = await openRookery({ home, passphrase })
@@ -83,7 +83,7 @@ t.test('programs and the command line take turns using one data directory', asyn
     await message.done()
     await second.close()
   }
-  matches(t, await heardBy(alice), { text: 'I have it' })
+  matches(t, await nextMessage(alice), { text: 'I have it' })
   matches(t, await run('inbox'), { exitCode: 0, stdout: /^No new messages/ })
 })
 
@@ -91,7 +91,7 @@ t.test('a device restored from a backup replaces the lost one', async (t) => {
   const lost = await cluster.open({ home: join(folder.path, 'lou'), passphrase, scryptCost })
   await lost.register('lou')
   await lost.send('alice', 'hello')
-  matches(t, await heardBy(alice), { sender: 'lou' })
+  matches(t, await nextMessage(alice), { sender: 'lou' })
   await alice.send('lou', 'not read yet')
   for await (const message of lost.messages()) {
     t.equal(message.text, 'not read yet')
@@ -115,11 +115,11 @@ t.test('a device restored from a backup replaces the lost one', async (t) => {
   await t.rejects(found.send('alice', 'too early'), { code: 'not-owner' })
   await found.replaceDevices()
   matches(t, await found.login(), [{ state: 'live' }])
-  matches(t, await heardBy(found), { text: 'not read yet' })
+  matches(t, await nextMessage(found), { text: 'not read yet' })
   matches(t, await found.send('alice', 'I am back'), { state: 'stored' })
-  matches(t, await heardBy(alice), { text: 'I am back' })
+  matches(t, await nextMessage(alice), { text: 'I am back' })
   matches(t, await alice.send('lou', 'welcome'), { state: 'stored' })
-  matches(t, await heardBy(found), { text: 'welcome' })
+  matches(t, await nextMessage(found), { text: 'welcome' })
   const { certificate: before } = await found.register('lou')
   await found.replaceDevices()
   const { certificate: after } = await found.register('lou')
@@ -142,7 +142,7 @@ t.test('closing sends queued messages and ends running loops', async (t) => {
   await one[Symbol.asyncDispose]()
   stop()
   t.equal(await loop, 'ended')
-  matches(t, await heardBy(bob), { text: 'last words' })
+  matches(t, await nextMessage(bob), { text: 'last words' })
   t.ok(states.includes('stored'), states.join())
 })
 
@@ -154,5 +154,5 @@ t.test('delivers messages after a temporary outage of the node', async (t) => {
   matches(t, toNobodyYet, { state: 'waiting', reason: /No node has accepted it yet/ })
   await t.rejects(alice.lookup('somebody', { timeoutMs: 1_000 }), ClientError)
   await cluster.startNode(1)
-  matches(t, await heardBy(bob), { text: 'are you there?' })
+  matches(t, await nextMessage(bob), { text: 'are you there?' })
 })

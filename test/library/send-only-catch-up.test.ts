@@ -1,7 +1,7 @@
 /** A program that only sends must still read its mailbox once a day, or receipts and group changes expire there. */
 import t from 'tap'
 import type { Client } from '../../client/core/connect.js'
-import { TextSender } from '../../client/library/chats/text-sender.js'
+import { MessageSender } from '../../client/library/chats/text-sender.js'
 import type { ActiveName } from '../../client/library/messenger/active-name.js'
 
 const hourMs = 3_600_000
@@ -28,7 +28,7 @@ async function callsWhenLastRead(hoursAgo: number): Promise<string[]> {
     messaging: async () => ({ readAtMs: Date.now() - hoursAgo * hourMs }),
     untilOf: () => ({ signals: [signal], timeoutMs: hourMs }),
   }
-  await new TextSender(activeName as unknown as ActiveName, {} as Client).send('bob', 'Hello')
+  await new MessageSender(activeName as unknown as ActiveName, {} as Client).send('bob', 'Hello')
   return calls
 }
 

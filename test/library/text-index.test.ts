@@ -5,11 +5,11 @@
 import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import { openPageDatabase, read, write } from '../../client/library/page/database.js'
-import { pageMessages } from '../../client/library/page/messages.js'
-import { type PageVault, pageVault } from '../../client/library/page/sealing.js'
-import type { Change, HistoryRow } from '../../client/messaging/store/message-store.js'
-import { textPage } from '../../client/messaging/store/text-pages.js'
-import { chanceOf } from '../../tools/simulator/chance.js'
+import { createPageMessageStore } from '../../client/library/page/messages.js'
+import { type PageVault, createPageVault } from '../../client/library/page/sealing.js'
+import type { RowChange, HistoryRow } from '../../client/messaging/store/message-store.js'
+import { readTextPage } from '../../client/messaging/store/text-pages.js'
+import { createRandomStream } from '../../tools/simulator/chance.js'
 
 interface StoredBlock {
   readonly space: string
@@ -19,7 +19,7 @@ interface StoredBlock {
   readonly sealed: Uint8Array
 }
 
-function put(key: string, place: number, text = key, conversation = '@bob'): Change {
+function put(key: string, place: number, text = key, conversation = '@bob'): RowChange {
   const row: HistoryRow = {
     key,
     shelf: conversation,
@@ -42,7 +42,7 @@ const many = (count: number, first = 0) =>
 async function openHome(t: Test) {
   const database = await openPageDatabase(indexedDB, t.name)
   t.teardown(() => database.close())
-  const vault = pageVault(new Uint8Array(32).fill(7))
+  const vault = createPageVault(new Uint8Array(32).fill(7))
   const watched = { opened: 0, beforeSealing: async () => {} }
   const watching: PageVault = {
     ...vault,
@@ -55,7 +55,7 @@ async function openHome(t: Test) {
       return vault.sealLong(content, label)
     },
   }
-  const memory = pageMessages(database, watching, 'alice')
+  const memory = createPageMessageStore(database, watching, 'alice')
   const blocks = () => read<StoredBlock[]>(database, 'texts', (store) => store.getAll())
   return {
     database,
@@ -65,7 +65,7 @@ async function openHome(t: Test) {
     async texts(conversation = '@bob'): Promise<string[]> {
       const all: string[] = []
       for (let before = Number.MAX_SAFE_INTEGER; before > 0; ) {
-        const page = await textPage(memory, conversation, before)
+        const page = await readTextPage(memory, conversation, before)
         all.push(...page.texts.map(({ text }) => text))
         before = page.from
       }
@@ -154,12 +154,12 @@ t.test('rebuilds a damaged block', async (t) => {
 
 t.test('after random changes, the index contains only texts that the rows contain', async (t) => {
   const { memory, texts, onDisk } = await openHome(t)
-  const chance = chanceOf(1, 'texts')
+  const chance = createRandomStream(1, 'texts')
   const below = (count: number) => chance.pick(Array.from({ length: count }, (_, i) => i))
   const chats = ['@bob', '#club']
   await memory.commit(many(400))
   let written = 0
-  const change = (): Change => {
+  const change = (): RowChange => {
     const key = `text ${below(450)}`
     if (chance.happens(0.03)) return { table: 'history', shelf: '@bob', removeBelow: below(80) }
     if (chance.happens(0.3)) return { table: 'history', remove: key }

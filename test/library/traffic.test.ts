@@ -1,10 +1,10 @@
 /** Tests `rookery.traffic`: the mode, the counters, and which calls count as user activity. */
 import t from 'tap'
-import { takeInput } from '../../client/library/checked-calls.js'
-import { waysInto } from '../../client/library/homes/mixnet.js'
+import { validateInput } from '../../client/library/checked-calls.js'
+import { createTransportFactories } from '../../client/library/homes/mixnet.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { forgetfulPlace } from '../../client/library/homes/storage-location.js'
-import { pageMixnet } from '../../client/library/option-kinds.js'
+import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
+import { pageMixnetSchema } from '../../client/library/option-kinds.js'
 import { pageTrafficMode } from '../../client/library/page/ways.js'
 import { TrafficControl } from '../../client/mixnet/traffic-modes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
@@ -22,12 +22,12 @@ t.test('the options select the traffic mode, in Node.js and in pages alike', asy
     [{ kind: 'nym', coverTraffic: true, trafficMode: 'save-data' }, 'save-data'],
   ] as const) {
     const mixnet = { ...options, apiUrl }
-    const inPage = takeInput(pageMixnet, { ...mixnet, workerUrl: 'worker.js' }, 'mixnet')
-    const modes = [waysInto(mixnet, undefined).trafficControl?.mode, pageTrafficMode(inPage)]
+    const inPage = validateInput(pageMixnetSchema, { ...mixnet, workerUrl: 'worker.js' }, 'mixnet')
+    const modes = [createTransportFactories(mixnet, undefined).trafficControl?.mode, pageTrafficMode(inPage)]
     t.strictSame(modes, [mode, mode], JSON.stringify(options))
   }
-  t.equal(waysInto({ kind: 'nym-client' }, undefined).trafficControl, undefined)
-  t.throws(() => takeInput(pageMixnet, { trafficMode: 'fast' }, 'mixnet'), {
+  t.equal(createTransportFactories({ kind: 'nym-client' }, undefined).trafficControl, undefined)
+  t.throws(() => validateInput(pageMixnetSchema, { trafficMode: 'fast' }, 'mixnet'), {
     code: 'invalid-input',
     message: /must be 'balanced', 'save-data' or 'maximum', not 'fast'/,
   })
@@ -38,7 +38,7 @@ t.test('rookery.traffic of an open instance', async (t) => {
   const ben = await federation.register('ben')
   const control = new TrafficControl('balanced')
   const ann = await openInPlace({
-    place: forgetfulPlace(),
+    place: createInMemoryStorage(),
     invite: parseInvite(federation.node.invite),
     ways: federation.ways,
     trafficControl: control,

@@ -3,7 +3,7 @@
 import { connect } from '../../client/core/connect.js'
 import type { Clock } from '../../client/core/ports.js'
 import { createRookery } from '../../client/library/create-rookery.js'
-import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
 import { createListeners } from '../../client/library/listeners.js'
 import type { OwnBallot, Poll } from '../../client/library/polls/polls.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
@@ -11,8 +11,8 @@ import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { RunningNode } from '../../node/compose.js'
 import { decodeResponse, encodeResponse, type ResponseBody } from '../../proto/requests/requests.js'
 import { untilAllKnowEachOther } from '../client/four-members.js'
-import { hasty } from '../client/rig.js'
-import { foundSeveral } from '../node/support/several.js'
+import { fastRetransmission } from '../client/rig.js'
+import { foundTestNodeCluster } from '../node/support/several.js'
 
 export const dayMs = 86_400_000
 
@@ -67,7 +67,7 @@ export function leapingClock(): LeapingClock {
   return clock
 }
 
-export type Twist = (truth: ResponseBody) => ResponseBody
+export type ResponseRewriter = (truth: ResponseBody) => ResponseBody
 
 /**
  * Wraps a node's network so that `twist` can falsify its responses.
@@ -75,7 +75,7 @@ export type Twist = (truth: ResponseBody) => ResponseBody
  */
 function twisted(
   network: MemoryNetwork,
-  twist: Twist,
+  twist: ResponseRewriter,
   note: (asker: string, kind: ResponseBody['kind']) => void,
 ): MemoryNetwork {
   return {
@@ -101,12 +101,12 @@ function twisted(
 export interface Voter {
   readonly rookery: Rookery
   readonly events: RookeryEvent[]
-  readonly place: Place
+  readonly place: HomeStorage
 }
 
 export interface VotersOptions {
   /** Functions that falsify the responses of some members, by member index. */
-  readonly twists?: Readonly<Record<number, Twist>>
+  readonly twists?: Readonly<Record<number, ResponseRewriter>>
   /** How long a client waits for an unresponsive member. */
   readonly nodeShareMs?: number
 }
@@ -120,7 +120,7 @@ export async function votersWorld(
   { twists = {}, nodeShareMs = 60_000 }: VotersOptions = {},
 ) {
   const clock = leapingClock()
-  const several = foundSeveral(t, 4, clock.rightMs)
+  const several = foundTestNodeCluster(t, 4, clock.rightMs)
   const { network, directories } = several
   const answered = new Map<string, Set<string>>()
   const start = (member: number): Promise<RunningNode> => {
@@ -139,7 +139,7 @@ export async function votersWorld(
    * Opens a voter.
    * @param place A new storage by default, or that of an earlier run.
    */
-  async function open(place: Place = forgetfulPlace()): Promise<Voter> {
+  async function open(place: HomeStorage = createInMemoryStorage()): Promise<Voter> {
     const { keys, memory } = place
     const events: RookeryEvent[] = []
     const listeners = createListeners((event) => events.push(event))
@@ -150,7 +150,7 @@ export async function votersWorld(
       keys,
       memory,
       clock,
-      patience: hasty,
+      patience: fastRetransmission,
       // All members share one process, so busy ones answer slowly.
       nodeShareMs,
       onEvent: listeners.tell,
@@ -170,7 +170,7 @@ export async function votersWorld(
     return { rookery, events, place }
   }
 
-  async function enter(name: string, place?: Place): Promise<Voter> {
+  async function enter(name: string, place?: HomeStorage): Promise<Voter> {
     const voter = await open(place)
     await voter.rookery.register(name)
     return voter
@@ -182,7 +182,7 @@ export async function votersWorld(
  * Waits until the voter's own ballot has reached `state`.
  * @param clock If given, it jumps to the time at which the ballot is due.
  */
-export async function ownIs(
+export async function waitForBallotState(
   { rookery }: Pick<Voter, 'rookery'>,
   link: string,
   state: OwnBallot['state'],

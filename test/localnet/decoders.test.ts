@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import t from 'tap'
-import { reachedBy } from '../../tools/localnet/api/reached-by.js'
+import { resolveAdvertisedAddress } from '../../tools/localnet/api/reached-by.js'
 import { createCounters } from '../../tools/localnet/network/counters.js'
-import { createNode } from '../../tools/localnet/network/node.js'
+import { createMixNode } from '../../tools/localnet/network/node.js'
 import { Router } from '../../tools/localnet/network/router.js'
 import { seededRandom } from '../../tools/localnet/network/seeded-random.js'
 import { defaultLimits } from '../../tools/localnet/options.js'
@@ -110,7 +110,7 @@ t.test('any Host header gives a safe address or none', async (t) => {
     () =>
       fc.assert(
         fc.property(host, (value) => {
-          const reached = reachedBy(value, '127.0.0.1')
+          const reached = resolveAdvertisedAddress(value, '127.0.0.1')
           return reached === undefined || /^[a-z0-9_.:[\]-]+$/.test(reached.hostname ?? reached.ip)
         }),
         { seed: 7, numRuns: 2000 },
@@ -129,7 +129,7 @@ t.test('a node counts packets with unsupported Sphinx versions', async (t) => {
   for (const { packet, route } of legacy) {
     const counters = createCounters(() => 0)
     const opener = importPrivateKey(Buffer.from(route[0]?.private ?? '', 'hex'))
-    const node = createNode({
+    const node = createMixNode({
       openers: () => [opener],
       counters,
       router,

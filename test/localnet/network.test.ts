@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import t from 'tap'
-import { reachedBy } from '../../tools/localnet/api/reached-by.js'
+import { resolveAdvertisedAddress } from '../../tools/localnet/api/reached-by.js'
 import { createCounters } from '../../tools/localnet/network/counters.js'
 import { createReplayFilter } from '../../tools/localnet/network/replay-filter.js'
 import { Router, type RouterOptions } from '../../tools/localnet/network/router.js'
@@ -170,8 +170,8 @@ t.test('the advertised address is derived from the Host header', async (t) => {
     ['a'.repeat(64), undefined],
     [`${'a.'.repeat(127)}a`, undefined],
   ] as const) {
-    t.strictSame(reachedBy(host, '::ffff:172.18.0.2'), expected, String(host))
+    t.strictSame(resolveAdvertisedAddress(host, '::ffff:172.18.0.2'), expected, String(host))
   }
-  matches(t, reachedBy('localhost', undefined), { ip: '127.0.0.1' })
-  matches(t, reachedBy('localhost', 'fe80::1%eth0'), { ip: 'fe80::1' })
+  matches(t, resolveAdvertisedAddress('localhost', undefined), { ip: '127.0.0.1' })
+  matches(t, resolveAdvertisedAddress('localhost', 'fe80::1%eth0'), { ip: 'fe80::1' })
 })

@@ -1,7 +1,7 @@
 import { base58 } from '@scure/base'
 import t from 'tap'
 import { type ListedNode, nymApiDocuments } from '../../proto/nym-api/documents.js'
-import { isSealedWith, isSigned } from '../../tools/localnet/protocol/authentication-request.js'
+import { isSealedWith, hasValidSignature } from '../../tools/localnet/protocol/authentication-request.js'
 import { answerHandshake, verifyFinalization } from '../../tools/localnet/protocol/handshake.js'
 import { decodeMixPacket } from '../../tools/localnet/protocol/mix-packet.js'
 import { parseClientRequest } from '../../tools/localnet/protocol/requests.js'
@@ -172,7 +172,7 @@ t.test("the client's recorded text frames are parsed", async (t) => {
   if (last?.type !== 'authentication') throw new Error('the transcript ends with one')
   const { request } = last
   const key = bytes(vectors.handshake.derived_key)
-  t.ok(isSigned(request))
+  t.ok(hasValidSignature(request))
   t.ok(isSealedWith(key, request))
 
   const flipped = (field: Buffer) => {
@@ -191,7 +191,7 @@ t.test("the client's recorded text frames are parsed", async (t) => {
     { identity: client.subarray(1) },
     { signature: signature.subarray(1) },
   ]) {
-    t.notOk(isSigned({ ...request, ...changed }))
+    t.notOk(hasValidSignature({ ...request, ...changed }))
   }
   t.notOk(isSealedWith(flipped(key), request))
 })

@@ -33,7 +33,7 @@ export interface Received {
 }
 
 /** SDK settings without cover traffic and delays, which keep tests fast. */
-export const quick = {
+export const fastSdkSettings = {
   traffic: {
     averagePacketDelayMs: 0,
     messageSendingAverageDelayMs: 1,
@@ -58,7 +58,7 @@ export function startSdkProcess(): SdkProcess {
     for (const check of [...(inbox?.wake ?? [])]) check()
   })
   return {
-    async connect({ apiUrl, clientId, gateway, clientOverride = quick }) {
+    async connect({ apiUrl, clientId, gateway, clientOverride = fastSdkSettings }) {
       const inbox = { received: [] as Received[], wake: new Set<() => void>() }
       inboxes.set(clientId, inbox)
       const options = {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { startLocalnet } from '../../tools/localnet/index.js'
 import { until } from '../support/until.js'
-import { quick, startSdkProcess } from './sdk-client.js'
+import { fastSdkSettings, startSdkProcess } from './sdk-client.js'
 
 t.test('two unmodified SDK clients on different gateways exchange messages', async (t) => {
   const net = await startLocalnet()
@@ -104,9 +104,9 @@ t.test('carries the largest packet size', async (t) => {
   t.teardown(() => sdk.kill())
   const gateway = net.gateways[0]?.identity ?? ''
   const clientOverride = {
-    traffic: { ...quick.traffic, useExtendedPacketSize: true },
-    coverTraffic: quick.coverTraffic,
-    acknowledgements: quick.acknowledgements,
+    traffic: { ...fastSdkSettings.traffic, useExtendedPacketSize: true },
+    coverTraffic: fastSdkSettings.coverTraffic,
+    acknowledgements: fastSdkSettings.acknowledgements,
   }
   const options = { apiUrl: net.apiUrl, gateway, clientOverride }
   const alice = await sdk.connect({ ...options, clientId: 'alice' })

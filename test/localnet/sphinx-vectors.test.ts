@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import t, { type Test } from 'tap'
-import { buildPacket, type HeaderPlan, wrapPayload } from '../../tools/localnet/sphinx/build.js'
+import { buildPacket, type HeaderInputs, wrapPayload } from '../../tools/localnet/sphinx/build.js'
 import { SphinxError, type SphinxErrorKind } from '../../tools/localnet/sphinx/errors.js'
 import {
   type FinalHop,
@@ -113,7 +113,7 @@ t.comment(`${skipped.length} packets and SURBs of versions 1 and 257 are not sup
 
 const bytes = (hex: string) => Buffer.from(hex, 'hex')
 
-function planOf(vector: PlanVector): HeaderPlan {
+function planOf(vector: PlanVector): HeaderInputs {
   return {
     version: vector.version,
     route: vector.route.map((node) => ({

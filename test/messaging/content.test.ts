@@ -6,20 +6,20 @@ import {
   decodeContent,
   encodeContent,
 } from '../../client/messaging/content/content.js'
-import { textInstead } from '../../client/messaging/content/earlier-content.js'
+import { toFallbackText } from '../../client/messaging/content/earlier-content.js'
 import { isEmoji } from '../../client/messaging/content/emoji.js'
 import { decodeInner, encodeInner } from '../../client/messaging/content/envelope-content.js'
-import { harmlessFileName } from '../../client/messaging/content/harmless-name.js'
-import { barePicture } from '../../client/messaging/content/profile-picture.js'
+import { sanitiseFileName } from '../../client/messaging/content/harmless-name.js'
+import { stripProfilePicture } from '../../client/messaging/content/profile-picture.js'
 import { safetyNumber } from '../../client/messaging/content/safety-number.js'
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import {
   contentBytesMax,
   fileNameLengthMax,
   filePreviewBytesMax,
-  fileWordsLengthMax,
-  noteLengthMax,
+  captionLengthMax,
+  systemMessageLengthMax,
   profilePictureBytesMax,
   profilePixelsMax,
   receiptIdsMax,
@@ -76,7 +76,7 @@ const contents: readonly Content[] = [
   { kind: 'group-note', note: 'renamed', text: 'Walks' },
   { kind: 'group-note', note: 'recreated', text: '', groupId: filled(3, 32) },
   { kind: 'group-note', note: 'removed', text: '', name: 'mallory' },
-  { kind: 'history-note', note: 'messages-lost', text: 'x'.repeat(noteLengthMax) },
+  { kind: 'history-note', note: 'messages-lost', text: 'x'.repeat(systemMessageLengthMax) },
   { kind: 'history-note', note: 'joined-later', text: '' },
   { kind: 'text-state', state: 'held', ids: ids(receiptIdsMax) },
   { kind: 'text-state', state: 'refused', ids: ids(1) },
@@ -109,7 +109,7 @@ const contents: readonly Content[] = [
   { kind: 'group-link', id, link: undefined, setAtMs: 5, former: [] },
   { kind: 'knock', id, name: 'eve', deviceKey: filled(2, 33), sentAtMs: 5 },
   { ...text, text: '', file },
-  { ...text, text: '語'.repeat(fileWordsLengthMax), replyTo: filled(2, 16), file: largestFile },
+  { ...text, text: '語'.repeat(captionLengthMax), replyTo: filled(2, 16), file: largestFile },
 ]
 
 t.test('every kind of content survives encoding and decoding', async (t) => {
@@ -168,7 +168,7 @@ t.test('both the encoder and the decoder reject invalid content', async (t) => {
       'malformed',
     ],
     [{ kind: 'knock', id, name: 'Eve', deviceKey: filled(2, 33), sentAtMs: 5 }, 'invalid-name'],
-    [{ ...text, text: 'x'.repeat(fileWordsLengthMax + 1), file }, 'oversized'],
+    [{ ...text, text: 'x'.repeat(captionLengthMax + 1), file }, 'oversized'],
     [{ ...text, file: { ...file, key: id } }, 'malformed'],
     [{ ...text, file: { ...file, pieces: 0 } }, 'malformed'],
     [{ ...text, file: { ...file, type: 'plan' } }, 'malformed'],
@@ -201,7 +201,7 @@ t.test('any bytes that decode are the canonical encoding', async (t) => {
       const bytes = Uint8Array.from(frame)
       bytes[at % bytes.length] = (bytes[at % bytes.length] ?? 0) ^ flip
       let content: Content | undefined
-      const refusal = refusedBy(() => {
+      const refusal = catchRefusal(() => {
         content = decodeContent(bytes)
       })
       if (refusal !== undefined || content === undefined) return
@@ -242,14 +242,14 @@ t.test('sanitises file names', async (t) => {
     ['Ätzend 語.tar.gz', 'Ätzend 語.tar.gz'],
     [`${'x'.repeat(300)}.tar.gz`, `${'x'.repeat(113)}.tar.gz`],
   ] as const) {
-    t.equal(harmlessFileName(given), name)
-    t.equal(harmlessFileName(name), name, 'again')
+    t.equal(sanitiseFileName(given), name)
+    t.equal(sanitiseFileName(name), name, 'again')
   }
 })
 
 t.test('older clients get a placeholder text for a file', async (t) => {
   const said = (type: string, name: string, words = '') =>
-    textInstead({ ...text, text: words, file: { ...file, type, name } })
+    toFallbackText({ ...text, text: words, file: { ...file, type, name } })
   t.strictSame(said('image/png', 'a.png'), { ...text, text: 'Photo: update to see it' })
   matches(t, said('application/pdf', 'plan.pdf'), { text: 'File "plan.pdf": update to see it' })
   matches(t, said('audio/ogg', ''), { text: 'Voice message: update to hear it' })
@@ -294,11 +294,11 @@ function withNote(jpeg: Uint8Array): Uint8Array {
 
 t.test('a profile picture must be a small JPEG, and loses all extra data', async (t) => {
   const plain = smallJpeg()
-  t.strictSame(barePicture(plain), plain)
-  t.strictSame(barePicture(withNote(plain)), plain, 'without place and camera')
-  t.strictSame(barePicture(concatBytes(plain, filled(1, 500))), plain, 'nothing hides behind it')
-  t.ok(barePicture(smallJpeg(0, profilePixelsMax)))
-  t.equal(barePicture(smallJpeg(0, profilePixelsMax + 1)), undefined, 'too many pixels')
+  t.strictSame(stripProfilePicture(plain), plain)
+  t.strictSame(stripProfilePicture(withNote(plain)), plain, 'without place and camera')
+  t.strictSame(stripProfilePicture(concatBytes(plain, filled(1, 500))), plain, 'nothing hides behind it')
+  t.ok(stripProfilePicture(smallJpeg(0, profilePixelsMax)))
+  t.equal(stripProfilePicture(smallJpeg(0, profilePixelsMax + 1)), undefined, 'too many pixels')
   const first = plain.subarray(0, 2)
   const large = concatBytes(
     first,
@@ -306,15 +306,15 @@ t.test('a profile picture must be a small JPEG, and loses all extra data', async
     plain.subarray(2),
   )
   t.ok(large.length > profilePictureBytesMax)
-  t.equal(barePicture(large), undefined, 'too many bytes')
+  t.equal(stripProfilePicture(large), undefined, 'too many bytes')
   for (let length = 0; length < plain.length; length += 7) {
-    t.equal(barePicture(plain.subarray(0, length)), undefined, `cut off at ${length}`)
+    t.equal(stripProfilePicture(plain.subarray(0, length)), undefined, `cut off at ${length}`)
   }
   fc.assert(
     fc.property(fc.nat(plain.length - 1), fc.nat(255), (at, byte) => {
       const damaged = plain.slice()
       damaged[at] = byte
-      const bare = barePicture(damaged)
+      const bare = stripProfilePicture(damaged)
       return bare === undefined || bare.length <= damaged.length
     }),
     { seed: 71 },

@@ -1,20 +1,20 @@
 /** Tests the text form of group links, and the join requests and refusals that are sent for them. */
 import t from 'tap'
 import {
-  decodeKnock,
-  decodeKnockRefusal,
-  encodeKnock,
-  encodeKnockRefusal,
-  isOfLink,
+  decodeJoinRequest,
+  decodeJoinRefusal,
+  encodeJoinRequest,
+  encodeJoinRefusal,
+  matchesLink,
   linkProof,
 } from '../../client/messaging/content/knock.js'
 import {
   formatGroupLink,
   type GroupLink,
-  markOf,
+  groupMarkOf,
   parseGroupLink,
 } from '../../proto/invites/group-link.js'
-import { knockBytesMax, timeMsMax } from '../../proto/limits.js'
+import { joinRequestBytesMax, timeMsMax } from '../../proto/limits.js'
 import {
   p256PrivateKey,
   p256Signer,
@@ -26,7 +26,7 @@ const federationId = filled(1, 32)
 const secret = filled(2, 16)
 const link: GroupLink = {
   secret,
-  mark: markOf(secret, filled(3, 32)),
+  mark: groupMarkOf(secret, filled(3, 32)),
   names: ['alice', 'bob'],
   title: 'Größe 🎉',
 }
@@ -75,21 +75,21 @@ t.test("requests and refusals are signed, and do not reveal the link's secret", 
   const deviceKey = signer.publicKey
   const name = 'n'.repeat(64)
   const knock = { id: filled(4, 16), link: linkProof(secret), name, deviceKey, sentAtMs: timeMsMax }
-  const bytes = encodeKnock(federationId, signer, knock)
-  t.ok(bytes.length <= knockBytesMax)
-  t.strictSame(decodeKnock(federationId, portableSignatures, bytes), knock)
-  t.ok(isOfLink(knock, secret))
-  t.notOk(isOfLink(knock, filled(3, 16)))
+  const bytes = encodeJoinRequest(federationId, signer, knock)
+  t.ok(bytes.length <= joinRequestBytesMax)
+  t.strictSame(decodeJoinRequest(federationId, portableSignatures, bytes), knock)
+  t.ok(matchesLink(knock, secret))
+  t.notOk(matchesLink(knock, filled(3, 16)))
   t.notOk(Buffer.from(bytes).includes(Buffer.from(secret)))
-  const stolen = encodeKnock(federationId, other, knock)
-  t.throws(() => decodeKnock(federationId, portableSignatures, stolen), { code: 'bad-signature' })
-  t.throws(() => decodeKnock(filled(9, 32), portableSignatures, bytes), { code: 'bad-signature' })
+  const stolen = encodeJoinRequest(federationId, other, knock)
+  t.throws(() => decodeJoinRequest(federationId, portableSignatures, stolen), { code: 'bad-signature' })
+  t.throws(() => decodeJoinRequest(filled(9, 32), portableSignatures, bytes), { code: 'bad-signature' })
 
   const refusal = { knock: knock.id, reason: 'withdrawn', deviceKey } as const
-  const said = encodeKnockRefusal(federationId, signer, refusal)
-  t.strictSame(decodeKnockRefusal(federationId, portableSignatures, said), refusal)
-  const forged = encodeKnockRefusal(federationId, other, refusal)
-  t.throws(() => decodeKnockRefusal(federationId, portableSignatures, forged), {
+  const said = encodeJoinRefusal(federationId, signer, refusal)
+  t.strictSame(decodeJoinRefusal(federationId, portableSignatures, said), refusal)
+  const forged = encodeJoinRefusal(federationId, other, refusal)
+  t.throws(() => decodeJoinRefusal(federationId, portableSignatures, forged), {
     code: 'bad-signature',
   })
 })

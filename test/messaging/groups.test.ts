@@ -6,25 +6,25 @@ import { nameCredential, suiteName } from '../../client/messaging/mls/engine.js'
 import {
   createGroup,
   decodeGroup,
-  describe,
+  describeGroup,
   encodeGroup,
-  forget,
+  wipeGroup,
   type Group,
 } from '../../client/messaging/mls/group.js'
-import { factsType } from '../../client/messaging/mls/group-facts.js'
-import { join } from '../../client/messaging/mls/joining.js'
+import { groupMetadataType } from '../../client/messaging/mls/group-facts.js'
+import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { lifetimeFrom, type OwnKeyPackage } from '../../client/messaging/mls/key-packages.js'
-import { encrypt, messageFacts, receive } from '../../client/messaging/mls/messages.js'
-import { orderOf } from '../../client/messaging/mls/order.js'
+import { encrypt, readMessageHeader, receive } from '../../client/messaging/mls/messages.js'
+import { nextCommitOrder } from '../../client/messaging/mls/order.js'
 import {
-  allTakeWholeTexts,
-  hasEarlierVersion,
-  knowsTextStates,
+  packagesAcceptFullText,
+  isEarlyClient,
+  supportsMessageStates,
 } from '../../client/messaging/mls/versions.js'
 import { asciiBytes, bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { matches } from '../support/matches.js'
-import { type Device, dayMs, hear, nowMs, restarted, say, textOf, World } from './world.js'
+import { type Device, dayMs, receiveExpecting, nowMs, restarted, encryptText, textOf, World } from './world.js'
 
 t.test('three devices agree on the members and metadata of a group', async (t) => {
   const world = new World(1)
@@ -38,11 +38,11 @@ t.test('three devices agree on the members and metadata of a group', async (t) =
   const change = { add: packages.map((one) => one.package) }
   const { commit: bytes, welcome, next } = await commit(ada.engine, made, change)
   if (welcome === undefined) throw new Error('nobody is welcome')
-  const refs = messageFacts(welcome)
+  const refs = readMessageHeader(welcome)
   matches(t, refs, { kind: 'welcome', keyPackageRefs: packages.map(({ ref }) => ref) })
-  matches(t, messageFacts(bytes), { kind: 'private', groupId, epoch: 0, contentType: 'commit' })
-  const bobs = await join(bob.engine, welcome, packages[0])
-  const phones = await join(bobsPhone.engine, welcome, packages[1])
+  matches(t, readMessageHeader(bytes), { kind: 'private', groupId, epoch: 0, contentType: 'commit' })
+  const bobs = await joinGroup(bob.engine, welcome, packages[0])
+  const phones = await joinGroup(bobsPhone.engine, welcome, packages[1])
   t.strictSame(bobs.inviter, { leafIndex: 0, name: 'ada', deviceKey: ada.signer.publicKey })
   const members = [ada, bob, bobsPhone].map(({ name, signer }, leafIndex) => ({
     leafIndex,
@@ -50,7 +50,7 @@ t.test('three devices agree on the members and metadata of a group', async (t) =
     deviceKey: signer.publicKey,
   }))
   for (const [ownLeaf, group] of [next, bobs.group, phones.group].entries()) {
-    const told = describe(group)
+    const told = describeGroup(group)
     t.strictSame(told, {
       ...facts,
       groupId,
@@ -62,8 +62,8 @@ t.test('three devices agree on the members and metadata of a group', async (t) =
       olderDevices: [],
     })
   }
-  const [, hello] = await say(bobsPhone, phones.group, 'hello')
-  const heard = await hear(ada, next, hello, 'application')
+  const [, hello] = await encryptText(bobsPhone, phones.group, 'hello')
+  const heard = await receiveExpecting(ada, next, hello, 'application')
   t.equal(textOf(heard.content), 'hello')
   t.strictSame(heard.sender, members[2])
   t.equal(heard.epoch, 1)
@@ -80,11 +80,11 @@ t.test(
     ]
     let [adas, bobs, eves] = await world.groupOf([ada, bob, eve])
     if (!adas || !bobs || !eves) throw new Error('no group')
-    const [eves2, late] = await say(eve, eves, 'sent before')
+    const [eves2, late] = await encryptText(eve, eves, 'sent before')
     const removal = await commit(ada.engine, adas, { remove: [2] })
-    forget(removal.current)
+    wipeGroup(removal.current)
     adas = removal.next
-    const told = await hear(bob, bobs, removal.commit, 'commit')
+    const told = await receiveExpecting(bob, bobs, removal.commit, 'commit')
     bobs = told.group
     t.equal(told.committer.name, 'ada')
     t.strictSame(
@@ -92,15 +92,15 @@ t.test(
       [['eve', 2]],
     )
     t.strictSame([told.added, told.isSelfRemoved], [[], false])
-    const gone = await hear(eve, eves2, removal.commit, 'commit')
+    const gone = await receiveExpecting(eve, eves2, removal.commit, 'commit')
     t.ok(gone.isSelfRemoved)
-    t.notOk(describe(restarted(eve, gone.group)).isActive)
+    t.notOk(describeGroup(restarted(eve, gone.group)).isActive)
     await t.rejects(encrypt(eve.engine, gone.group, asciiBytes('still here')), {
       code: 'not-owner',
     })
-    const [adas2, secret] = await say(ada, adas, 'without eve')
+    const [adas2, secret] = await encryptText(ada, adas, 'without eve')
     matches(t, await receive(eve.engine, gone.group, secret), { kind: 'undecryptable' })
-    const before = await hear(bob, bobs, late, 'application')
+    const before = await receiveExpecting(bob, bobs, late, 'application')
     t.strictSame([textOf(before.content), before.sender.name], ['sent before', 'eve'])
     t.strictSame(
       before.audience.map(({ name }) => name),
@@ -110,15 +110,15 @@ t.test(
     const carl = await world.device('carl')
     const carls = await world.keyPackage(carl)
     const adding = await commit(bob.engine, before.group, { add: [carls.package] })
-    const added = await hear(ada, adas2, adding.commit, 'commit')
+    const added = await receiveExpecting(ada, adas2, adding.commit, 'commit')
     t.strictSame(
       added.added.map(({ name, leafIndex }) => [name, leafIndex]),
       [['carl', 2]],
     )
-    const joined = await join(carl.engine, adding.welcome ?? new Uint8Array(), carls)
+    const joined = await joinGroup(carl.engine, adding.welcome ?? new Uint8Array(), carls)
     t.equal(joined.inviter.name, 'bob')
     matches(t, await receive(carl.engine, joined.group, secret), { kind: 'old-epoch' })
-    await hear(bob, adding.next, secret, 'application')
+    await receiveExpecting(bob, adding.next, secret, 'application')
   },
 )
 
@@ -139,13 +139,13 @@ t.test(
     const emils = await world.keyPackage(emil)
     const won = await commit(ada.engine, adas, { add: [doras.package] })
     const lost = await commit(bob.engine, bobs, { add: [emils.package], remove: [2] })
-    forget(lost.next)
-    const [current, meanwhile] = await say(bob, lost.current, 'while it was open')
-    const rebased = await hear(bob, restarted(bob, current), won.commit, 'commit')
+    wipeGroup(lost.next)
+    const [current, meanwhile] = await encryptText(bob, lost.current, 'while it was open')
+    const rebased = await receiveExpecting(bob, restarted(bob, current), won.commit, 'commit')
     const again = await commit(bob.engine, rebased.group, { add: [emils.package], remove: [2] })
-    forget(won.current)
-    const heard = await hear(ada, won.next, meanwhile, 'application')
-    const seen = await hear(ada, heard.group, again.commit, 'commit')
+    wipeGroup(won.current)
+    const heard = await receiveExpecting(ada, won.next, meanwhile, 'application')
+    const seen = await receiveExpecting(ada, heard.group, again.commit, 'commit')
     t.strictSame(
       seen.added.map(({ name }) => name),
       ['emil'],
@@ -154,19 +154,19 @@ t.test(
       seen.removed.map(({ name }) => name),
       ['carl'],
     )
-    const joined = await join(dora.engine, won.welcome ?? new Uint8Array(), doras)
-    const dorasNext = await hear(dora, joined.group, again.commit, 'commit')
-    const last = await join(emil.engine, again.welcome ?? new Uint8Array(), emils)
-    const [, greeting] = await say(emil, last.group, 'here')
+    const joined = await joinGroup(dora.engine, won.welcome ?? new Uint8Array(), doras)
+    const dorasNext = await receiveExpecting(dora, joined.group, again.commit, 'commit')
+    const last = await joinGroup(emil.engine, again.welcome ?? new Uint8Array(), emils)
+    const [, greeting] = await encryptText(emil, last.group, 'here')
     for (const [device, group] of [
       [ada, seen.group],
       [bob, again.next],
       [dora, dorasNext.group],
     ] as const) {
-      t.equal(textOf((await hear(device, group, greeting, 'application')).content), 'here')
+      t.equal(textOf((await receiveExpecting(device, group, greeting, 'application')).content), 'here')
     }
-    const stale = await hear(carl, carls, won.commit, 'commit')
-    t.ok((await hear(carl, stale.group, again.commit, 'commit')).isSelfRemoved)
+    const stale = await receiveExpecting(carl, carls, won.commit, 'commit')
+    t.ok((await receiveExpecting(carl, stale.group, again.commit, 'commit')).isSelfRemoved)
   },
 )
 
@@ -177,11 +177,11 @@ t.test('the key of a commit is used only once, even if the commit is discarded',
   if (!adas || !bobs) throw new Error('no group')
   const first = await commit(ada.engine, adas, {})
   const second = await commit(ada.engine, restarted(ada, first.current), {})
-  const heard = await hear(bob, bobs, second.commit, 'commit')
-  t.equal(describe(heard.group).epoch, 2)
+  const heard = await receiveExpecting(bob, bobs, second.commit, 'commit')
+  t.equal(describeGroup(heard.group).epoch, 2)
   matches(t, await receive(bob.engine, heard.group, first.commit), { kind: 'old-epoch' })
-  const [, message] = await say(bob, heard.group, 'ok')
-  t.equal(textOf((await hear(ada, second.next, message, 'application')).content), 'ok')
+  const [, message] = await encryptText(bob, heard.group, 'ok')
+  t.equal(textOf((await receiveExpecting(ada, second.next, message, 'application')).content), 'ok')
 })
 
 t.test('refuses to reuse a spent group state', async (t) => {
@@ -190,21 +190,21 @@ t.test('refuses to reuse a spent group state', async (t) => {
   const [adas, bobs] = await world.groupOf([ada, bob])
   if (!adas || !bobs) throw new Error('no group')
   const saved = encodeGroup(bobs)
-  const [, message] = await say(ada, adas, 'once')
-  await t.rejects(say(ada, adas, 'twice'), /used already/)
+  const [, message] = await encryptText(ada, adas, 'once')
+  await t.rejects(encryptText(ada, adas, 'twice'), /used already/)
   const [alone] = await world.groupOf([ada])
   if (!alone) throw new Error('no group')
-  const both = await Promise.allSettled([say(ada, alone, 'this'), say(ada, alone, 'and that')])
+  const both = await Promise.allSettled([encryptText(ada, alone, 'this'), encryptText(ada, alone, 'and that')])
   t.strictSame(
     both.map(({ status }) => status),
     ['fulfilled', 'rejected'],
     'nor by two at once',
   )
   await t.rejects(commit(ada.engine, adas, {}), /used already/)
-  await hear(bob, bobs, message, 'application')
+  await receiveExpecting(bob, bobs, message, 'application')
   await t.rejects(receive(bob.engine, bobs, message), /used already/)
   t.throws(() => encodeGroup(bobs), /used already/)
-  const again = await hear(bob, decodeGroup(bob.engine, saved), message, 'application')
+  const again = await receiveExpecting(bob, decodeGroup(bob.engine, saved), message, 'application')
   t.equal(textOf(again.content), 'once', 'what was saved can still read')
 })
 
@@ -217,7 +217,7 @@ t.test('a saved group holds no private device key, and damaged bytes are rejecte
   t.notMatch(bytesToHex(bytes), bytesToHex(ada.privateKey))
   t.strictSame(encodeGroup(decodeGroup(ada.engine, bytes)), bytes)
   const before = bytesToHex(bytes)
-  await say(ada, decodeGroup(ada.engine, bytes), 'this overwrites a key')
+  await encryptText(ada, decodeGroup(ada.engine, bytes), 'this overwrites a key')
   t.equal(bytesToHex(bytes), before, 'but not in the bytes that are the caller’s')
   t.throws(() => decodeGroup(ada.engine, bytes.subarray(1)), { code: 'unsupported-version' })
   t.throws(() => decodeGroup(ada.engine, bytes.subarray(0, -1)), { code: 'malformed' })
@@ -240,14 +240,14 @@ t.test(
     const adding = await commit(ada.engine, adas, { add })
     const renewal = await commit(ada.engine, adding.next, {})
     for (const each of [ada, eve]) world.revoke(each)
-    const added = await hear(bob, bobs, adding.commit, 'commit')
+    const added = await receiveExpecting(bob, bobs, adding.commit, 'commit')
     t.strictSame(
       added.added.map(({ name }) => name),
       ['eve', 'dan'],
     )
-    const renewed = await hear(bob, added.group, renewal.commit, 'commit')
-    const [, message] = await say(ada, renewal.next, 'still here')
-    await hear(bob, renewed.group, message, 'application')
+    const renewed = await receiveExpecting(bob, added.group, renewal.commit, 'commit')
+    const [, message] = await encryptText(ada, renewal.next, 'still here')
+    await receiveExpecting(bob, renewed.group, message, 'application')
   },
 )
 
@@ -271,13 +271,13 @@ t.test('adds only certified devices, and changes nothing if certification cannot
   const adding = await commit(ada.engine, adas, { add })
   world.certificationFault = new Error('no way to a node')
   const welcome = adding.welcome ?? new Uint8Array()
-  await t.rejects(join(eve.engine, welcome, eves), world.certificationFault)
+  await t.rejects(joinGroup(eve.engine, welcome, eves), world.certificationFault)
   world.certificationFault = undefined
   world.revoke(eve)
-  await t.rejects(join(eve.engine, welcome, eves), { code: 'malformed' })
+  await t.rejects(joinGroup(eve.engine, welcome, eves), { code: 'malformed' })
   await t.rejects(commit(bob.engine, bobs, { add }), { code: 'malformed' })
-  const [, message] = await say(bob, bobs, 'nothing happened')
-  await hear(ada, adding.current, message, 'application')
+  const [, message] = await encryptText(bob, bobs, 'nothing happened')
+  await receiveExpecting(ada, adding.current, message, 'application')
 })
 
 t.test('rejects invalid changes and leaves the state unchanged', async (t) => {
@@ -296,7 +296,7 @@ t.test('rejects invalid changes and leaves the state unchanged', async (t) => {
     await t.rejects(commit(ada.engine, adas, change), { code: 'malformed' })
   }
   const replaced = await commit(ada.engine, adas, { remove: [1], add: [again] })
-  t.equal(describe(replaced.next).members.length, 2, 'a device that lost its state comes back')
+  t.equal(describeGroup(replaced.next).members.length, 2, 'a device that lost its state comes back')
 })
 
 t.test('creates no group with metadata that members would reject', async (t) => {
@@ -317,8 +317,8 @@ t.test('creates no group with metadata that members would reject', async (t) => 
     { code: 'malformed' },
   )
   const longest = { title: '語'.repeat(64), creatorName: 'x'.repeat(64) }
-  t.strictSame(describe(await world.newGroup(ada, longest)).title, longest.title)
-  t.equal(describe(await world.newGroup(ada, { kind: 'pair', title: '' })).kind, 'pair')
+  t.strictSame(describeGroup(await world.newGroup(ada, longest)).title, longest.title)
+  t.equal(describeGroup(await world.newGroup(ada, { kind: 'pair', title: '' })).kind, 'pair')
 })
 
 t.test('works with the portable signatures that browsers use', async (t) => {
@@ -327,10 +327,10 @@ t.test('works with the portable signatures that browsers use', async (t) => {
   const bob = await world.device('bob')
   const [adas, bobs] = await world.groupOf([ada, bob])
   if (!adas || !bobs) throw new Error('no group')
-  const [adas2, question] = await say(ada, adas, 'there?')
-  const heard = await hear(bob, bobs, question, 'application')
-  const [, answer] = await say(bob, heard.group, 'here')
-  t.equal(textOf((await hear(ada, adas2, answer, 'application')).content), 'here')
+  const [adas2, question] = await encryptText(ada, adas, 'there?')
+  const heard = await receiveExpecting(bob, bobs, question, 'application')
+  const [, answer] = await encryptText(bob, heard.group, 'here')
+  t.equal(textOf((await receiveExpecting(ada, adas2, answer, 'application')).content), 'here')
 })
 
 t.test('only members can derive the ids of commit slots', async (t) => {
@@ -339,7 +339,7 @@ t.test('only members can derive the ids of commit slots', async (t) => {
   const groups = await world.groupOf([ada, bob])
   const placesOf = async ([adas, bobs]: readonly Group[]) => {
     if (adas === undefined || bobs === undefined) throw new Error('two are in it')
-    return [await orderOf(ada.engine, adas), await orderOf(bob.engine, bobs)] as const
+    return [await nextCommitOrder(ada.engine, adas), await nextCommitOrder(bob.engine, bobs)] as const
   }
   const [first, ofBob] = await placesOf(groups)
   t.strictSame(ofBob, first, 'both ask for the same place')
@@ -347,21 +347,21 @@ t.test('only members can derive the ids of commit slots', async (t) => {
   const next = async ([adas, bobs]: readonly Group[], add: readonly Uint8Array[] = []) => {
     if (adas === undefined || bobs === undefined) throw new Error('two are in it')
     const made = await commit(ada.engine, adas, { add })
-    const { group } = await hear(bob, bobs, made.commit, 'commit')
+    const { group } = await receiveExpecting(bob, bobs, made.commit, 'commit')
     return [made.next, group] as const
   }
   const second = await next(groups)
   const [place, again] = await placesOf(second)
   t.strictSame(again, place)
   t.notSame(place, first, 'another one after each change')
-  const { groupId } = describe(second[0])
+  const { groupId } = describeGroup(second[0])
   t.notSame(place.group, groupId)
 
   const { package: old } = await earlierPackage(await world.device('old'))
-  t.notOk(allTakeWholeTexts([old]), 'nor titles')
+  t.notOk(packagesAcceptFullText([old]), 'nor titles')
   const withOld = await next(second, [old])
   t.strictSame(
-    [0, 1, 2, 3].map((leaf) => hasEarlierVersion(withOld[0], leaf)),
+    [0, 1, 2, 3].map((leaf) => isEarlyClient(withOld[0], leaf)),
     [false, false, true, false],
   )
   const places = await placesOf(withOld)
@@ -374,17 +374,17 @@ t.test("a leaf update announces the client's current capabilities", async (t) =>
   const [ada, bob] = [await world.device('ada'), await world.device('bob')]
   const own = await earlierPackage(bob)
   const made = await commit(ada.engine, await world.newGroup(ada), { add: [own.package] })
-  const { group: bobs } = await join(bob.engine, made.welcome ?? new Uint8Array(), own)
-  t.strictSame([hasEarlierVersion(made.next, 1), knowsTextStates(made.next, 1)], [true, false])
+  const { group: bobs } = await joinGroup(bob.engine, made.welcome ?? new Uint8Array(), own)
+  t.strictSame([isEarlyClient(made.next, 1), supportsMessageStates(made.next, 1)], [true, false])
   const carol = await world.keyPackage(await world.device('carol'))
   const adding = await commit(bob.engine, bobs, { add: [carol.package] })
-  const { group: after } = await hear(ada, made.next, adding.commit, 'commit')
-  t.ok(hasEarlierVersion(after, 1), 'who only adds has no new leaf')
+  const { group: after } = await receiveExpecting(ada, made.next, adding.commit, 'commit')
+  t.ok(isEarlyClient(after, 1), 'who only adds has no new leaf')
   const renewal = await commit(bob.engine, adding.next, {})
-  const { group: adas } = await hear(ada, after, renewal.commit, 'commit')
-  t.strictSame([hasEarlierVersion(adas, 1), knowsTextStates(adas, 1)], [false, true])
-  const [, answer] = await say(bob, renewal.next, 'here')
-  t.equal(textOf((await hear(ada, adas, answer, 'application')).content), 'here')
+  const { group: adas } = await receiveExpecting(ada, after, renewal.commit, 'commit')
+  t.strictSame([isEarlyClient(adas, 1), supportsMessageStates(adas, 1)], [false, true])
+  const [, answer] = await encryptText(bob, renewal.next, 'here')
+  t.equal(textOf((await receiveExpecting(ada, adas, answer, 'application')).content), 'here')
 })
 
 t.test('one commit re-adds two devices that missed changes', async (t) => {
@@ -396,15 +396,15 @@ t.test('one commit re-adds two devices that missed changes', async (t) => {
   const packages = [await world.keyPackage(phone), await world.keyPackage(tablet)] as const
   const add = packages.map((one) => one.package)
   const renewal = await commit(ada.engine, adas, { add, remove: [2, 3] })
-  const heard = await hear(bob, bobs, renewal.commit, 'commit')
+  const heard = await receiveExpecting(bob, bobs, renewal.commit, 'commit')
   t.strictSame(
     heard.added.map(({ leafIndex }) => leafIndex),
     [2, 3],
   )
-  t.ok((await hear(phone, phones, renewal.commit, 'commit')).isSelfRenewed)
-  const back = await join(phone.engine, renewal.welcome ?? new Uint8Array(), packages[0])
-  const [, hello] = await say(phone, back.group, 'I am back')
-  t.equal(textOf((await hear(bob, heard.group, hello, 'application')).content), 'I am back')
+  t.ok((await receiveExpecting(phone, phones, renewal.commit, 'commit')).isSelfRenewed)
+  const back = await joinGroup(phone.engine, renewal.welcome ?? new Uint8Array(), packages[0])
+  const [, hello] = await encryptText(phone, back.group, 'I am back')
+  t.equal(textOf((await receiveExpecting(bob, heard.group, hello, 'application')).content), 'I am back')
 })
 
 /** Creates a key package as version `cc96a1a` does. */
@@ -414,7 +414,7 @@ async function earlierPackage({ engine }: Device): Promise<Omit<OwnKeyPackage, '
     {
       versions: ['mls10'],
       ciphersuites: [suiteName],
-      extensions: [factsType, 10],
+      extensions: [groupMetadataType, 10],
       proposals: [],
       credentials: ['basic'],
     },

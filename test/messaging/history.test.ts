@@ -4,10 +4,10 @@
  */
 import t from 'tap'
 import { commit } from '../../client/messaging/mls/committing.js'
-import { describe, forget, type Group } from '../../client/messaging/mls/group.js'
-import { join } from '../../client/messaging/mls/joining.js'
+import { describeGroup, wipeGroup, type Group } from '../../client/messaging/mls/group.js'
+import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { receive } from '../../client/messaging/mls/messages.js'
-import { type Device, hear, restarted, say, textOf, World } from './world.js'
+import { type Device, receiveExpecting, restarted, encryptText, textOf, World } from './world.js'
 
 interface Life {
   readonly world: World
@@ -33,7 +33,7 @@ function save(life: Life, device: Device, group: Group): void {
 
 async function talk(life: Life, from: Device, step: number): Promise<void> {
   const text = `step ${step}`
-  const [group, message] = await say(from, groupOf(life, from), text)
+  const [group, message] = await encryptText(from, groupOf(life, from), text)
   save(life, from, group)
   for (const to of life.groups.keys()) {
     if (to !== from && !life.world.random.chance(0.1)) life.post.push({ to, message, text, from })
@@ -68,7 +68,7 @@ async function deliver(life: Life, t: { fail(message: string): unknown }): Promi
 
 async function change(life: Life, by: Device): Promise<void> {
   const { world, groups } = life
-  const { members, ownLeaf } = describe(groupOf(life, by))
+  const { members, ownLeaf } = describeGroup(groupOf(life, by))
   const others = members.filter(({ leafIndex }) => leafIndex !== ownLeaf)
   const isRemoving = others.length > 2 && world.random.chance(0.45)
   const remove = isRemoving
@@ -82,20 +82,20 @@ async function change(life: Life, by: Device): Promise<void> {
   const add = joiners.map(({ own }) => own.package)
   const made = await commit(by.engine, groupOf(life, by), { remove, add })
   if (world.random.chance(0.2)) {
-    forget(made.next)
+    wipeGroup(made.next)
     save(life, by, made.current)
     return
   }
   for (const device of [...groups.keys()]) {
     if (device === by) continue
-    const heard = await hear(device, groupOf(life, device), made.commit, 'commit')
+    const heard = await receiveExpecting(device, groupOf(life, device), made.commit, 'commit')
     if (heard.isSelfRemoved) groups.delete(device)
     else save(life, device, heard.group)
   }
-  forget(made.current)
+  wipeGroup(made.current)
   save(life, by, made.next)
   for (const { device, own } of joiners) {
-    save(life, device, (await join(device.engine, made.welcome ?? new Uint8Array(), own)).group)
+    save(life, device, (await joinGroup(device.engine, made.welcome ?? new Uint8Array(), own)).group)
   }
 }
 
@@ -113,7 +113,7 @@ for (const seed of [101, 102, 103]) {
       largest = Math.max(largest, life.groups.size)
     }
     const views = [...life.groups.values()].map((group) => {
-      const { ownLeaf: _, ...rest } = describe(group)
+      const { ownLeaf: _, ...rest } = describeGroup(group)
       return JSON.stringify(rest)
     })
     t.equal(new Set(views).size, 1, 'all see the same group')

@@ -1,7 +1,7 @@
 /** Tests how the cause of a contact's key change is derived from its registration. */
 import t from 'tap'
 import { keyChangeOf } from '../../client/messaging/contacts/key-changes.js'
-import type { Addressee } from '../../client/messaging/mail/mail.js'
+import type { RecipientInfo } from '../../client/messaging/mail/mail.js'
 import type { ContactRow } from '../../client/messaging/store/message-store.js'
 import { type Action, loginKeys, signRegistration } from '../../proto/names/registration.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
@@ -16,7 +16,7 @@ function addressee(
   owner: Signer,
   devices: readonly Signer[],
   previousOwner?: Signer,
-): Addressee {
+): RecipientInfo {
   const content = {
     federationId: new Uint8Array(32),
     epoch: 0,

@@ -12,16 +12,16 @@ import {
 } from 'ts-mls'
 import { commit } from '../../client/messaging/mls/committing.js'
 import { nameCredential } from '../../client/messaging/mls/engine.js'
-import { join } from '../../client/messaging/mls/joining.js'
+import { joinGroup } from '../../client/messaging/mls/joining.js'
 import {
   decodeKeyPackage,
   lifetimeFrom,
   makeKeyPackage,
   openKeyPackage,
 } from '../../client/messaging/mls/key-packages.js'
-import { messageFacts } from '../../client/messaging/mls/messages.js'
+import { readMessageHeader } from '../../client/messaging/mls/messages.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import { keyPackageBytesMax, keyPackageLifetimeMsMax } from '../../proto/limits.js'
 import { matches } from '../support/matches.js'
 import { type Device, dayMs, nowMs, World } from './world.js'
@@ -184,7 +184,7 @@ t.test('rejects any modified key package', async (t) => {
         const outcome = await openKeyPackage(ada.engine, changed, nowMs).then(
           () => 'opened',
           (error) =>
-            refusedBy(() => {
+            catchRefusal(() => {
               throw error
             }) && 'refused',
         )
@@ -207,16 +207,16 @@ t.test('a Welcome opens only with its own key package, on its own device', async
   const add = [used.package]
   const { welcome } = await commit(ada.engine, await world.newGroup(ada), { add })
   if (welcome === undefined) throw new Error('nobody is welcome')
-  await t.rejects(join(bob.engine, welcome, other), { code: 'malformed' })
-  await t.rejects(join(eve.engine, welcome, used), { code: 'malformed' })
+  await t.rejects(joinGroup(bob.engine, welcome, other), { code: 'malformed' })
+  await t.rejects(joinGroup(eve.engine, welcome, used), { code: 'malformed' })
   const mixed = { package: used.package, secrets: other.secrets }
-  await t.rejects(join(bob.engine, welcome, mixed), { code: 'malformed' })
-  await t.rejects(join(bob.engine, used.package, used), { code: 'malformed' })
+  await t.rejects(joinGroup(bob.engine, welcome, mixed), { code: 'malformed' })
+  await t.rejects(joinGroup(bob.engine, used.package, used), { code: 'malformed' })
   const newer = { package: used.package, secrets: Uint8Array.from(used.secrets, () => 2) }
-  await t.rejects(join(bob.engine, welcome, newer), { code: 'unsupported-version' })
+  await t.rejects(joinGroup(bob.engine, welcome, newer), { code: 'unsupported-version' })
   const second = await commit(ada.engine, await world.newGroup(ada), { add })
   for (const bytes of [welcome, second.welcome ?? new Uint8Array()]) {
-    await join(bob.engine, bytes, used)
+    await joinGroup(bob.engine, bytes, used)
   }
   await fc.assert(
     fc.asyncProperty(
@@ -225,11 +225,11 @@ t.test('a Welcome opens only with its own key package, on its own device', async
       async (at, flip) => {
         const changed = Uint8Array.from(welcome)
         changed[at] = (changed[at] ?? 0) ^ flip
-        messageFacts(changed)
-        const outcome = await join(bob.engine, changed, used).then(
+        readMessageHeader(changed)
+        const outcome = await joinGroup(bob.engine, changed, used).then(
           () => 'joined',
           (error) =>
-            refusedBy(() => {
+            catchRefusal(() => {
               throw error
             }) && 'refused',
         )

@@ -13,7 +13,7 @@ import type { RequestBody, ResponseBody } from '../../proto/requests/requests.js
 import { sessionSigningBytes } from '../../proto/requests/requests.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
-import type { HandMadeNode, Twist } from '../client/hand-made-node.js'
+import type { FakeNode, ResponseRewriter } from '../client/hand-made-node.js'
 
 interface Session {
   readonly name: string
@@ -31,7 +31,7 @@ interface Shelf {
 }
 
 export interface MailboxNode {
-  readonly twist: Twist
+  readonly twist: ResponseRewriter
   /** Returns the messages that wait for a device, by ascending position. */
   waiting(device: Uint8Array): readonly WaitingMessage[]
   /** The envelopes that the node has accepted for relaying. */
@@ -61,7 +61,7 @@ export function createMailboxNode(federationId: Uint8Array, nodeKey: Uint8Array)
   const orders = new Map<string, SendBody>()
   const shelves = new Map<string, Shelf>()
   let lastPlace = 0
-  let node: HandMadeNode | undefined
+  let node: FakeNode | undefined
 
   const queueOf = (device: Uint8Array) => {
     const key = bytesToHex(device)

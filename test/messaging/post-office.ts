@@ -1,16 +1,16 @@
 /** Fixture of fake nodes with mailboxes, names that are registered there, and clients that run in simulated time. */
 import { type Client, contextOf } from '../../client/core/connect.js'
 import type { Context } from '../../client/core/context.js'
-import { patienceDefault } from '../../client/core/requests/round-trips.js'
-import { forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { retransmissionTimingDefault } from '../../client/core/requests/round-trips.js'
+import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { type Deadline, deadlineIn } from '../../client/core/waiting.js'
 import { createMail } from '../../client/messaging/mail/create-mail.js'
 import type {
   KeyPackageSupply,
-  Letter,
+  OutgoingEnvelope,
   Mail,
   Mailbox,
-  Received,
+  ReceivedEnvelope,
 } from '../../client/messaging/mail/mail.js'
 import { openMailbox } from '../../client/messaging/mail/mailbox.js'
 import { type MailboxTimings, mailboxTimings } from '../../client/messaging/mail/timings.js'
@@ -18,14 +18,14 @@ import { concatBytes, uint32Bytes } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { type Council, council } from '../client/council.js'
-import type { Twist } from '../client/hand-made-node.js'
+import { type FakeMembers, startFakeMembers } from '../client/council.js'
+import type { ResponseRewriter } from '../client/hand-made-node.js'
 import { claim } from '../client/rig.js'
 import { filled } from '../client/small-federation.js'
 import { createMailboxNode, type MailboxNode } from './mailbox-node.js'
 import { SimulatedClock } from './simulated-clock.js'
 
-export interface Guest {
+export interface TestClient {
   readonly client: Client
   readonly context: Context
   readonly mail: Mail
@@ -34,27 +34,27 @@ export interface Guest {
 
 export interface OpenedMailbox {
   readonly mailbox: Mailbox
-  readonly taken: Received[]
+  readonly taken: ReceivedEnvelope[]
   /** The numbers of key packages created so far. */
   readonly made: { packages: number; lastResorts: number }
 }
 
-export interface MailboxWishes {
-  readonly take?: (received: Received) => Promise<void>
+export interface OpenMailboxOptions {
+  readonly take?: (received: ReceivedEnvelope) => Promise<void>
   readonly timings?: Partial<MailboxTimings>
 }
 
 export interface PostOffice {
-  readonly place: Council
+  readonly place: FakeMembers
   readonly clock: SimulatedClock
   at(member: number): MailboxNode
   nodeKey(member: number): Uint8Array
   /** Sets a function that falsifies a member's responses. Pass undefined to make the member honest again. */
-  twist(member: number, twist: Twist | undefined): void
+  twist(member: number, twist: ResponseRewriter | undefined): void
   /** Certifies a name, and returns its owner key, which by default is also its device key. */
   name(name: string, homes: readonly number[], content?: NameContent): Signer
-  enter(): Promise<Guest>
-  open(guest: Guest, name: string, device: Signer, wishes?: MailboxWishes): Promise<OpenedMailbox>
+  enter(): Promise<TestClient>
+  open(guest: TestClient, name: string, device: Signer, wishes?: OpenMailboxOptions): Promise<OpenedMailbox>
   requests(member: number, kind: string): number
 }
 
@@ -66,10 +66,10 @@ export interface NameContent {
 }
 
 export async function postOffice(
-  t: Parameters<typeof council>[0],
+  t: Parameters<typeof startFakeMembers>[0],
   members = 4,
 ): Promise<PostOffice> {
-  const place = await council(t, { members })
+  const place = await startFakeMembers(t, { members })
   const clock = new SimulatedClock(place.network)
   const { federation } = place
   const nodeKey = (member: number) => {
@@ -83,7 +83,7 @@ export async function postOffice(
     if (office === undefined) throw new RangeError(`No node ${member}`)
     return office
   }
-  const lies = new Map<number, Twist>()
+  const lies = new Map<number, ResponseRewriter>()
   for (const member of offices.keys()) {
     place.twists.set(member, (truth, request, node, asker) => {
       const said = at(member).twist(truth, request, node, asker)
@@ -121,8 +121,8 @@ export async function postOffice(
     async enter() {
       const client = await place.enter({
         clock,
-        memory: forgetfulMemory(),
-        patience: patienceDefault,
+        memory: createInMemoryStore(),
+        patience: retransmissionTimingDefault,
         nodeShareMs: 15_000,
       })
       // Wait until all members have introduced themselves.
@@ -132,7 +132,7 @@ export async function postOffice(
       return { client, context, mail: createMail(context), within }
     },
     async open({ context, within }, name, device, { take, timings } = {}) {
-      const taken: Received[] = []
+      const taken: ReceivedEnvelope[] = []
       const made = { packages: 0, lastResorts: 0 }
       const mailbox = await openMailbox(
         context,
@@ -177,7 +177,7 @@ function supply(made: { packages: number; lastResorts: number }): KeyPackageSupp
 /** Returns the receipt key of the test envelope with this number. */
 export const receiptKey = (number: number) => filled(number, 32)
 
-export function letter(recipient: string, number: number, bytes = 1_400): Letter {
+export function testEnvelope(recipient: string, number: number, bytes = 1_400): OutgoingEnvelope {
   const messageId = filled(number, 16)
   messageId[0] = Math.floor(number / 256)
   const receiptHash = sha256(receiptKey(number))

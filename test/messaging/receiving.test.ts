@@ -13,13 +13,13 @@ import { protectApplicationData } from 'ts-mls/messageProtection.js'
 import { commit } from '../../client/messaging/mls/committing.js'
 import { keyRetention } from '../../client/messaging/mls/engine.js'
 import { encodeGroup, type Group } from '../../client/messaging/mls/group.js'
-import { factsType } from '../../client/messaging/mls/group-facts.js'
+import { groupMetadataType } from '../../client/messaging/mls/group-facts.js'
 import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
-import { messageFacts, receive } from '../../client/messaging/mls/messages.js'
-import { encryptedMax } from '../../client/messaging/runtime/limits.js'
+import { readMessageHeader, receive } from '../../client/messaging/mls/messages.js'
+import { messagesPerLeafKeyMax } from '../../client/messaging/runtime/limits.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
-import { type Device, hear, restarted, say, textOf, World } from './world.js'
+import { type Device, receiveExpecting, restarted, encryptText, textOf, World } from './world.js'
 
 async function pair(seed: number) {
   const world = new World(seed)
@@ -39,7 +39,7 @@ t.test('within an epoch, messages decrypt in any order, with gaps, and only once
   let [sender, receiver]: [Group, Group] = [adas, bobs]
   const count = 130
   for (let i = 0; i < count; i++) {
-    const [next, message] = await say(ada, sender, `number ${i}`)
+    const [next, message] = await encryptText(ada, sender, `number ${i}`)
     sender = next
     messages.push(message)
   }
@@ -47,7 +47,7 @@ t.test('within an epoch, messages decrypt in any order, with gaps, and only once
   const order = [last, ...world.random.shuffled(messages.map((_, i) => i).slice(0, last))]
   for (const i of order) {
     const message = messages[i] as Uint8Array
-    const heard = await hear(bob, restarted(bob, receiver), message, 'application')
+    const heard = await receiveExpecting(bob, restarted(bob, receiver), message, 'application')
     t.equal(textOf(heard.content), `number ${i}`)
     receiver = heard.group
     t.equal((await receive(bob.engine, receiver, message)).kind, 'replayed')
@@ -59,18 +59,18 @@ t.test(
   async (t) => {
     const { ada, bob, adas, bobs } = await pair(21)
     const { retainKeysForGenerations: kept, maximumForwardRatchetSteps: steps } = keyRetention(2)
-    t.ok(kept > encryptedMax, 'a device renews its keys before')
+    t.ok(kept > messagesPerLeafKeyMax, 'a device renews its keys before')
     let sender: Group = adas
     const messages: Uint8Array[] = []
     const last = kept + 4
     for (let i = 0; i <= last; i++) {
-      const [next, message] = await say(ada, sender, `number ${i}`)
+      const [next, message] = await encryptText(ada, sender, `number ${i}`)
       sender = next
       messages.push(message)
     }
     let receiver = bobs
-    for (const i of [encryptedMax, 0, steps, last, 2]) {
-      const heard = await hear(bob, receiver, messages[i] as Uint8Array, 'application')
+    for (const i of [messagesPerLeafKeyMax, 0, steps, last, 2]) {
+      const heard = await receiveExpecting(bob, receiver, messages[i] as Uint8Array, 'application')
       t.equal(textOf(heard.content), `number ${i}`)
       receiver = restarted(bob, heard.group)
     }
@@ -85,11 +85,11 @@ t.test('decrypts messages of the last five epochs, but not older ones', async (t
   const { retainKeysForEpochs: kept } = keyRetention(2)
   const epochs = kept + 2
   for (let i = 0; i < epochs; i++) {
-    const [said, message] = await say(ada, sender, `epoch ${i}`)
+    const [said, message] = await encryptText(ada, sender, `epoch ${i}`)
     messages.push(message)
     const renewal = await commit(ada.engine, said, {})
     sender = renewal.next
-    receiver = (await hear(bob, receiver, renewal.commit, 'commit')).group
+    receiver = (await receiveExpecting(bob, receiver, renewal.commit, 'commit')).group
   }
   for (const [i, message] of messages.entries()) {
     const received = await receive(bob.engine, receiver, message)
@@ -106,10 +106,10 @@ t.test('decrypts messages of the last five epochs, but not older ones', async (t
 t.test('reports a message that precedes its commit as early, and recognises its own echo', async (t) => {
   const { ada, bob, adas, bobs } = await pair(23)
   const renewal = await commit(ada.engine, adas, {})
-  const [next, early] = await say(ada, renewal.next, 'early')
+  const [next, early] = await encryptText(ada, renewal.next, 'early')
   t.strictSame(await receive(bob.engine, bobs, early), { kind: 'future-epoch', epoch: 2 })
-  const renewed = await hear(bob, bobs, renewal.commit, 'commit')
-  t.equal(textOf((await hear(bob, renewed.group, early, 'application')).content), 'early')
+  const renewed = await receiveExpecting(bob, bobs, renewal.commit, 'commit')
+  t.equal(textOf((await receiveExpecting(bob, renewed.group, early, 'application')).content), 'early')
   t.strictSame(await receive(ada.engine, next, early), { kind: 'own' })
   t.strictSame(await receive(ada.engine, renewal.current, renewal.commit), { kind: 'own' })
 })
@@ -132,8 +132,8 @@ t.test('a member cannot impersonate another, even with that member’s encryptio
   t.strictSame(await receive(bob.engine, bobs, mirrored), { kind: 'own' })
   const nobody = await forge(eve, eves, 3, 'I am nobody')
   t.equal((await receive(bob.engine, bobs, nobody)).kind, 'undecryptable')
-  const [, message] = await say(ada, adas, 'I am')
-  const heard = await hear(bob, bobs, message, 'application')
+  const [, message] = await encryptText(ada, adas, 'I am')
+  const heard = await receiveExpecting(bob, bobs, message, 'application')
   t.equal(heard.sender.name, 'ada', 'her key was not used up by the forgery')
 })
 
@@ -165,7 +165,7 @@ t.test('all members reject commits that change more than members and keys', asyn
   const { world, ada, bob, adas, bobs } = await pair(25)
   const facts = adas.mls.groupContext.extensions[0]?.extensionData as Uint8Array
   const grown = [
-    { extensionType: factsType, extensionData: facts },
+    { extensionType: groupMetadataType, extensionData: facts },
     { extensionType: 0xf001, extensionData: new Uint8Array() },
   ]
   const proposals: readonly Proposal[] = [
@@ -197,8 +197,8 @@ t.test('all members reject commits that change more than members and keys', asyn
     ada.engine.suite,
   )
   t.equal((await receive(bob.engine, bobs, encodeMlsMessage(alone.message))).kind, 'undecryptable')
-  const [, message] = await say(ada, adas, 'all is well')
-  await hear(bob, bobs, message, 'application')
+  const [, message] = await encryptText(ada, adas, 'all is well')
+  await receiveExpecting(bob, bobs, message, 'application')
 })
 
 t.test("a commit cannot change its sender's identity, even to a certified one", async (t) => {
@@ -256,7 +256,7 @@ t.test('a commit that adds two invalid key packages does not crash the process',
 
 t.test('corrupted bytes change no state and throw no error', async (t) => {
   const { ada, bob, adas, bobs } = await pair(27)
-  const [said, message] = await say(ada, adas, 'whole')
+  const [said, message] = await encryptText(ada, adas, 'whole')
   const renewal = await commit(ada.engine, said, {})
   const saved = encodeGroup(bobs)
   const mutation = fc.record({
@@ -279,21 +279,21 @@ t.test('corrupted bytes change no state and throw no error', async (t) => {
   )
   await fc.assert(
     fc.asyncProperty(fc.uint8Array({ maxLength: 300 }), async (bytes) => {
-      messageFacts(bytes)
+      readMessageHeader(bytes)
       return (await receive(bob.engine, bobs, bytes)).kind === 'undecryptable'
     }),
     { seed: 28, numRuns: 200 },
   )
   t.strictSame(encodeGroup(bobs), saved)
-  const heard = await hear(bob, bobs, message, 'application')
-  t.strictSame((await hear(bob, heard.group, renewal.commit, 'commit')).added, [])
+  const heard = await receiveExpecting(bob, bobs, message, 'application')
+  t.strictSame((await receiveExpecting(bob, heard.group, renewal.commit, 'commit')).added, [])
 })
 
 t.test('does not decrypt a message of another group', async (t) => {
   const { world, ada, bob, adas, bobs } = await pair(29)
   const [others] = await world.groupOf([ada, bob])
   if (!others) throw new Error('no group')
-  const [, message] = await say(ada, others, 'elsewhere')
+  const [, message] = await encryptText(ada, others, 'elsewhere')
   matches(t, await receive(bob.engine, bobs, message), { kind: 'undecryptable', reason: /another/ })
   t.ok(adas)
 })

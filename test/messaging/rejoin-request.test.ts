@@ -6,7 +6,7 @@ import {
   type RejoinRequest,
 } from '../../client/messaging/content/rejoin-request.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { refusedBy } from '../../proto/errors.js'
+import { catchRefusal } from '../../proto/errors.js'
 import {
   groupDevicesMax,
   rejoinClaimBytesMax,
@@ -78,7 +78,7 @@ t.test('rejects a request that is changed or signed by another key', async (t) =
   ] as const) {
     const signed = encodeRejoinRequest(federationId, signer, { ...request, ...odd })
     t.ok(
-      refusedBy(() => decode(signed)),
+      catchRefusal(() => decode(signed)),
       what,
     )
   }
@@ -86,7 +86,7 @@ t.test('rejects a request that is changed or signed by another key', async (t) =
   for (let at = 0; at < bytes.length - 1; at++) {
     const changed = Uint8Array.from(bytes)
     changed[at] = (changed[at] ?? 0) ^ 1
-    const refusal = refusedBy(() => decode(changed))
+    const refusal = catchRefusal(() => decode(changed))
     if (refusal === undefined) t.fail(`byte ${at} can be changed`)
   }
 })

@@ -7,10 +7,10 @@ import {
   encodeContent,
 } from '../../client/messaging/content/content.js'
 import {
-  forEarlierVersions,
-  textForEarlierVersions,
+  adaptContentForOlderClients,
+  adaptTextForOlderClients,
 } from '../../client/messaging/content/earlier-text.js'
-import { expectShowable, showable } from '../../client/messaging/content/showable.js'
+import { expectShowable, toShowable } from '../../client/messaging/content/showable.js'
 
 /** Texts that must stay unchanged. Invisible characters are written as escapes. */
 const written: readonly (readonly [what: string, text: string])[] = [
@@ -38,7 +38,7 @@ const written: readonly (readonly [what: string, text: string])[] = [
 
 t.test('sender and receiver keep the characters that scripts, emoji and code need', async (t) => {
   for (const [what, text] of written) {
-    t.equal(showable(text, 'paragraphs'), text, what)
+    t.equal(toShowable(text, 'paragraphs'), text, what)
     const content: Content = { kind: 'text', id: new Uint8Array(16), text, sentAtMs: 1 }
     t.strictSame(decodeContent(encodeContent(content)), content, what)
   }
@@ -96,7 +96,7 @@ t.test('keeps the names of all regions and days in many languages', async (t) =>
       words.push(region.of(code) ?? code)
     }
     const text = words.join('\n')
-    t.equal(showable(text, 'paragraphs'), text, language)
+    t.equal(toShowable(text, 'paragraphs'), text, language)
     if (/\p{Cf}/u.test(text)) hasInvisible += 1
   }
   t.ok(hasInvisible >= 5, `${hasInvisible} languages have some`)
@@ -124,11 +124,11 @@ const changed: readonly (readonly [what: string, typed: string, shown: string])[
 
 t.test('replaces deceptive characters, removes hidden ones, and rejects texts that contain them', async (t) => {
   for (const [what, typed, shown] of changed) {
-    t.equal(showable(typed, 'paragraphs'), shown, what)
+    t.equal(toShowable(typed, 'paragraphs'), shown, what)
     const refused = { code: 'malformed' }
     t.throws(() => expectShowable(typed, 100, 'paragraphs', 'Text'), refused, what)
   }
-  t.equal(showable('a\nb\tc \u2067ד\u2069\u202e', 'line'), 'a\ufffdb c ד\ufffd', 'a title')
+  t.equal(toShowable('a\nb\tc \u2067ד\u2069\u202e', 'line'), 'a\ufffdb c ד\ufffd', 'a title')
 })
 
 t.test('sanitised text is valid, and text that older clients could send stays unchanged', async () => {
@@ -142,10 +142,10 @@ t.test('sanitised text is valid, and text that older clients could send stays un
   )
   for (const shape of ['line', 'paragraphs'] as const) {
     const property = fc.property(texts, (typed) => {
-      const shown = showable(typed, shape)
+      const shown = toShowable(typed, shape)
       expectShowable(shown, shown.length, shape, 'Text')
       const before = typed.replace(/(?![\u200c\u200d])\p{Cf}|[\p{Cc}\p{Zl}\p{Zp}\p{Cs}]/gu, '')
-      return showable(before, shape) === before
+      return toShowable(before, shape) === before
     })
     fc.assert(property, { seed: 71, numRuns: 2_000 })
   }
@@ -154,7 +154,7 @@ t.test('sanitised text is valid, and text that older clients could send stays un
 t.test('older clients get only characters that they can show', async (t) => {
   const text = { kind: 'text', id: new Uint8Array(16), sentAtMs: 1 } as const
   const said = (typed: string) => {
-    const content = forEarlierVersions({ ...text, text: typed })
+    const content = adaptContentForOlderClients({ ...text, text: typed })
     return content.kind === 'text' ? content.text : undefined
   }
   for (const [, typed] of written) {
@@ -164,6 +164,6 @@ t.test('older clients get only characters that they can show', async (t) => {
   t.equal(said('\u00ad'), '\ufffd', 'a text is never empty')
   t.equal(said('\t'.repeat(16_000)), ' '.repeat(16_000))
   const receipt: Content = { kind: 'receipt', ids: [text.id], knowsReactions: false }
-  t.equal(forEarlierVersions(receipt), receipt)
-  t.equal(textForEarlierVersions('\u{1f3f4}\u{e0067}\u{e007f} Fans'), '\u{1f3f4} Fans')
+  t.equal(adaptContentForOlderClients(receipt), receipt)
+  t.equal(adaptTextForOlderClients('\u{1f3f4}\u{e0067}\u{e007f} Fans'), '\u{1f3f4} Fans')
 })

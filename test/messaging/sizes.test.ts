@@ -5,20 +5,20 @@
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import t from 'tap'
-import { hpkeOpener } from '../../client/core/hpke.js'
+import { createHpkeOpener } from '../../client/core/hpke.js'
 import {
   type Content,
   decodeContent,
   encodeContent,
 } from '../../client/messaging/content/content.js'
 import { decodeInner, encodeInner } from '../../client/messaging/content/envelope-content.js'
-import { innerBytesMax, open, seal } from '../../client/messaging/envelope/envelope.js'
+import { innerBytesMax, openEnvelope, sealEnvelope } from '../../client/messaging/envelope/envelope.js'
 import { commit } from '../../client/messaging/mls/committing.js'
-import { describe, encodeGroup } from '../../client/messaging/mls/group.js'
-import { join } from '../../client/messaging/mls/joining.js'
+import { describeGroup, encodeGroup } from '../../client/messaging/mls/group.js'
+import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { encrypt } from '../../client/messaging/mls/messages.js'
 import { devicesMax, groupDevicesMax, textLengthMax } from '../../proto/limits.js'
-import { hear, nowMs, World } from './world.js'
+import { receiveExpecting, nowMs, World } from './world.js'
 
 t.test('a message survives a round trip through content, MLS, inner message and envelope', async (t) => {
   const world = new World(80)
@@ -33,17 +33,17 @@ t.test('a message survives a round trip through content, MLS, inner message and 
     sentAtMs: nowMs,
   }
   const { message } = await encrypt(ada.engine, adas, encodeContent(content))
-  const envelope = await seal({
+  const envelope = await sealEnvelope({
     ...recipient,
     deviceKeys: [bob.signer.publicKey],
     inner: encodeInner(message),
     random: (length) => world.random.bytes(length),
   })
   t.equal(envelope.length, 1_400)
-  const inner = await open(envelope, recipient, [hpkeOpener(bob.privateKey)])
+  const inner = await openEnvelope(envelope, recipient, [createHpkeOpener(bob.privateKey)])
   const opened = inner && decodeInner(inner)
   if (opened?.kind !== 'mls') throw new Error('not what was sealed')
-  const heard = await hear(bob, bobs, opened.message, 'application')
+  const heard = await receiveExpecting(bob, bobs, opened.message, 'application')
   t.strictSame(decodeContent(heard.content), content)
 })
 
@@ -103,8 +103,8 @@ t.test('the largest group can still be joined, and cannot grow further', async (
     t.ok(welcome.length < innerBytesMax(devicesMax), `${members + batch}: ${welcome.length} bytes`)
     const [device, own] = [devices.at(-1), owns.at(-1)]
     if (!device || !own) throw new Error('nobody')
-    const joined = await join(device.engine, welcome, own)
-    t.equal(describe(joined.group).members.length, members + batch)
+    const joined = await joinGroup(device.engine, welcome, own)
+    t.equal(describeGroup(joined.group).members.length, members + batch)
   }
   const own = await world.keyPackage(await world.device('one-more'))
   await t.rejects(commit(ada.engine, group, { add: [own.package] }), { code: 'oversized' })

@@ -9,13 +9,13 @@ import type { RatchetTree } from 'ts-mls/ratchetTree.js'
 import { treeHashRoot } from 'ts-mls/treeHash.js'
 import { commit } from '../../client/messaging/mls/committing.js'
 import { encodeGroup, type Group } from '../../client/messaging/mls/group.js'
-import { join } from '../../client/messaging/mls/joining.js'
+import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
 import { receive } from '../../client/messaging/mls/messages.js'
 import { expectValidTree } from '../../client/messaging/mls/tree-checks.js'
 import { matches } from '../support/matches.js'
 import { encryptionKeyOf, withCopiedKey } from './copied-key.js'
-import { type Device, hear, World } from './world.js'
+import { type Device, receiveExpecting, World } from './world.js'
 
 /**
  * Builds a group of eight leaves. Leaf 3 is removed and filled again, and then leaf 4 updates its keys. As a result,
@@ -37,7 +37,7 @@ async function grownGroup(world: World) {
       const receiver = devices[i]
       if (i === by || !acting.includes(i)) continue
       if (other === undefined || receiver === undefined) throw new Error('no member')
-      groups[i] = (await hear(receiver, other, made.commit, 'commit')).group
+      groups[i] = (await receiveExpecting(receiver, other, made.commit, 'commit')).group
     }
     groups[by] = made.next
     return made
@@ -66,7 +66,7 @@ t.test(
     const joiner = await world.device('joiner')
     const own = await world.keyPackage(joiner)
     const { welcome } = await change(5, { add: [own.package] })
-    t.equal((await join(joiner.engine, welcome ?? new Uint8Array(), own)).inviter.name, 'member-5')
+    t.equal((await joinGroup(joiner.engine, welcome ?? new Uint8Array(), own)).inviter.name, 'member-5')
   },
 )
 
@@ -144,7 +144,7 @@ t.test("a device that has copied a member's key cannot be added to a group", asy
   const mended = await commit(ada.engine, broken, { remove: [3] })
   const doras = await world.keyPackage(dora)
   const added = await commit(ada.engine, mended.next, { add: [doras.package] })
-  t.equal((await join(dora.engine, added.welcome ?? new Uint8Array(), doras)).inviter.name, 'ada')
+  t.equal((await joinGroup(dora.engine, added.welcome ?? new Uint8Array(), doras)).inviter.name, 'ada')
 })
 
 t.test('after each change, a group serialises to the same bytes as with ts-mls', async (t) => {

@@ -7,11 +7,11 @@ import {
   encodeGroup,
   type Group,
 } from '../../client/messaging/mls/group.js'
-import type { GroupFacts } from '../../client/messaging/mls/group-facts.js'
-import { join } from '../../client/messaging/mls/joining.js'
+import type { GroupMetadata } from '../../client/messaging/mls/group-facts.js'
+import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { makeKeyPackage, type OwnKeyPackage } from '../../client/messaging/mls/key-packages.js'
-import { encrypt, type Received, receive } from '../../client/messaging/mls/messages.js'
-import { type RandomBytes as Seeded, seededRandom } from '../../client/mixnet/seeded-random.js'
+import { encrypt, type ReceiveResult, receive } from '../../client/messaging/mls/messages.js'
+import { type SeededRandom as Seeded, seededRandom } from '../../client/mixnet/seeded-random.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
@@ -64,12 +64,12 @@ export class World {
     return this.#certified.has(`${name} ${bytesToHex(deviceKey)}`)
   }
 
-  facts(more: Partial<GroupFacts> = {}): GroupFacts {
+  facts(more: Partial<GroupMetadata> = {}): GroupMetadata {
     const sequencerNodeKey = this.random.bytes(32)
     return { kind: 'group', title: 'Walks', creatorName: 'ada', sequencerNodeKey, ...more }
   }
 
-  newGroup(device: Device, more: Partial<GroupFacts> = {}): Promise<Group> {
+  newGroup(device: Device, more: Partial<GroupMetadata> = {}): Promise<Group> {
     return createGroup(
       device.engine,
       { groupId: this.random.bytes(32), ...this.facts(more) },
@@ -90,14 +90,14 @@ export class World {
     const { next, welcome } = await commit(creator.engine, group, { add })
     if (welcome === undefined) return [next]
     const joining = others.map(async ({ engine }, i) => {
-      const { group } = await join(engine, welcome, packages[i] as OwnKeyPackage)
+      const { group } = await joinGroup(engine, welcome, packages[i] as OwnKeyPackage)
       return group
     })
     return [next, ...(await Promise.all(joining))]
   }
 }
 
-export async function say(
+export async function encryptText(
   device: Device,
   group: Group,
   text: string,
@@ -110,15 +110,15 @@ export async function say(
  * Has a device process a message, and returns the result.
  * @throws Error If the result is not of the expected `kind`.
  */
-export async function hear<Kind extends Received['kind']>(
+export async function receiveExpecting<Kind extends ReceiveResult['kind']>(
   device: Device,
   group: Group,
   message: Uint8Array,
   kind: Kind,
-): Promise<Extract<Received, { kind: Kind }>> {
+): Promise<Extract<ReceiveResult, { kind: Kind }>> {
   const received = await receive(device.engine, group, message)
   if (received.kind !== kind) throw new Error(`Not ${kind}: ${JSON.stringify(received)}`)
-  return received as Extract<Received, { kind: Kind }>
+  return received as Extract<ReceiveResult, { kind: Kind }>
 }
 
 export function textOf(content: Uint8Array): string {

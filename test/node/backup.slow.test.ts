@@ -26,8 +26,8 @@ import { until } from '../support/until.js'
 import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, startTestNode, testClock } from './support/node.js'
-import { runHere } from './support/program.js'
-import { foundSeveral } from './support/several.js'
+import { runInProcess } from './support/program.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 const back = (paths: DataPaths, file: string, more: Partial<MakeBackupOptions> = {}) =>
   makeBackup({
@@ -64,7 +64,7 @@ async function claim(node: RunningNode, name: string): Promise<void> {
 t.test(
   'a member restored from a live backup catches up, and votes only under a new key',
   async (t) => {
-    const several = foundSeveral(t, 4)
+    const several = foundTestNodeCluster(t, 4)
     const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
     await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
     const [first, second, third, fourth] = nodes
@@ -248,7 +248,7 @@ t.test('backs up and restores from the command line, and handles a full disk', a
   ) as [string, string, string, string]
   writeFileSync(passphrase, 'correct\n')
   const secret = ['--passphrase-file', passphrase]
-  const runs = (...args: string[]) => runHere([...args, ...secret])
+  const runs = (...args: string[]) => runInProcess([...args, ...secret])
   matches(t, await runs('init', '--data', data), { code: 0 })
 
   const program = fileURLToPath(repositoryFile('dist/node/main.js'))
@@ -268,14 +268,14 @@ t.test('backs up and restores from the command line, and handles a full disk', a
   t.match(told, /^rookery-node: .*file cannot be written: .* Nothing was changed\.\n$/)
   t.strictSame(readdirSync(directory).sort(), ['data', 'passphrase'])
 
-  const made = await runHere([...command, '--json'])
+  const made = await runInProcess([...command, '--json'])
   matches(t, JSON.parse(made.stdout), {
     file,
     names: 0,
     isUnderPassphrase: true,
     isOnlyMember: true,
   })
-  matches(t, await runHere(command), { code: 2, stderr: /already exists.*--force/ })
+  matches(t, await runInProcess(command), { code: 2, stderr: /already exists.*--force/ })
   matches(t, await runs('backup', file, '--data', data, '--force'), {
     code: 0,
     stderr: /in .*file\n$/,
@@ -287,7 +287,7 @@ t.test('backs up and restores from the command line, and handles a full disk', a
     stdout: '',
     stderr: /^0 names up to epoch 0, as of .*Never run it at the same time/,
   })
-  matches(t, await runHere(['status', '--data', other]), { code: 3, stdout: /running: false/ })
+  matches(t, await runInProcess(['status', '--data', other]), { code: 3, stdout: /running: false/ })
 
   const run = `'${process.execPath}' '${program}'`
   const piped = join(directory, 'piped')
@@ -300,7 +300,7 @@ t.test('backs up and restores from the command line, and handles a full disk', a
     stderr: /mailboxes and keys, in stdout\n[\s\S]*0 names up to epoch 0, as of /,
   })
   t.notOk(existsSync(join(directory, '-')), 'there is no file of this name')
-  matches(t, await runHere(['verify', '--data', piped]), { code: 0 })
+  matches(t, await runInProcess(['verify', '--data', piped]), { code: 0 })
 })
 
 t.test('works with a passphrase file that an older version decoded differently', async (t) => {
@@ -314,7 +314,7 @@ t.test('works with a passphrase file that an older version decoded differently',
     const [line = ''] = readFileSync(secret, 'utf8').split(/\r?\n/)
     const passphrase = Buffer.from(line)
     initialise({ dataDirectory: data, admissionBits: 0, quarantineMs: 0, passphrase })
-    const runs = (...args: string[]) => runHere([...args, '--passphrase-file', secret])
+    const runs = (...args: string[]) => runInProcess([...args, '--passphrase-file', secret])
     matches(t, await runs('backup', file, '--data', data), { code: 0 })
     matches(t, await runs('restore', file, '--data', other, '--only-member'), { code: 0 })
   }

@@ -4,7 +4,7 @@
  */
 import t from 'tap'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
-import { rowBytes } from '../../node/mailboxes/totals.js'
+import { messageOverheadBytes } from '../../node/mailboxes/totals.js'
 import {
   codeOf,
   messageTo,
@@ -89,7 +89,7 @@ t.test('a name that takes too many slots is the first to lose them', async (t) =
 
 t.test('evicts retained commits to make space for messages and key packages', async (t) => {
   const large = 60_000
-  const bytesMax = 8 * (large + 100 + rowBytes)
+  const bytesMax = 8 * (large + 100 + messageOverheadBytes)
   const box = openTestMailboxes(t, { settings: { bytesMax, bytesPerName: bytesMax } })
   const envelope = () => new Uint8Array(large).fill(5)
   const packages = { packages: [new Uint8Array(large)], lifetimeSeconds: 60, replace: false }

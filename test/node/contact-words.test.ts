@@ -4,10 +4,10 @@
  */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
-import { rowBytes } from '../../node/mailboxes/totals.js'
-import { type ContactWord, contactMessageId } from '../../proto/requests/contact-words.js'
+import { messageOverheadBytes } from '../../node/mailboxes/totals.js'
+import { type ContactToken, contactMessageId } from '../../proto/requests/contact-words.js'
 import { matches } from '../support/matches.js'
-import { adaAtHome } from './support/ada.js'
+import { startHomeNodeOfAda } from './support/ada.js'
 import {
   codeOf,
   ids,
@@ -22,9 +22,9 @@ import {
 } from './support/mailboxes.js'
 import { expectKind } from './support/node.js'
 
-const wordOf = (number: number): ContactWord => ({ number, word: Uint8Array.from(randomBytes(16)) })
+const wordOf = (number: number): ContactToken => ({ number, word: Uint8Array.from(randomBytes(16)) })
 
-function fitting({ word }: ContactWord, recipient = 'ada', changes = {}) {
+function fitting({ word }: ContactToken, recipient = 'ada', changes = {}) {
   const message = messageTo(recipient, changes)
   return { ...message, messageId: contactMessageId(word, recipient, message.receiptHash) }
 }
@@ -87,7 +87,7 @@ t.test('a name without a contact token offers its whole quota to all senders', a
 t.test('keeps the two newest contact tokens, regardless of arrival order', async (t) => {
   const box = openTestMailboxes(t)
   const [one, two, three] = [wordOf(1), wordOf(2), wordOf(3)]
-  const leave = (...words: ContactWord[]) => box.mailboxes.leaveWords('ada', phone, words)
+  const leave = (...words: ContactToken[]) => box.mailboxes.leaveWords('ada', phone, words)
   t.strictSame(await leave(), [], 'a device may only ask')
   t.strictSame(await leave(two), [two])
   t.strictSame(await leave(one), [two, one], 'one that was away brings the one before')
@@ -119,13 +119,13 @@ t.test('removes contact tokens together with the devices that published them', a
   const packages = { packages: [new Uint8Array(9)], lifetimeSeconds: 60, replace: false }
   await box.mailboxes.publish('ada', laptop, packages, startMs)
   await box.mailboxes.leaveWords('ada', phone, [word])
-  await box.mailboxes.keepOnly('ada', [laptop, tablet])
+  await box.mailboxes.retainDevices('ada', [laptop, tablet])
   t.strictSame(
     await box.mailboxes.leaveWords('ada', laptop, []),
     [word],
     'another one is still here',
   )
-  await box.mailboxes.keepOnly('ada', [tablet])
+  await box.mailboxes.retainDevices('ada', [tablet])
   t.strictSame(await box.mailboxes.leaveWords('ada', tablet, []), [], 'it may be somebody else')
 })
 
@@ -179,7 +179,7 @@ t.test('an abandoned device does not block senders while another device fetches'
 })
 
 t.test('a nearly full node reserves some space for the contacts of a flooded name', async (t) => {
-  const small = 8 * (100 + rowBytes)
+  const small = 8 * (100 + messageOverheadBytes)
   const box = openTestMailboxes(t, { settings: { bytesMax: 4_096 * small } })
   const word = wordOf(1)
   await box.mailboxes.leaveWords('ada', phone, [word])
@@ -202,11 +202,11 @@ t.test('a nearly full node reserves some space for the contacts of a flooded nam
 
 t.test('strangers get half of the rate limit, and devices are told of a flood from contacts', async (t) => {
   const mailboxes = { recipientMessageBurst: 10, recipientMessagesPerSecond: 0.001 }
-  const { caller, phone: device, loggedIn } = await adaAtHome(t, { mailboxes })
+  const { caller, phone: device, loggedIn } = await startHomeNodeOfAda(t, { mailboxes })
   const refused = await caller.ask({ kind: 'contact-words', words: [] })
   matches(t, refused, { kind: 'refusal', code: 'no-session' })
   const onPhone = await loggedIn(device)
-  const leave = async (...words: ContactWord[]) =>
+  const leave = async (...words: ContactToken[]) =>
     expectKind(await onPhone.ask({ kind: 'contact-words', words }), 'contact-words')
   const [one, two] = [wordOf(1), wordOf(2)]
   matches(t, await leave(one), { words: [{ number: 1 }], isFlooded: false })

@@ -4,27 +4,27 @@ import { existsSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { makeBackup } from '../../node/backup/make-backup.js'
-import { defaultShelfSettings } from '../../node/blobs/settings.js'
+import { defaultBlobStoreSettings } from '../../node/blobs/settings.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { contactFileId } from '../../proto/requests/contact-file-id.js'
-import type { ShelveBody } from '../../proto/requests/files.js'
+import type { UploadChunkBody } from '../../proto/requests/files.js'
 import { encodeRequest, type ResponseBody } from '../../proto/requests/requests.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
-import { adaAtHome } from './support/ada.js'
+import { startHomeNodeOfAda } from './support/ada.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, newTag, refusal, startTestNode } from './support/node.js'
 
 const dayMs = 86_400_000
 
-function pieceFor(name: string, changes: Partial<ShelveBody> = {}): ShelveBody {
+function pieceFor(name: string, changes: Partial<UploadChunkBody> = {}): UploadChunkBody {
   const fileId = new Uint8Array(randomBytes(32))
   const piece = new Uint8Array(randomBytes(24_000))
   return { kind: 'shelve', name, fileId, number: 0, pieces: 1, piece, ...changes }
 }
 
-const takeOf = ({ fileId, number, piece }: ShelveBody) =>
+const takeOf = ({ fileId, number, piece }: UploadChunkBody) =>
   ({ kind: 'take-piece', fileId, number, bytesMax: piece.length }) as const
 
 async function codeOf(answer: Promise<ResponseBody>): Promise<string> {
@@ -32,7 +32,7 @@ async function codeOf(answer: Promise<ResponseBody>): Promise<string> {
 }
 
 t.test('any sender can upload a file for a name, and its id is enough to download it', async (t) => {
-  const { node, clock, caller } = await adaAtHome(t)
+  const { node, clock, caller } = await startHomeNodeOfAda(t)
   const one = pieceFor('ada', { number: 1, pieces: 2 })
   const { fileId } = one
   const state = { kind: 'shelf-state', fileId } as const
@@ -56,7 +56,7 @@ t.test('any sender can upload a file for a name, and its id is enough to downloa
 })
 
 t.test('answers a repeated request from the current state, not from the response cache', async (t) => {
-  const { caller } = await adaAtHome(t)
+  const { caller } = await startHomeNodeOfAda(t)
   const [one, two] = [pieceFor('ada', { pieces: 2 }), pieceFor('ada', { number: 1, pieces: 2 })]
   const second = { ...two, fileId: one.fileId }
   await caller.ask(one)
@@ -67,7 +67,7 @@ t.test('answers a repeated request from the current state, not from the response
 })
 
 t.test('only a home node of the name stores files for it', async (t) => {
-  const { node, clock, caller } = await adaAtHome(t)
+  const { node, clock, caller } = await startHomeNodeOfAda(t)
   await caller.claim('bob', newOwner(), { homeNodes: [] })
   await caller.claim('cleo', newOwner(), { homeNodes: [new Uint8Array(randomBytes(32))] })
   const ask = (name: string) => new Caller(node, clock).ask(pieceFor(name))
@@ -78,10 +78,10 @@ t.test('only a home node of the name stores files for it', async (t) => {
 })
 
 t.test('rate-limits uploads from strangers per name, without affecting other names', async (t) => {
-  const shelf = { ...defaultShelfSettings, nameBytesPerSecond: 24_000, nameBytesBurst: 48_000 }
-  const { node, clock, caller } = await adaAtHome(t, { settings: { shelf } })
+  const shelf = { ...defaultBlobStoreSettings, nameBytesPerSecond: 24_000, nameBytesBurst: 48_000 }
+  const { node, clock, caller } = await startHomeNodeOfAda(t, { settings: { shelf } })
   await caller.claim('bob', newOwner())
-  const ask = (one: ShelveBody) => new Caller(node, clock).ask(one)
+  const ask = (one: UploadChunkBody) => new Caller(node, clock).ask(one)
   const first = pieceFor('ada')
   for (const one of [first, pieceFor('ada')]) t.equal((await ask(one)).kind, 'shelve')
   const third = pieceFor('ada')
@@ -97,8 +97,8 @@ const pieceWith = (number: number, name = 'ada') =>
   pieceFor('ada', { fileId: contactFileId(new Uint8Array(randomBytes(32)), name, tokenOf(number)) })
 
 t.test('strangers get half of the rate, and the last two tokens mark contacts', async (t) => {
-  const shelf = { ...defaultShelfSettings, nameBytesPerSecond: 24_000, nameBytesBurst: 96_000 }
-  const { caller, phone, loggedIn } = await adaAtHome(t, { settings: { shelf } })
+  const shelf = { ...defaultBlobStoreSettings, nameBytesPerSecond: 24_000, nameBytesBurst: 96_000 }
+  const { caller, phone, loggedIn } = await startHomeNodeOfAda(t, { settings: { shelf } })
   await (await loggedIn(phone)).ask({ kind: 'contact-words', words: [tokenOf(3), tokenOf(2)] })
   for (let i = 0; i < 2; i++) t.equal((await caller.ask(pieceFor('ada'))).kind, 'shelve')
   matches(t, refusal(await caller.ask(pieceFor('ada'))), {
@@ -112,8 +112,8 @@ t.test('strangers get half of the rate, and the last two tokens mark contacts', 
 })
 
 t.test('the devices learn when holders of their token have filled the quota', async (t) => {
-  const shelf = { ...defaultShelfSettings, bytesPerName: 75_000 }
-  const { caller, phone, loggedIn } = await adaAtHome(t, { settings: { shelf } })
+  const shelf = { ...defaultBlobStoreSettings, bytesPerName: 75_000 }
+  const { caller, phone, loggedIn } = await startHomeNodeOfAda(t, { settings: { shelf } })
   const onPhone = await loggedIn(phone)
   const isFlooded = async () =>
     expectKind(await onPhone.ask({ kind: 'contact-words', words: [tokenOf(1)] }), 'contact-words')
@@ -131,14 +131,14 @@ t.test('files expire with the retention of the federation, and survive a restart
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const file = dataPaths(dataDirectory).shelf
   t.notOk(existsSync(file), 'as of an earlier version')
-  const first = await adaAtHome(t, { dataDirectory })
+  const first = await startHomeNodeOfAda(t, { dataDirectory })
   t.equal(statSync(file).mode & 0o777, 0o600)
   const one = pieceFor('ada')
   await first.caller.ask(one)
   await first.node.close()
   const { clock } = first
   let elapsedMs = 0
-  const settings = { shelf: { ...defaultShelfSettings, sweepMs: 10 } }
+  const settings = { shelf: { ...defaultBlobStoreSettings, sweepMs: 10 } }
   const again = { dataDirectory, clock, settings, elapsedMs: () => elapsedMs }
   const node = await startTestNode(t, again)
   const caller = new Caller(node, clock)
@@ -158,7 +158,7 @@ t.test('files expire with the retention of the federation, and survive a restart
 t.test('backups do not include files', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
-  const { caller, clock } = await adaAtHome(t, { dataDirectory })
+  const { caller, clock } = await startHomeNodeOfAda(t, { dataDirectory })
   await caller.ask(pieceFor('ada'))
   const made = await makeBackup({
     paths: dataPaths(dataDirectory),
@@ -178,7 +178,7 @@ t.test('backups do not include files', async (t) => {
 t.test('a lost blob database loses the files and nothing else', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
-  const { caller, clock, node } = await adaAtHome(t, { dataDirectory })
+  const { caller, clock, node } = await startHomeNodeOfAda(t, { dataDirectory })
   const one = pieceFor('ada')
   await caller.ask(one)
   await node.close()
@@ -190,7 +190,7 @@ t.test('a lost blob database loses the files and nothing else', async (t) => {
 })
 
 t.test('a stopping node finishes storing the chunks that it accepted', async (t) => {
-  const { node, caller } = await adaAtHome(t)
+  const { node, caller } = await startHomeNodeOfAda(t)
   const taken = caller.ask(pieceFor('ada'))
   const closed = node.close()
   t.equal((await taken).kind, 'shelve')

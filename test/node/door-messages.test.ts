@@ -11,7 +11,7 @@ import type { SendBody } from '../../proto/requests/messages.js'
 import { decodeResponse, encodeRequest, type ResponseBody } from '../../proto/requests/requests.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
-import { adaAtHome } from './support/ada.js'
+import { startHomeNodeOfAda } from './support/ada.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal, startTestNode, testClock } from './support/node.js'
 import { dayMs } from './support/numbered-messages.js'
@@ -44,7 +44,7 @@ async function codeOf(answer: Promise<ResponseBody>): Promise<string> {
 }
 
 t.test('a message from any sender reaches every device, and the sender can query its state', async (t) => {
-  const { node, clock, phone, laptop, loggedIn } = await adaAtHome(t)
+  const { node, clock, phone, laptop, loggedIn } = await startHomeNodeOfAda(t)
   const sender = new Caller(node, clock)
   const message = sendTo('ada')
   const { recipient, messageId, receiptKey } = message
@@ -75,7 +75,7 @@ t.test('a message from any sender reaches every device, and the sender can query
 })
 
 t.test('answers a repeated request from the current state, not from the response cache', async (t) => {
-  const { phone, loggedIn, caller } = await adaAtHome(t)
+  const { phone, loggedIn, caller } = await startHomeNodeOfAda(t)
   const onPhone = await loggedIn(phone)
   const id = randomBytes(16)
   t.equal(expectKind(await onPhone.ask(fetchAll, id), 'fetch').messages.length, 0)
@@ -84,7 +84,7 @@ t.test('answers a repeated request from the current state, not from the response
 })
 
 t.test('refuses invalid send requests with a specific code', async (t) => {
-  const { node, clock, caller, supersede, owner } = await adaAtHome(t)
+  const { node, clock, caller, supersede, owner } = await startHomeNodeOfAda(t)
   const ask = (body: SendBody) => new Caller(node, clock).ask(body)
   t.equal(await codeOf(ask(sendTo('nobody'))), 'unknown-name')
   const homeless = newOwner()
@@ -115,7 +115,7 @@ t.test('refuses invalid send requests with a specific code', async (t) => {
 t.test(
   'a former home node still reports the commit slots of a name, but assigns no new ones',
   async (t) => {
-    const { node, clock, supersede, phone } = await adaAtHome(t)
+    const { node, clock, supersede, phone } = await startHomeNodeOfAda(t)
     const ask = (body: SendBody) => new Caller(node, clock).ask(body)
     const order = { group: new Uint8Array(32), epoch: 1 }
     const first = sendTo('ada', { order })
@@ -145,7 +145,7 @@ t.test('rate limits charge for the size of the response, not only of the request
 })
 
 t.test('refuses mailbox requests without a valid session', async (t) => {
-  const { node, clock, phone, laptop, supersede, loggedIn } = await adaAtHome(t)
+  const { node, clock, phone, laptop, supersede, loggedIn } = await startHomeNodeOfAda(t)
   const publish = {
     kind: 'publish-key-packages' as const,
     packages: [new Uint8Array(9)],
@@ -170,7 +170,7 @@ t.test('refuses mailbox requests without a valid session', async (t) => {
 t.test('deletes the queued messages of a device that is no longer listed', async (t) => {
   // Postpones the startup sweep, which would delete them too.
   const mailboxes = { sweepMs: 3_600_000 }
-  const { node, caller, phone, laptop, supersede, loggedIn } = await adaAtHome(t, { mailboxes })
+  const { node, caller, phone, laptop, supersede, loggedIn } = await startHomeNodeOfAda(t, { mailboxes })
   await caller.ask(sendTo('ada'))
   await (await loggedIn(phone)).ask({
     kind: 'publish-key-packages',
@@ -190,7 +190,7 @@ t.test('deletes the queued messages of a device that is no longer listed', async
 
 t.test('devices publish key packages, any client can take them, and they never run out', async (t) => {
   const mailboxes = { namePackageBurst: 3, packageBurst: 3 }
-  const { node, clock, caller, owner, phone, laptop, loggedIn } = await adaAtHome(t, { mailboxes })
+  const { node, clock, caller, owner, phone, laptop, loggedIn } = await startHomeNodeOfAda(t, { mailboxes })
   const take = (more: object = {}, by = new Caller(node, clock)) =>
     by.ask({ kind: 'take-key-package', name: 'ada', ...more })
   matches(t, await take(), { kind: 'take-key-package', packages: [] })
@@ -242,7 +242,7 @@ t.test('devices publish key packages, any client can take them, and they never r
 
 t.test('a flood to one name does not affect other names', async (t) => {
   const mailboxes = { recipientMessagesPerSecond: 1, recipientMessageBurst: 5 }
-  const { node, clock, caller } = await adaAtHome(t, { mailboxes })
+  const { node, clock, caller } = await startHomeNodeOfAda(t, { mailboxes })
   await caller.claim('bob', newOwner())
   const answers: ResponseBody[] = []
   for (let i = 0; i < 20; i++) answers.push(await new Caller(node, clock).ask(sendTo('ada')))
@@ -258,7 +258,7 @@ t.test('a flood to one name does not affect other names', async (t) => {
 
 t.test('a flooding sender is limited by bytes, without affecting other senders', async (t) => {
   const settings = { requestBurst: 20, requestsPerMinute: 60 }
-  const { node, clock } = await adaAtHome(t, { settings })
+  const { node, clock } = await startHomeNodeOfAda(t, { settings })
   const flooder = new Caller(node, clock)
   const large = () => sendTo('ada', { envelope: new Uint8Array(65_536) })
   // Each request costs nine of the twenty tokens.
@@ -271,7 +271,7 @@ t.test('a flooding sender is limited by bytes, without affecting other senders',
 })
 
 t.test('tiny envelopes cannot be used to fill a mailbox cheaply', async (t) => {
-  const { node, caller } = await adaAtHome(t)
+  const { node, caller } = await startHomeNodeOfAda(t)
   const ask = (...envelope: number[]) =>
     caller.ask(sendTo('ada', { envelope: Uint8Array.from(envelope) }))
   matches(t, refusal(await ask(1)), { code: 'malformed', sentence: /No envelope has 1 bytes/ })
@@ -281,7 +281,7 @@ t.test('tiny envelopes cannot be used to fill a mailbox cheaply', async (t) => {
 })
 
 t.test('rate-limits status requests', async (t) => {
-  const { node, clock, caller } = await adaAtHome(t, { mailboxes: { stateBurst: 2 } })
+  const { node, clock, caller } = await startHomeNodeOfAda(t, { mailboxes: { stateBurst: 2 } })
   const { recipient, messageId, receiptKey } = sendTo('ada')
   const asked = { kind: 'status', recipient, messageId, receiptKey } as const
   for (let i = 0; i < 2; i++) matches(t, await caller.ask(asked), { state: 'unknown' })
@@ -296,7 +296,7 @@ t.test(
     initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
     const file = join(dataDirectory, 'messages.sqlite')
     t.notOk(existsSync(file), 'as of an earlier version')
-    const first = await adaAtHome(t, { dataDirectory })
+    const first = await startHomeNodeOfAda(t, { dataDirectory })
     t.equal(statSync(file).mode & 0o777, 0o600)
     const message = sendTo('ada')
     await first.caller.ask(message)
@@ -315,7 +315,7 @@ t.test(
 )
 
 t.test('a stopping node answers accepted requests and refuses new ones', async (t) => {
-  const { node, caller } = await adaAtHome(t)
+  const { node, caller } = await startHomeNodeOfAda(t)
   const taken = caller.ask(sendTo('ada'))
   const closed = node.close()
   matches(t, await taken, { kind: 'send', outcome: 'stored' })
@@ -331,7 +331,7 @@ async function deviceOnMixnet(
   replyBlocks: number,
   network = createMemoryNetwork({ seed: 7 }),
 ) {
-  const home = await adaAtHome(t, { network })
+  const home = await startHomeNodeOfAda(t, { network })
   const pushed: ResponseBody[] = []
   const answers = new Map<string, (body: ResponseBody) => void>()
   const carrier = await network.open({
@@ -419,7 +419,7 @@ t.test('does not push into expired reply blocks, and recovers without a new logi
 })
 
 t.test('a node shows the slots that it gave to a retired name, and gives no more', async (t) => {
-  const { node, clock, supersede, owner } = await adaAtHome(t)
+  const { node, clock, supersede, owner } = await startHomeNodeOfAda(t)
   const ask = (body: SendBody) => new Caller(node, clock).ask(body)
   const order = { group: new Uint8Array(32), epoch: 1 }
   const { messageId, envelope } = sendTo('ada')

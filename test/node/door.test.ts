@@ -16,7 +16,7 @@ import {
   replyPacketBytes,
   requestBytesMax,
 } from '../../proto/limits.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import { signPresence, verifyPresence } from '../../proto/members/presence.js'
 import { readAbsence, verifyAbsence } from '../../proto/names/absence.js'
 import { signRegistration } from '../../proto/names/registration.js'
@@ -131,7 +131,7 @@ t.test('pages manifests by size, with at least one per page', async (t) => {
   t.strictSame(epochs(3, 1), [[4], false])
   t.strictSame(epochs(4, 1_000), [[], false])
   t.strictSame(epochs(9, 1_000), [[], false])
-  t.equal(newestOf(chain).manifest.epoch, 4)
+  t.equal(newestManifestOf(chain).manifest.epoch, 4)
 })
 
 t.test('pages presences by size, in ascending order of node key', async (t) => {

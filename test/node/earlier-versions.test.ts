@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import { startNode } from '../../node/compose.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { openChain } from '../../node/membership/federation.js'
+import { verifyStoredChain } from '../../node/membership/federation.js'
 import { readGenesisFile } from '../../node/membership/genesis-file.js'
 import { verifySnapshot } from '../../node/names/snapshot.js'
 import { verifyStore } from '../../node/names/verify-store.js'
@@ -53,7 +53,7 @@ for (const { name: version } of versions) {
     t.test('has a store that verifies and is migrated', async (t) => {
       const store = openStore(join(directory, 'names.sqlite'))
       t.teardown(() => store.close())
-      t.equal(openChain(store.manifests(), nodeSignatures).length, expected.epoch + 1)
+      t.equal(verifyStoredChain(store.manifests(), nodeSignatures).length, expected.epoch + 1)
       const { faults, gaps } = verifyStore(store, nodeSignatures)
       t.strictSame({ faults, gaps }, { faults: [], gaps: 0 })
       t.strictSame(store.counts(), pick(expected, 'names', 'certificates'))

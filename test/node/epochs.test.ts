@@ -3,16 +3,16 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { createDriver } from '../../cluster/driver.js'
-import type { Answer } from '../../cluster/ports.js'
+import type { ClaimOutcome } from '../../cluster/ports.js'
 import { startNode } from '../../node/compose.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { createKeyFile, openKeyFile } from '../../node/keys/key-file.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { votingKeyFiles } from '../../node/keys/voting-keys.js'
-import { openChain, openFederation } from '../../node/membership/federation.js'
+import { openVotingKeyFiles } from '../../node/keys/voting-keys.js'
+import { verifyStoredChain, openFederation } from '../../node/membership/federation.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { verifySnapshot, writeSnapshot } from '../../node/names/snapshot.js'
-import { LateOverlay } from '../../node/peers/peering.js'
+import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
 import { openStore } from '../../node/store/store.js'
 import { realTimers } from '../../node/timers.js'
@@ -20,7 +20,7 @@ import { approve, decodeManifest, encodeManifest } from '../../proto/members/man
 import { openCertificate } from '../../proto/names/certificate.js'
 import { verifyClaim } from '../../proto/names/claim.js'
 import { syntheticCertificates } from '../../tools/bench/names.js'
-import { nameOf } from '../../tools/bench/synthetic-names.js'
+import { syntheticName } from '../../tools/bench/synthetic-names.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
@@ -35,10 +35,10 @@ function drive(t: CleanUp, directory: string) {
   const federation = openFederation(store.manifests(), nodeKey, nodeSignatures)
   const driver = createDriver({
     store,
-    overlay: new LateOverlay(),
+    overlay: new DeferredOverlay(),
     signatures: nodeSignatures,
     timers: realTimers(Date.now),
-    keys: votingKeyFiles(paths),
+    keys: openVotingKeyFiles(paths),
     nodeKey: nodeKey.publicKey,
     settings: defaultSettings.deciding,
     onFault: (fault) => t.teardown(() => Promise.reject(fault)),
@@ -56,7 +56,7 @@ function drive(t: CleanUp, directory: string) {
 }
 
 /** Decides the next manifest, which lists the same member under a new voting key. */
-async function decideNextEpoch(t: CleanUp, directory: string): Promise<Answer> {
+async function decideNextEpoch(t: CleanUp, directory: string): Promise<ClaimOutcome> {
   const { paths, federation, driver, close } = drive(t, directory)
   const votingKey = existsSync(paths.votingKey(1))
     ? openKeyFile(paths.votingKey(1), 'voting key')
@@ -76,7 +76,7 @@ async function decideNextEpoch(t: CleanUp, directory: string): Promise<Answer> {
     federation.chain,
     nodeSignatures,
   )
-  const answer = await new Promise<Answer>((resolve) => driver.submit(claim, resolve))
+  const answer = await new Promise<ClaimOutcome>((resolve) => driver.submit(claim, resolve))
   await close()
   return answer
 }
@@ -110,7 +110,7 @@ t.test('erases the voting key of a closed epoch, and continues in the next', asy
   matches(t, hello.self, { epoch: 1, state: 'serving' })
   const look = openStore(paths.store, { readonly: true })
   t.teardown(() => look.close())
-  const chain = openChain(look.manifests(), nodeSignatures)
+  const chain = verifyStoredChain(look.manifests(), nodeSignatures)
   for (const epoch of [0, 1]) {
     const claimed = await caller.claim(`name${epoch}`, newOwner(), { epoch })
     const registered = expectKind(claimed, 'register')
@@ -132,7 +132,7 @@ t.test(
     initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
     const { store, federation, close } = drive(t, dataDirectory)
     const make = syntheticCertificates(federation.id, federation.nodeKey.publicKey)
-    const certificates = Array.from({ length: count }, (_, i) => make(nameOf(i)))
+    const certificates = Array.from({ length: count }, (_, i) => make(syntheticName(i)))
     const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
     store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
     await close()
@@ -145,7 +145,7 @@ t.test(
     const node = await startNode(nodeOptions(dataDirectory, { clock }))
     t.teardown(() => node.close())
     const caller = new Caller(node, clock)
-    const found = expectKind(await caller.ask({ kind: 'lookup', name: nameOf(7) }), 'lookup')
+    const found = expectKind(await caller.ask({ kind: 'lookup', name: syntheticName(7) }), 'lookup')
     t.equal(found.outcome, 'found')
     await until(() => node.status().voting === true, 'the new epoch')
     matches(t, node.status(), { settled: true, epochChange: undefined, epoch: 1 })
@@ -162,7 +162,7 @@ t.test(
 t.test('a node without the voting key of its epoch does not start', async (t) => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
-  votingKeyFiles(dataPaths(dataDirectory)).erase(0)
+  openVotingKeyFiles(dataPaths(dataDirectory)).erase(0)
   await t.rejects(startNode(nodeOptions(dataDirectory)), {
     name: 'FederationError',
     message: /voting key of epoch 0 is not in this directory/,

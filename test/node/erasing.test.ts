@@ -2,12 +2,12 @@
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
-import { openShelfDatabase } from '../../node/blobs/database.js'
+import { openBlobDatabase } from '../../node/blobs/database.js'
 import { countTraces, deleteSome, hashOfSamples } from '../support/deleted-rows.js'
 
 async function withTraces(t: Test) {
   const path = join(t.testdir(), 'shelf.sqlite')
-  const database = openShelfDatabase(path)
+  const database = openBlobDatabase(path)
   const deleted = await database.write(() => deleteSome(database.sql))
   database.sql.pragma('wal_checkpoint(TRUNCATE)')
   t.ok(countTraces(path, deleted) > 0, 'secure_delete alone leaves copies')
@@ -28,7 +28,7 @@ t.test('sweeps erase the copies, and change no row', async (t) => {
 })
 
 t.test('a pointer map that looks like a b-tree page stays as it is', async (t) => {
-  const database = openShelfDatabase(join(t.testdir(), 'shelf.sqlite'))
+  const database = openBlobDatabase(join(t.testdir(), 'shelf.sqlite'))
   const insert = database.sql.prepare('INSERT INTO pieces VALUES (NULL, 1, ?, zeroblob(3000))')
   // The second pointer map is page 822. With this many rows, it reads as an interior page with a gap of 188 bytes.
   await database.write(() => Array.from({ length: 1_800 }, (_, number) => insert.run(number)))
@@ -46,7 +46,7 @@ t.test('a restarted node erases them, but not while another connection writes', 
   before.close()
   const traces = countTraces(path, deleted)
   t.ok(traces > 0)
-  const database = openShelfDatabase(path)
+  const database = openBlobDatabase(path)
   const other = new Database(path)
   other.exec('BEGIN IMMEDIATE')
   sweepTwice(database)

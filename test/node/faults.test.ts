@@ -5,16 +5,16 @@ import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import type { RunningNode } from '../../node/compose.js'
-import { loadOptions, makeLoad } from '../../node/faults/load.js'
+import { parseLoadOptions, generateLoad } from '../../node/faults/load.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { Caller, expectKind, newOwner } from './support/node.js'
-import { foundSeveral, type Several } from './support/several.js'
+import { foundTestNodeCluster, type TestNodeCluster } from './support/several.js'
 
-async function startAll(several: Several, faultInjection = false): Promise<RunningNode[]> {
+async function startAll(several: TestNodeCluster, faultInjection = false): Promise<RunningNode[]> {
   const nodes = await Promise.all(
     several.directories.map((one) => several.start(one, { faultInjection })),
   )
@@ -31,7 +31,7 @@ async function claim(node: RunningNode, name: string): Promise<void> {
 }
 
 t.test('a member restored from a copy detects that, and tells the operator what to do', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const nodes = await startAll(several)
   const [first, second] = nodes
   if (first === undefined || second === undefined) throw new RangeError('four nodes')
@@ -62,7 +62,7 @@ t.test('a member restored from a copy detects that, and tells the operator what 
 
 t.test('a partitioned node turns unhealthy and recovers', async (t) => {
   const clock = Object.assign(() => Date.now() + clock.aheadMs, { aheadMs: 0 })
-  const several = foundSeveral(t, 4, clock)
+  const several = foundTestNodeCluster(t, 4, clock)
   const nodes = await startAll(several, true)
   const [first, ...others] = nodes
   if (first === undefined) throw new RangeError('four nodes')
@@ -104,7 +104,7 @@ t.test('a partitioned node turns unhealthy and recovers', async (t) => {
 })
 
 t.test('refuses fault commands without --fault-injection', async (t) => {
-  const several = foundSeveral(t, 1)
+  const several = foundTestNodeCluster(t, 1)
   const node = await several.start(several.directories[0] ?? '')
   for (const ask of ['block', 'load']) {
     await t.rejects(askOperatorJson(node.paths.operatorSocket, ask), {
@@ -114,7 +114,7 @@ t.test('refuses fault commands without --fault-injection', async (t) => {
 })
 
 t.test('the load generator registers synthetic owners and reports the outcomes', async (t) => {
-  const several = foundSeveral(t, 3)
+  const several = foundTestNodeCluster(t, 3)
   const [first, second] = await startAll(several, true)
   if (first === undefined || second === undefined) throw new RangeError('three nodes')
   const load = (node: RunningNode, given: object, told: unknown[] = []) =>
@@ -141,7 +141,7 @@ t.test('the load generator registers synthetic owners and reports the outcomes',
 })
 
 t.test('a stopping node announces that to its peers', async (t) => {
-  const several = foundSeveral(t, 3)
+  const several = foundTestNodeCluster(t, 3)
   const [first, second] = await startAll(several)
   if (first === undefined || second === undefined) throw new RangeError('three nodes')
   const ofFirst = () => second.status().peers.find(({ nodeKey }) => nodeKey === keyOf(first))
@@ -160,9 +160,9 @@ t.test(
     if (nodeKey === undefined) throw new RangeError('three members')
     const federation = { id: manifest.federationId, chain, current: manifest, nodeKey }
     const driver = { submit: () => undefined }
-    const made = makeLoad(
+    const made = generateLoad(
       { driver, federation, clock: Date.now },
-      loadOptions({ rate: 1, seconds: 0.01 }),
+      parseLoadOptions({ rate: 1, seconds: 0.01 }),
     )
     for (let i = 0; i < 2; i++) {
       matches(t, await made.next(), {

@@ -1,6 +1,6 @@
 /** Tests which messages a home node accepts, from clients and from other nodes. */
 import t from 'tap'
-import type { Known } from '../../cluster/ports.js'
+import type { NameLookupResult } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { createHomeNode } from '../../node/mailboxes/home-node.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
@@ -20,7 +20,7 @@ if (member === undefined) throw new Error('a federation of one')
 const { node: nodeKey } = member
 
 /** Creates a home node with real mailboxes, whose name lookups are answered from `known`. */
-function homeOf(t: CleanUp, known: Readonly<Record<string, Known>>, options: TestMailboxesOptions) {
+function homeOf(t: CleanUp, known: Readonly<Record<string, NameLookupResult>>, options: TestMailboxesOptions) {
   const box = openTestMailboxes(t, options)
   const told: Arrival[] = []
   const faults: unknown[] = []
@@ -38,7 +38,7 @@ function homeOf(t: CleanUp, known: Readonly<Record<string, Known>>, options: Tes
   return { box, home, told, faults, clock }
 }
 
-function certified(name: string, homeNodes: readonly Uint8Array[]): Known {
+function certified(name: string, homeNodes: readonly Uint8Array[]): NameLookupResult {
   const certificate = certify(federation, claimName(federation, name, { homeNodes }))
   return { kind: 'certificate', certificate, settled: true, epoch: 0 }
 }
@@ -49,8 +49,8 @@ t.test('stores a relayed message like one from a client, and only once', async (
   const { home, told, box } = homeOf(t, { ada }, {})
   const message = messageTo('ada')
   const { recipient, messageId } = message
-  t.strictSame(await home.takeRelayed(message), { recipient, messageId })
-  t.strictSame(await home.takeRelayed(message), { recipient, messageId }, 'again')
+  t.strictSame(await home.handleRelayed(message), { recipient, messageId })
+  t.strictSame(await home.handleRelayed(message), { recipient, messageId }, 'again')
   t.equal(told.length, 1, 'its devices are told once')
   t.equal(box.count('messages'), 1)
   t.strictSame(home.counts, { stored: 1, refused: 0 })
@@ -61,7 +61,7 @@ t.test(
   async (t) => {
     const settings = { messagesPerName: 1, recipientMessageBurst: 3 }
     const claim = claimName(federation, 'late')
-    const known: Record<string, Known> = {
+    const known: Record<string, NameLookupResult> = {
       ada,
       moved: certified('moved', [new Uint8Array(32).fill(5)]),
       late: { kind: 'pending', value: claim.id, epoch: 0 },
@@ -69,7 +69,7 @@ t.test(
     }
     const { home, clock } = homeOf(t, known, { settings })
     const refusalOf = async (recipient: string, sentAtMs = clock()) =>
-      (await home.takeRelayed(messageTo(recipient, { sentAtMs }))).refusal
+      (await home.handleRelayed(messageTo(recipient, { sentAtMs }))).refusal
     matches(t, await refusalOf('nobody'), { code: 'unknown-name', retry: false })
     matches(t, await refusalOf('moved'), { code: 'not-home', retry: false })
     matches(t, await refusalOf('late'), { code: 'not-ready', retry: true })
@@ -84,12 +84,12 @@ t.test(
 t.test('a store fault produces no outcome, so that the relaying node retries', async (t) => {
   const { home, box, faults } = homeOf(t, { ada }, {})
   box.database.close()
-  await t.rejects(home.takeRelayed(messageTo('ada')), { name: 'StoreFault' })
+  await t.rejects(home.handleRelayed(messageTo('ada')), { name: 'StoreFault' })
   t.equal(faults.length, 1)
 })
 
 t.test('gives a client the right refusal for a name that is pending or unsettled', (t) => {
-  const known: Record<string, Known> = {
+  const known: Record<string, NameLookupResult> = {
     late: { kind: 'pending', value: new Uint8Array(32), epoch: 0 },
     early: { kind: 'unsettled' },
   }

@@ -8,17 +8,17 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import t from 'tap'
 import { WebSocket } from 'ws'
-import { httpChoice } from '../../node/cli/http.js'
-import { chooseOptions } from '../../node/cli/options.js'
-import type { HttpChoice } from '../../node/http/choice.js'
+import { parseHttpOptions } from '../../node/cli/http.js'
+import { parseCliOptions } from '../../node/cli/options.js'
+import type { HttpConfig } from '../../node/http/choice.js'
 import { createLoggers } from '../../node/loggers.js'
 import { certificate, certificateKey } from '../localnet/localhost-certificate.js'
 import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, startTestNode, testClock } from './support/node.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
-const loopback: HttpChoice = { host: '127.0.0.1', port: 0, lookups: false }
+const loopback: HttpConfig = { host: '127.0.0.1', port: 0, lookups: false }
 
 async function answerOf(url: string, headers: Readonly<Record<string, string>> = {}) {
   const response = await fetch(url, { headers })
@@ -192,7 +192,7 @@ t.test('parses and validates the HTTP options', async (t) => {
   const token = file('token', '\ufeff 0123456789abcdef \r\n')
   const short = file('short', 'secret\n')
   const pem = file('cert.pem', certificate)
-  const good: readonly [object, Partial<HttpChoice> | undefined][] = [
+  const good: readonly [object, Partial<HttpConfig> | undefined][] = [
     [{}, undefined],
     [{ http: '7480' }, { host: '127.0.0.1', port: 7_480 }],
     [{ http: ' localhost:7480 ' }, { host: 'localhost', port: 7_480 }],
@@ -203,7 +203,7 @@ t.test('parses and validates the HTTP options', async (t) => {
     ],
   ]
   for (const [flags, choice] of good) {
-    const chosen = httpChoice(chooseOptions({ ...flags }, {}))
+    const chosen = parseHttpOptions(parseCliOptions({ ...flags }, {}))
     if (choice === undefined) t.equal(chosen, undefined)
     else matches(t, chosen, choice)
   }
@@ -222,12 +222,12 @@ t.test('parses and validates the HTTP options', async (t) => {
     [{ http: '7480', 'http-client-ca': join(folder, 'none') }, /none/],
   ]
   for (const [flags, message] of bad) {
-    t.throws(() => httpChoice(chooseOptions({ ...flags }, {})), { name: 'UsageError', message })
+    t.throws(() => parseHttpOptions(parseCliOptions({ ...flags }, {})), { name: 'UsageError', message })
   }
 })
 
 t.test('any node reports the whole federation and contested names', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const running = await Promise.all(
     several.directories.map((directory, i) =>
       several.start(directory, i === 0 ? { http: loopback } : {}),

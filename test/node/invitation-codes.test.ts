@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { beginAnewOn } from '../../node/invitations/database.js'
+import { setFirstVoucherDay } from '../../node/invitations/database.js'
 import { Invitations } from '../../node/invitations/invitations.js'
 import { dayOf } from '../../proto/basics/days.js'
 import { parseInvitationCode } from '../../proto/invites/invitation-code.js'
@@ -87,9 +87,9 @@ t.test('reuses no voucher number after a restore, whenever the backup was made',
     const { invitations } = openInvitations(t, path)
     return invitations.vouchForOperator(ann, testTimeMs).day
   }
-  beginAnewOn(path, today + 1)
+  setFirstVoucherDay(path, today + 1)
   t.equal(dayOfNext(path), today + 1, 'names were open when it was made')
   const other = `${path}-2`
-  beginAnewOn(other, today + 365)
+  setFirstVoucherDay(other, today + 365)
   t.equal(dayOfNext(other), today, 'the clock was wrong then')
 })

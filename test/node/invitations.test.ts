@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import type { RunningNode } from '../../node/compose.js'
 import { startNode } from '../../node/compose.js'
-import { beginAnewOn } from '../../node/invitations/database.js'
+import { setFirstVoucherDay } from '../../node/invitations/database.js'
 import { monthStartMs } from '../../node/limits/months.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -26,8 +26,8 @@ import {
   startTestNode,
   testClock,
 } from './support/node.js'
-import { runHere } from './support/program.js'
-import { foundSeveral } from './support/several.js'
+import { runInProcess } from './support/program.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 const dayMs = 86_400_000
 
@@ -224,7 +224,7 @@ t.test('a name can invite at only one node per month, even if it changes its hom
   const leapToNextMonth = () => {
     aheadMs += monthStartMs(monthStartMs(clock()) + 32 * dayMs) + 3_600_000 - clock()
   }
-  const several = foundSeveral(t, 3, clock)
+  const several = foundTestNodeCluster(t, 3, clock)
   const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
   const [first, second] = nodes
   if (!first || !second) throw new RangeError('three nodes')
@@ -279,7 +279,7 @@ t.test(
     const registration = ann.sign('ann')
     const { voucher } = expectKind(await ann.show(code, registration), 'vouch')
     await node.close()
-    beginAnewOn(node.paths.invitations, dayOf(clock()) + 1)
+    setFirstVoucherDay(node.paths.invitations, dayOf(clock()) + 1)
     const again = await startNode(nodeOptions(node.paths.directory, options))
     t.teardown(() => again.close())
     const back = new Newcomer(again, clock)
@@ -297,7 +297,7 @@ t.test(
 )
 
 t.test('a code is valid at one of four members, and its voucher at all of them', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
   await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
   const [first, second, third] = nodes
@@ -337,7 +337,7 @@ t.test('a code is valid at one of four members, and its voucher at all of them',
 t.test('an operator prints invitations and reserves names for the community', async (t) => {
   const { node } = await closedNode(t)
   const { directory } = node.paths
-  const run = (...words: string[]) => runHere([...words, '--data', directory])
+  const run = (...words: string[]) => runInProcess([...words, '--data', directory])
   const sheet = join(directory, 'sheet.html')
   const printed = await run('invitations', '3', '--out', sheet)
   t.equal(printed.stdout.trim(), sheet)

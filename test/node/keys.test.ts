@@ -6,7 +6,7 @@ import { dataPaths } from '../../node/keys/data-directory.js'
 import { createKeyFile, openKeyFile } from '../../node/keys/key-file.js'
 import { createNextVotingKey } from '../../node/keys/next-voting-key.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { votingKeyFiles } from '../../node/keys/voting-keys.js'
+import { openVotingKeyFiles } from '../../node/keys/voting-keys.js'
 import { createLoggers } from '../../node/loggers.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { extendFederation, testFederation } from '../support/federation.js'
@@ -147,7 +147,7 @@ t.test('a data directory runs one node at a time', async (t) => {
 t.test('a voting key is announced for its own epoch only', async (t) => {
   const federation = testFederation(4)
   const nodeKey = federation.members[0]?.node.publicKey ?? new Uint8Array()
-  const keys = votingKeyFiles(dataPaths(temporaryDirectory(t)))
+  const keys = openVotingKeyFiles(dataPaths(temporaryDirectory(t)))
   const next = createNextVotingKey({ keys, nodeKey, isMirror: false })
   t.equal(next.publicKeyFor(1), undefined)
   next.enter(federation.chain)
@@ -166,7 +166,7 @@ t.test('voting keys are found by epoch, and erased permanently', async (t) => {
       return createKeyFile(paths.votingKey(epoch), 'voting key', secret)
     })
     createKeyFile(paths.nodeKey, 'node key', secret)
-    const keys = votingKeyFiles(paths, secret)
+    const keys = openVotingKeyFiles(paths, secret)
     t.strictSame(keys.epochs(), [0, 2, 10])
     t.strictSame(keys.signer(2)?.publicKey, made[1]?.publicKey)
     t.equal(keys.signer(2), keys.signer(2), 'opened once')
@@ -177,7 +177,7 @@ t.test('voting keys are found by epoch, and erased permanently', async (t) => {
     t.notOk(existsSync(paths.votingKey(2)))
     keys.erase(2)
     t.strictSame(keys.epochs(), [0, 10])
-    t.equal(votingKeyFiles(paths, secret).signer(2), undefined)
+    t.equal(openVotingKeyFiles(paths, secret).signer(2), undefined)
     t.strictSame(keys.signer(0)?.publicKey, made[0]?.publicKey)
   }
 })
@@ -187,8 +187,8 @@ t.test(
   async (t) => {
     const paths = dataPaths(temporaryDirectory(t))
     createKeyFile(paths.votingKey(0), 'voting key', passphrase)
-    t.throws(() => votingKeyFiles(paths).signer(0), { name: 'KeyFileError' })
+    t.throws(() => openVotingKeyFiles(paths).signer(0), { name: 'KeyFileError' })
     writeFileSync(paths.votingKey(0), '{}')
-    t.throws(() => votingKeyFiles(paths, passphrase).signer(0), { name: 'KeyFileError' })
+    t.throws(() => openVotingKeyFiles(paths, passphrase).signer(0), { name: 'KeyFileError' })
   },
 )

@@ -9,9 +9,9 @@ import { openMailboxDatabase } from '../../node/mailboxes/database.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
 import { createMessageService } from '../../node/messages/message-service.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
-import { openRingDatabase } from '../../node/push/database.js'
-import { createRingService } from '../../node/push/ring-service.js'
-import { defaultRingSettings } from '../../node/push/settings.js'
+import { openPushDatabase } from '../../node/push/database.js'
+import { createPushNotificationService } from '../../node/push/ring-service.js'
+import { defaultPushSettings } from '../../node/push/settings.js'
 import { realTimers } from '../../node/timers.js'
 import { certify, claimName, labelBytes, testFederation } from '../support/federation.js'
 import { temporaryDirectory } from './support/directory.js'
@@ -20,7 +20,7 @@ import { laptop, messageTo, phone, retentionMs, startMs } from './support/mailbo
 t.test('a late older certificate does not delete the data stored for a new device', async (t) => {
   const directory = temporaryDirectory(t)
   const database = openMailboxDatabase(join(directory, 'messages.sqlite'))
-  const ringDatabase = openRingDatabase(join(directory, 'rings.sqlite'))
+  const ringDatabase = openPushDatabase(join(directory, 'rings.sqlite'))
   const federation = testFederation(1)
   const { federationId: id, chain, members } = federation
   const [self] = members
@@ -52,13 +52,13 @@ t.test('a late older certificate does not delete the data stored for a new devic
     overlay: { peers: () => [], relay: () => Promise.reject(new Error('nobody is there')) },
     push: () => undefined,
   })
-  const rings = createRingService({
+  const rings = createPushNotificationService({
     messages,
     names,
     timers,
     onFault,
     database: ringDatabase,
-    settings: defaultRingSettings,
+    settings: defaultPushSettings,
     push: undefined,
     ringAt: async () => true,
   })

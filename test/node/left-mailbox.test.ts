@@ -7,7 +7,7 @@ import t from 'tap'
 import { openMailboxes } from '../../node/mailboxes/mailboxes.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
 import { deliveryState } from '../../node/messages/delivery-state.js'
-import { createHandingOn } from '../../node/messages/handing-on.js'
+import { createMailboxForwarder } from '../../node/messages/handing-on.js'
 import { defaultOutboxLimits, type OutboxLimits } from '../../node/relay/outbox.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CleanUp } from './support/directory.js'
@@ -36,7 +36,7 @@ function openLeaving(t: CleanUp, limits?: OutboxLimits) {
     const { database, relay } = world
     const devicesOf = () => undefined
     const mailboxes = openMailboxes({ database, settings: defaultMailboxSettings, devicesOf })
-    const handingOn = createHandingOn({
+    const handingOn = createMailboxForwarder({
       database,
       mailboxes,
       relay,
@@ -229,7 +229,7 @@ t.test('forwards nothing for names and devices that no longer exist', async (t) 
   world.connect('new')
   world.register('ada', [selfLabel])
   await store(['one'])
-  await mailboxes.keepOnly('ada', [])
+  await mailboxes.retainDevices('ada', [])
   await move('new')
   await pass(hourMs)
   t.equal(stateOf('one'), 'expired')

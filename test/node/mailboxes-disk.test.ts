@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import t, { type Test } from 'tap'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
-import { toWholeHours } from '../../node/mailboxes/message-traces.js'
+import { roundUpToHour } from '../../node/mailboxes/message-traces.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
 import { defaultOutboxLimits, openOutbox } from '../../node/relay/outbox.js'
 import { matches } from '../support/matches.js'
@@ -201,10 +201,10 @@ t.test('rounds the times of finished messages to whole hours', async (t) => {
   await box.store(message)
   await box.mailboxes.acknowledge('ada', phone, [message.messageId])
   const endMs = startMs - 12_345 + retentionMs
-  const untilMs = toWholeHours(endMs)
+  const untilMs = roundUpToHour(endMs)
   t.strictSame((await box.store(message)).outcome, { outcome: 'stored', untilMs })
   const times = box.database.sql.prepare('SELECT until_ms, forget_at_ms FROM at_rest').raw().get()
-  t.strictSame(times, [untilMs, toWholeHours(endMs + defaultMailboxSettings.finishedKnownMs)])
+  t.strictSame(times, [untilMs, roundUpToHour(endMs + defaultMailboxSettings.finishedKnownMs)])
 })
 
 t.test('the outbox forgets the recipient once a home node has stored the message', async (t) => {
@@ -219,7 +219,7 @@ t.test('the outbox forgets the recipient once a home node has stored the message
   t.notOk(valuesOf(box, 'outbox').includes('bob'))
   t.notOk(valuesOf(box, 'outbox').includes(String(message.sentAtMs)))
   t.equal(outbox.stateOf(recipient, messageId, receiptKey), 'stored', 'its sender can ask')
-  const untilMs = toWholeHours(startMs + retentionMs - 12_345)
+  const untilMs = roundUpToHour(startMs + retentionMs - 12_345)
   t.strictSame(
     await outbox.take(message, startMs + retentionMs),
     { untilMs },

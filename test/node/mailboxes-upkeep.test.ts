@@ -5,7 +5,7 @@
 import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import t from 'tap'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
-import { toWholeHours } from '../../node/mailboxes/message-traces.js'
+import { roundUpToHour } from '../../node/mailboxes/message-traces.js'
 import { fetchedMax, fetchStatement } from '../../node/mailboxes/queues.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -38,7 +38,7 @@ t.test('deletes expired messages, and reports them as expired for a while', asyn
   matches(t, box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0 })
   t.equal(box.mailboxes.waiting('ada', phone) + box.mailboxes.waiting('ada', laptop), 0)
   t.strictSame([box.count('envelopes'), box.count('waiting')], [0, 0])
-  await box.sweepAll(toWholeHours(endMs + 5_000))
+  await box.sweepAll(roundUpToHour(endMs + 5_000))
   t.strictSame(states(), ['unknown', 'unknown', 'unknown'])
   t.strictSame([box.count('messages'), box.count('at_rest'), box.count('mailboxes')], [0, 0, 0])
 })
@@ -119,7 +119,7 @@ t.test('a record that is evicted while it is also due for removal is counted onc
   )
   await box.sweepAll(nowMs)
   t.equal(box.mailboxes.counts().atRest, box.count('at_rest'))
-  await box.sweepAll(toWholeHours(nowMs + finishedKnownMs))
+  await box.sweepAll(roundUpToHour(nowMs + finishedKnownMs))
   t.strictSame([box.count('messages'), box.count('at_rest'), box.count('mailboxes')], [0, 0, 0])
 })
 
@@ -131,7 +131,7 @@ t.test('devices that are no longer listed lose their queues and key packages', a
   const packages = { packages: [new Uint8Array(9)], lifetimeSeconds: 60, replace: false }
   for (const device of devices) await box.mailboxes.publish('ada', device, packages, startMs)
 
-  await box.mailboxes.keepOnly('ada', [laptop])
+  await box.mailboxes.retainDevices('ada', [laptop])
   t.strictSame(box.fetch('ada', phone), { messages: [], waiting: 0, more: false })
   t.equal(box.fetch('ada', laptop).waiting, 200)
   t.strictSame(box.mailboxes.counts().keyPackageBytes, 9)
@@ -141,7 +141,7 @@ t.test('devices that are no longer listed lose their queues and key packages', a
 
   await box.store(messageTo('ada'), { devices: [phone] })
   t.equal(box.fetch('ada', phone).waiting, 1, 'listed again it gets what comes from then on')
-  await box.mailboxes.keepOnly('ada', [])
+  await box.mailboxes.retainDevices('ada', [])
   await box.sweepAll()
   matches(t, box.mailboxes.counts(), { names: 0, waiting: 0, bytes: 0, keyPackageBytes: 0 })
   const [one] = messages

@@ -1,7 +1,7 @@
 /** Tests mailboxes without a node: storing, fetching, and refusing messages when a quota is full. */
 import t from 'tap'
-import { toWholeHours } from '../../node/mailboxes/message-traces.js'
-import { rowBytes } from '../../node/mailboxes/totals.js'
+import { roundUpToHour } from '../../node/mailboxes/message-traces.js'
+import { messageOverheadBytes } from '../../node/mailboxes/totals.js'
 import { matches } from '../support/matches.js'
 import {
   codeOf,
@@ -39,7 +39,7 @@ t.test(
     t.equal(await box.mailboxes.acknowledge('ada', phone, [messageId]), 0)
     for (const where of ['at once', 'after a restart']) {
       t.equal(await box.mailboxes.acknowledge('ada', phone, [messageId]), 0, `idempotent ${where}`)
-      const untilMs = toWholeHours(startMs + retentionMs)
+      const untilMs = roundUpToHour(startMs + retentionMs)
       t.strictSame(
         (await box.store(message)).outcome,
         { outcome: 'stored', untilMs },
@@ -118,7 +118,7 @@ t.test('a recreated queue continues after the positions of the old one', async (
   await box.store(messageTo('ada'))
   await box.store(messageTo('ada'))
   const before = box.fetch('ada').messages.at(-1)?.place ?? 0
-  await box.mailboxes.keepOnly('ada', [laptop])
+  await box.mailboxes.retainDevices('ada', [laptop])
   await box.store(messageTo('ada'), { nowMs: startMs + 10 })
   t.ok((box.fetch('ada').messages[0]?.place ?? 0) > before)
 })
@@ -203,7 +203,7 @@ t.test('a full mailbox refuses, and nothing changes', async (t) => {
 })
 
 t.test('a full node refuses messages and key packages for all names', async (t) => {
-  const bytesMax = (2 * (100 + rowBytes) * 4) / 3
+  const bytesMax = (2 * (100 + messageOverheadBytes) * 4) / 3
   const box = openTestMailboxes(t, { settings: { bytesMax } })
   const one = messageTo('ada')
   await box.store(one)
@@ -219,7 +219,7 @@ t.test('a full node refuses messages and key packages for all names', async (t) 
 
 t.test('heavy users cannot take the space of names that store little', async (t) => {
   const large = 64_000
-  const bytesMax = 4_096 * (100 + rowBytes)
+  const bytesMax = 4_096 * (100 + messageOverheadBytes)
   const box = openTestMailboxes(t, { settings: { bytesMax, bytesPerName: 5 * large } })
   /**
    * Fills the mailbox of a name.

@@ -5,9 +5,9 @@
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { createDriver } from '../../cluster/driver.js'
-import type { Answer, Driver, Overlay, Timers } from '../../cluster/ports.js'
+import type { ClaimOutcome, Driver, Overlay, Timers } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { openChain } from '../../node/membership/federation.js'
+import { verifyStoredChain } from '../../node/membership/federation.js'
 import { defaultSettings } from '../../node/settings.js'
 import { openStore, type Store } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -183,7 +183,7 @@ function begin(t: CleanUp, seed: number) {
   const random = seededRandom(seed)
   const world = new World()
   const members = restartingMembers(t, world, random)
-  const answers: Answer[] = []
+  const answers: ClaimOutcome[] = []
   for (const name of names) {
     for (const [i, member] of members.entries()) {
       const owner = testOwner(`${name} ${i % 2}`)
@@ -205,13 +205,13 @@ function begin(t: CleanUp, seed: number) {
 function expectOneOwner(
   t: Test,
   members: readonly RestartingMember[],
-  answers: readonly Answer[],
+  answers: readonly ClaimOutcome[],
 ): void {
   for (const name of names) {
     const owners = members.map(({ store }) => {
       const certificate = store.newest(name)?.certificate
       if (certificate === undefined) throw new Error('a certificate')
-      openCertificate(certificate, openChain(store.manifests(), nodeSignatures), nodeSignatures)
+      openCertificate(certificate, verifyStoredChain(store.manifests(), nodeSignatures), nodeSignatures)
       return bytesToHex(certificate.registration.id)
     })
     t.equal(new Set(owners).size, 1, `${name} has one owner`)

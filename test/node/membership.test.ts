@@ -5,18 +5,18 @@ import t from 'tap'
 import type { RunningNode } from '../../node/compose.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { formatCard, openCard, signCard } from '../../node/membership/card.js'
-import { openChain } from '../../node/membership/federation.js'
+import { formatCard, parseCard, signCard } from '../../node/membership/card.js'
+import { verifyStoredChain } from '../../node/membership/federation.js'
 import {
   approveGenesis,
   genesisOfCards,
   initialiseFounder,
-  joinFounded,
+  joinAsFounder,
 } from '../../node/membership/founding.js'
 import {
   initialise,
   initialiseFollower,
-  policyOf,
+  buildInitialPolicy,
 } from '../../node/membership/new-data-directory.js'
 import { formatProposal } from '../../node/membership/proposal-file.js'
 import { askOperatorJson } from '../../node/operator/client.js'
@@ -27,7 +27,7 @@ import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner } from './support/node.js'
-import { foundSeveral, type Several } from './support/several.js'
+import { foundTestNodeCluster, type TestNodeCluster } from './support/several.js'
 
 /** Sends a request over the operator socket. */
 async function ask(node: RunningNode, what: string, given: object = {}) {
@@ -37,10 +37,10 @@ async function ask(node: RunningNode, what: string, given: object = {}) {
 }
 
 /** Starts a new node that follows the federation, initialised with the manifest chain of `known`. */
-async function follower(several: Several, name: string, known: RunningNode) {
+async function follower(several: TestNodeCluster, name: string, known: RunningNode) {
   const directory = join(several.root, name)
   const store = openStore(known.paths.store, { readonly: true })
-  const chain = openChain(store.manifests(), nodeSignatures)
+  const chain = verifyStoredChain(store.manifests(), nodeSignatures)
   store.close()
   initialiseFollower({ dataDirectory: directory, chain, role: 'member' })
   return several.start(directory)
@@ -77,7 +77,7 @@ async function untilHeard(node: RunningNode, others: readonly RunningNode[]): Pr
 }
 
 t.test('a federation of one grows to three, and one of three is replaced', async (t) => {
-  const several = foundSeveral(t, 1)
+  const several = foundTestNodeCluster(t, 1)
   const first = await several.start(several.directories[0] ?? '')
   await claimEverywhere([first], 'ada')
   const second = await follower(several, 'second', first)
@@ -135,7 +135,7 @@ t.test('a federation of one grows to three, and one of three is replaced', async
 })
 
 t.test('refuses invalid proposals, each with its reason', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
   const [first, second, third, fourth] = nodes
   if (!first || !second || !third || !fourth) throw new RangeError('four nodes')
@@ -227,7 +227,7 @@ t.test('refuses invalid proposals, each with its reason', async (t) => {
 })
 
 t.test('a member that announced no voting key is listed without one, and reported', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const [a, b, c] = several.directories
   if (!a || !b || !c) throw new RangeError('four nodes')
   const [first, second] = [await several.start(a), await several.start(b)]
@@ -257,7 +257,7 @@ t.test('a member that announced no voting key is listed without one, and reporte
 })
 
 t.test('operators found a federation without sharing private keys', async (t) => {
-  const several = foundSeveral(t, 3)
+  const several = foundTestNodeCluster(t, 3)
   const directories = [0, 1, 2].map((i) => join(several.root, `founder${i}`))
   const passphrase = Buffer.from('horse')
   const cards = directories.map((dataDirectory, i) => {
@@ -268,9 +268,9 @@ t.test('operators found a federation without sharing private keys', async (t) =>
       passphrase,
       issuedAtMs: Date.now(),
     })
-    return openCard(JSON.parse(JSON.stringify(formatCard(card))), nodeSignatures, 'card')
+    return parseCard(JSON.parse(JSON.stringify(formatCard(card))), nodeSignatures, 'card')
   })
-  const policy = policyOf({ admissionBits: 0, quarantineMs: 0 })
+  const policy = buildInitialPolicy({ admissionBits: 0, quarantineMs: 0 })
   t.throws(() => genesisOfCards(cards.slice(1), policy), {
     message: /With two members, registrations stop/,
   })
@@ -281,7 +281,7 @@ t.test('operators found a federation without sharing private keys', async (t) =>
     message: /Nothing was changed\. If this node is a founder .*: rookery-node join/,
   })
   genesis = approveGenesis(first, genesis, passphrase)
-  t.throws(() => joinFounded(first, genesis), {
+  t.throws(() => joinAsFounder(first, genesis), {
     message: /Not all founders have approved the genesis yet: 1 approval instead/,
   })
   genesis = approveGenesis(third, genesis, passphrase)
@@ -293,8 +293,8 @@ t.test('operators found a federation without sharing private keys', async (t) =>
   const lonely = join(several.root, 'lonely')
   initialise({ dataDirectory: lonely, admissionBits: 0, quarantineMs: 0 })
   t.throws(() => approveGenesis(lonely, genesis, undefined), { message: /does not list/ })
-  for (const directory of directories) joinFounded(directory, genesis)
-  t.throws(() => joinFounded(first, genesis), { message: /already a node in/ })
+  for (const directory of directories) joinAsFounder(directory, genesis)
+  t.throws(() => joinAsFounder(first, genesis), { message: /already a node in/ })
   t.ok(directories.every((one) => existsSync(dataPaths(one).store)))
 })
 
@@ -302,7 +302,7 @@ t.test('refuses a tampered member card', async (t) => {
   const directory = join(temporaryDirectory(t), 'founder')
   const card = initialiseFounder({ dataDirectory: directory, multiaddrs: [], issuedAtMs: 1 })
   const good = formatCard(card) as Record<string, unknown>
-  t.strictSame(openCard(good, nodeSignatures, 'The card').nodeKey, card.nodeKey)
+  t.strictSame(parseCard(good, nodeSignatures, 'The card').nodeKey, card.nodeKey)
   const table: readonly [unknown, RegExp][] = [
     [undefined, /not a member card/],
     [{ ...good, version: 2 }, /not a member card/],
@@ -311,7 +311,7 @@ t.test('refuses a tampered member card', async (t) => {
     [{ ...good, nodeKey: '00'.repeat(32) }, /its nodeKey is not/],
   ]
   for (const [content, message] of table) {
-    t.throws(() => openCard(content, nodeSignatures, 'The card'), {
+    t.throws(() => parseCard(content, nodeSignatures, 'The card'), {
       name: 'MembershipError',
       message,
     })
@@ -326,7 +326,7 @@ t.test('refuses a tampered member card', async (t) => {
     },
     { publicKey: card.nodeKey, sign: () => new Uint8Array(64) },
   )
-  t.throws(() => openCard(formatCard(forged), nodeSignatures, 'The card'), {
+  t.throws(() => parseCard(formatCard(forged), nodeSignatures, 'The card'), {
     message: /not signed/,
   })
 })

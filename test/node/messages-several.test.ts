@@ -9,10 +9,10 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import { until } from '../support/until.js'
 import type { CleanUp } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 async function fourNodes(t: CleanUp, settings: Partial<NodeSettings> = {}) {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const nodes = await Promise.all(
     several.directories.map((one) => several.start(one, { settings })),
   )

@@ -1,13 +1,13 @@
 /** Tests that the HTTP statistics do not reveal who is online to an observer who reads or records them. */
 import t from 'tap'
 import {
-  countsAnswer,
-  type HttpFacts,
-  mailboxesAnswer,
-  outboxAnswer,
+  countsResponse,
+  type HttpDataSource,
+  mailboxesResponse,
+  outboxResponse,
 } from '../../node/http/answers.js'
-import { amongFew } from '../../node/http/few-people.js'
-import { figuresNow } from '../../node/http/figures.js'
+import { withCoarseStats } from '../../node/http/few-people.js'
+import { sampleFigures } from '../../node/http/figures.js'
 import { createMetrics } from '../../node/http/metrics.js'
 import { startTestNode, testClock } from './support/node.js'
 
@@ -28,8 +28,8 @@ t.test('with few users, activity figures are rounded and delayed', async (t) => 
   let elapsedMs = 0
   const health = () => ({ healthy: true, reasons: [] })
   const packets = () => ({ sent: seen.packets, received: 0 })
-  const given = { status, health, packets } as unknown as HttpFacts
-  const facts = amongFew(given, () => elapsedMs)
+  const given = { status, health, packets } as unknown as HttpDataSource
+  const facts = withCoarseStats(given, () => elapsedMs)
   const metrics = createMetrics(facts)
   const read = async () => {
     const text = await metrics.text()
@@ -46,17 +46,17 @@ t.test('with few users, activity figures are rounded and delayed', async (t) => 
       figureOf('rookery_requests_total{end="answered"}'),
       figureOf('rookery_messages_total{end="stored"}'),
     ]
-    const all = { status: facts.status() } as Parameters<typeof countsAnswer>[0]
-    const counts = countsAnswer(all)
-    const figures = figuresNow(facts, 0)
-    const same = [counts.sessions, counts.answers, mailboxesAnswer(all).stored]
+    const all = { status: facts.status() } as Parameters<typeof countsResponse>[0]
+    const counts = countsResponse(all)
+    const figures = sampleFigures(facts, 0)
+    const same = [counts.sessions, counts.answers, mailboxesResponse(all).stored]
     t.strictSame(same, told, 'the API says the same as metrics')
     t.strictSame([figures.sessions, figures.requests], told.slice(0, 2), 'and so do the plots')
     return told
   }
   t.strictSame(await read(), [0, 1_200, 20])
-  const { oldestAt } = outboxAnswer({ status: facts.status() } as Parameters<
-    typeof outboxAnswer
+  const { oldestAt } = outboxResponse({ status: facts.status() } as Parameters<
+    typeof outboxResponse
   >[0])
   t.equal(oldestAt, '1970-01-01T00:20:00.000Z')
   Object.assign(seen, { sessions: 8, requests: 1_777, stored: 44, packets: 1_000 })
@@ -79,7 +79,7 @@ t.test('with few users, polling does not reveal the packet counts of a single se
   const node = await startTestNode(t, { clock: testClock() })
   let [elapsedMs, sent] = [0, 20]
   const given = { status: () => node.status(), packets: () => ({ sent, received: sent }) }
-  const facts = amongFew(given as unknown as HttpFacts, () => elapsedMs)
+  const facts = withCoarseStats(given as unknown as HttpDataSource, () => elapsedMs)
   facts.status()
   t.strictSame(facts.packets(), { sent: 20, received: 20 })
   elapsedMs = 1_000

@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import t from 'tap'
 import { type ConnectOptions, connect } from '../../client/core/connect.js'
 import { systemClock } from '../../client/core/ports.js'
-import { forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { openCarrier } from '../../client/mixnet/open-carrier.js'
-import { mixnetOf } from '../../node/cli/mixnet.js'
+import { createMixnetAccess } from '../../node/cli/mixnet.js'
 import { run } from '../../node/cli/program.js'
 import { startNode } from '../../node/compose.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
@@ -16,7 +16,7 @@ import { type Localnet, startLocalnet } from '../../tools/localnet/index.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
-import { silent, unhurried } from './support/node.js'
+import { silentLoggers, unthrottledSettings } from './support/node.js'
 
 const dayMs = 86_400_000
 
@@ -43,11 +43,11 @@ async function place(t: Parameters<typeof temporaryDirectory>[0]) {
     async start(settings: Partial<NodeSettings> = {}) {
       const node = await startNode({
         dataDirectory: directory,
-        loggers: silent,
+        loggers: silentLoggers,
         clock,
         elapsedMs,
-        settings: { ...unhurried, sweepMs: 200, ...settings },
-        ...mixnetOf({ kind: 'local', apiUrl, preferredGateway: first.identity }),
+        settings: { ...unthrottledSettings, sweepMs: 200, ...settings },
+        ...createMixnetAccess({ kind: 'local', apiUrl, preferredGateway: first.identity }),
       })
       t.teardown(() => node.close())
       return node
@@ -97,7 +97,7 @@ t.test('clients keep working when the operator moves the node', async (t) => {
   const { directory, first, second, advance, start, enter } = await place(t)
   const node = await start()
   const oldInvite = node.invite
-  const memory = forgetfulMemory()
+  const memory = createInMemoryStore()
   const regular = await enter(oldInvite, { memory })
   await regular.register('before')
 
@@ -149,7 +149,7 @@ t.test('the node moves automatically when its gateway disappears', async (t) => 
   }
   const node = await start(impatient)
   const { address: old, invite } = node
-  const memory = forgetfulMemory()
+  const memory = createInMemoryStore()
   await (await enter(invite, { memory })).register('alice')
   mixnet.faults.charge(0, true)
   mixnet.faults.endBandwidth(0)

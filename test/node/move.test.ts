@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { base58 } from '@scure/base'
 import t from 'tap'
-import { type Answerer, CarrierError } from '../../client/mixnet/carrier.js'
+import { type ServerTransport, CarrierError } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { MoveProgress } from '../../node/addresses/another-gateway.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../node/compose.js'
@@ -107,7 +107,7 @@ async function passing(clock: ReturnType<typeof testClock>, holds: () => boolean
 /** A client that sends requests to a given address of the node. */
 class Visitor {
   readonly pushed: ResponseBody[] = []
-  #carrier: Answerer | undefined
+  #carrier: ServerTransport | undefined
   #onAnswer: (body: ResponseBody) => void = () => undefined
 
   static async open(t: CleanUp, network: MemoryNetwork): Promise<Visitor> {

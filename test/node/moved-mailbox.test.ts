@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { connect, contextOf } from '../../client/core/connect.js'
 import { systemClock } from '../../client/core/ports.js'
-import { forgetfulKeys, forgetfulMemory } from '../../client/core/store-in-memory.js'
+import { createInMemoryKeys, createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 import { createMail } from '../../client/messaging/mail/create-mail.js'
 import { openMailbox } from '../../client/messaging/mail/mailbox.js'
@@ -13,12 +13,12 @@ import { startNode } from '../../node/compose.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { loginKeys } from '../../proto/names/registration.js'
-import { hasty } from '../client/rig.js'
-import { letter } from '../messaging/post-office.js'
+import { fastRetransmission } from '../client/rig.js'
+import { testEnvelope } from '../messaging/post-office.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
-import { silent, unhurried } from './support/node.js'
+import { silentLoggers, unthrottledSettings } from './support/node.js'
 
 const hourMs = 3_600_000
 
@@ -34,8 +34,8 @@ t.test('envelopes arrive before, during and after the move', async (t) => {
   initialise({ dataDirectory, admissionBits: 0, quarantineMs: 0 })
   const node = await startNode({
     dataDirectory,
-    loggers: silent,
-    settings: { ...unhurried, sweepMs: 20 },
+    loggers: silentLoggers,
+    settings: { ...unthrottledSettings, sweepMs: 20 },
     clock: clock.nowMs,
     elapsedMs: clock.elapsedMs,
     openCarrier: (events, identity) => network.open(events, identity),
@@ -43,13 +43,13 @@ t.test('envelopes arrive before, during and after the move', async (t) => {
   })
   t.teardown(() => node.close())
   const enter = async () => {
-    const keys = forgetfulKeys()
+    const keys = createInMemoryKeys()
     const client = await connect({
       invite: node.invite,
       clock,
       keys,
-      memory: forgetfulMemory(),
-      patience: hasty,
+      memory: createInMemoryStore(),
+      patience: fastRetransmission,
       openCarrier: (events) => network.open(events),
     })
     t.teardown(() => client.close())
@@ -82,7 +82,7 @@ t.test('envelopes arrive before, during and after the move', async (t) => {
   const wish = { gateway: 'best', keepDays: 1 }
   await askOperatorJson(node.paths.operatorSocket, 'move', wish)
   const ann = createMail((await enter()).context)
-  await ann.post(letter('bob', 1), within())
+  await ann.post(testEnvelope('bob', 1), within())
   await until(() => taken.length === 1, 'it comes through the session of before')
   t.strictSame(node.status().formerAddresses[0]?.mixnetAddress, old)
 
@@ -94,7 +94,7 @@ t.test('envelopes arrive before, during and after the move', async (t) => {
   )
   aheadMs += 12 * hourMs
   await until(() => node.status().formerAddresses.length === 0, 'the old one has ended')
-  await ann.post(letter('bob', 2), within())
+  await ann.post(testEnvelope('bob', 2), within())
   await until(() => taken.length === 2, 'it comes through a session at the new address')
   t.strictSame(taken, [1, 2])
   matches(t, mailbox.homes, [{ state: 'live' }])

@@ -13,7 +13,7 @@ import { until } from '../support/until.js'
 import { nameHistory } from './support/name-history.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
 import { openPoll, signedHead, Voter } from './support/polls.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 const daysAgo = (days: number) => testTimeMs - days * dayMs
 
@@ -63,7 +63,7 @@ t.test('asks peers about a claim that was stored late at most once a minute', as
 t.test('new members learn the age of old names, and believe no backdated one', async (t) => {
   let aheadMs = 0
   const clock = () => Date.now() + aheadMs
-  const several = foundSeveral(t, 1, clock)
+  const several = foundTestNodeCluster(t, 1, clock)
   // This node accepts any signed time, as a stranger's mirror can.
   const settings = { issuedAtAgeMs: 365 * dayMs }
   const founder = await several.start(several.directories[0] ?? '', { settings })

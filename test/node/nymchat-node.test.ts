@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { signersOf } from '../../client/nymchat/server-key.js'
+import { recoverSigners } from '../../client/nymchat/server-key.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { defaultSettings } from '../../node/settings.js'
@@ -39,7 +39,7 @@ import {
   type TestNodeOptions,
   testClock,
 } from './support/node.js'
-import { drawSecrets, NymchatUser } from './support/nymchat-user.js'
+import { randomSecrets, NymchatUser } from './support/nymchat-user.js'
 
 /** A delay long enough for a pushed message to count as delivered at its recipient's next request. */
 const confirmedMs = 11_000
@@ -80,7 +80,7 @@ async function town(t: CleanUp, more: TestNodeOptions = {}) {
 
 /** Returns the key that signed all of these replies, if there is one. */
 function signerOf(replies: readonly ReceivedReply[]): Uint8Array | undefined {
-  const [first, ...others] = replies.map(({ content, signature }) => signersOf(content, signature))
+  const [first, ...others] = replies.map(({ content, signature }) => recoverSigners(content, signature))
   return first?.find((key) => others.every((keys) => keys.some((one) => equalBytes(one, key))))
 }
 
@@ -263,7 +263,7 @@ t.test('a native user and a nymCHAT user exchange messages', async (t) => {
   const found = expectKind(await caller.ask({ kind: 'lookup', name: 'bob' }), 'lookup')
   if (found.outcome !== 'found') throw new Error('bob is not found')
   const { ownerKey } = found.certificate.registration
-  const body = sealBody({ kind: 'chat', text: 'hello nymCHAT' }, ada, ownerKey, drawSecrets())
+  const body = sealBody({ kind: 'chat', text: 'hello nymCHAT' }, ada, ownerKey, randomSecrets())
   const content = contentText({ sender: 'ada', recipient: 'bob', body })
   const signature = signText(ada, content)
   const messageId = storedMessageId(content, signature)

@@ -4,10 +4,10 @@ import type { RunningNode } from '../../node/compose.js'
 import { until } from '../support/until.js'
 import type { CleanUp } from './support/directory.js'
 import { NymchatUser } from './support/nymchat-user.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 async function threeTowns(t: CleanUp) {
-  const several = foundSeveral(t, 3)
+  const several = foundTestNodeCluster(t, 3)
   const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
   await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
   const at = (i: number): RunningNode => {

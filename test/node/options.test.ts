@@ -5,8 +5,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { homeFolder } from '../../client/platform/files/folders.js'
-import { chooseOptions, openingPassphraseOf, passphraseOf } from '../../node/cli/options.js'
+import { osHomeDirectory } from '../../client/platform/files/folders.js'
+import { parseCliOptions, readExistingPassphrase, readPassphrase } from '../../node/cli/options.js'
 import { createKeyFile, openKeyFile } from '../../node/keys/key-file.js'
 import { temporaryDirectory } from './support/directory.js'
 
@@ -17,18 +17,18 @@ t.test('ignores environment variables set by Kubernetes, and reports a misspelt 
     ROOKERY_NODE_PORT_7470_TCP_ADDR: '10.0.0.7',
   }
   const said = { ROOKERY_NODE_DATA: '~/node\r', ROOKERY_NODE_LISTEN: '', ROOKERY_NODE_TLS: ' ' }
-  const chosen = chooseOptions({}, { ...ofKubernetes, ...said, ROOKERY_NODE_LOG_LEVEL: 'WARN' })
-  t.equal(chosen.text('data'), join(homeFolder(), 'node'))
+  const chosen = parseCliOptions({}, { ...ofKubernetes, ...said, ROOKERY_NODE_LOG_LEVEL: 'WARN' })
+  t.equal(chosen.text('data'), join(osHomeDirectory(), 'node'))
   t.equal(chosen.get('log-level'), 'warn')
   t.notOk(chosen.has('listen') || chosen.has('tls'), 'an empty one is not set')
   const misspelt = { ...ofKubernetes, ROOKERY_NODE_PORTS: '7470' }
-  t.throws(() => chooseOptions({}, misspelt), { message: 'Unknown option: ROOKERY_NODE_PORTS' })
+  t.throws(() => parseCliOptions({}, misspelt), { message: 'Unknown option: ROOKERY_NODE_PORTS' })
 })
 
 t.test('reads a configuration file written by PowerShell', async (t) => {
   const config = join(temporaryDirectory(t), 'config.json')
   writeFileSync(config, Buffer.from('\ufeff{\r\n  "data": "~/schlüssel"\r\n}\r\n', 'utf16le'))
-  t.equal(chooseOptions({ config }, {}).text('data'), join(homeFolder(), 'schlüssel'))
+  t.equal(parseCliOptions({ config }, {}).text('data'), join(osHomeDirectory(), 'schlüssel'))
 })
 
 t.test('keys of older versions open with their original passphrase file', async (t) => {
@@ -42,10 +42,10 @@ t.test('keys of older versions open with their original passphrase file', async 
     // Decodes the file as older versions did.
     const [line = ''] = readFileSync(file, 'utf8').split(/\r?\n/)
     const { publicKey } = createKeyFile(join(data, 'node.key'), 'node key', Buffer.from(line))
-    const chosen = chooseOptions({ data, 'passphrase-file': file }, {})
-    const opened = openKeyFile(join(data, 'node.key'), 'node key', openingPassphraseOf(chosen))
+    const chosen = parseCliOptions({ data, 'passphrase-file': file }, {})
+    const opened = openKeyFile(join(data, 'node.key'), 'node key', readExistingPassphrase(chosen))
     t.strictSame(opened.publicKey, publicKey)
-    if (i < 3) t.equal(Buffer.from(passphraseOf(chosen) ?? []).toString(), 'horse', 'for new keys')
-    else t.throws(() => passphraseOf(chosen), { name: 'UsageError', message: /Latin-1/ })
+    if (i < 3) t.equal(Buffer.from(readPassphrase(chosen) ?? []).toString(), 'horse', 'for new keys')
+    else t.throws(() => readPassphrase(chosen), { name: 'UsageError', message: /Latin-1/ })
   }
 })

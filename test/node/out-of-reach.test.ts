@@ -6,7 +6,7 @@ import { askOperatorJson } from '../../node/operator/client.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { Caller, expectKind, nodeOptions, startTestNode, testClock } from './support/node.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 /** Short probe timeouts. They cause no false alarms here, because no message comes back at all. */
 const impatient = { loopProbeMs: 100, loopProbePatienceMs: 100 }
@@ -66,7 +66,7 @@ t.test('startup fails if the transport gives up before any probe has returned', 
 t.test('other nodes do not advertise an unreachable node to clients', async (t) => {
   let aheadMs = 0
   const clock = () => Date.now() + aheadMs
-  const several = foundSeveral(t, 3, clock)
+  const several = foundTestNodeCluster(t, 3, clock)
   const [first, second] = several.directories
   if (first === undefined || second === undefined) throw new RangeError('three members')
   const asked = await several.start(first)

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import type { Frame } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
-import { AnswerQueue } from '../../node/mixnet/answer-queue.js'
+import { ResponseBacklog } from '../../node/mixnet/answer-queue.js'
 import { encodeRequest } from '../../proto/requests/requests.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { matches } from '../support/matches.js'
@@ -53,7 +53,7 @@ function rush({ packetsPerSecond, wayMs, lostEach = Number.POSITIVE_INFINITY }: 
     return freeAtMs - time.nowMs
   }
 
-  const backlog = new AnswerQueue({
+  const backlog = new ResponseBacklog({
     elapsedMs: () => time.nowMs,
     probe(onBack) {
       counts.probes += 1

@@ -12,9 +12,9 @@ import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { readHostInformation } from '../../node/nym-api/nym-node.js'
 import { type KnownNymNode, NymNodeLists } from '../../node/nym-api/nym-node-lists.js'
-import { isGood, NymNodeWatch } from '../../node/nym-api/nym-node-watch.js'
+import { isHealthy, NymNodeMonitor } from '../../node/nym-api/nym-node-watch.js'
 import type { MixnetAnswer } from '../../node/nym-api/operator-answers.js'
-import { epochOrigin, type MixnetNode, viewMixnet } from '../../node/nym-api/own-mixnet.js'
+import { epochOrigin, type MixnetNode, buildTopology } from '../../node/nym-api/own-mixnet.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import {
@@ -30,7 +30,7 @@ import { generateSigningKeyPair, signBytes } from '../../tools/localnet/protocol
 import { labelBytes, testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import type { CleanUp } from './support/directory.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 const four = testFederation(4)
 const [{ manifest }] = four.chain
@@ -187,7 +187,7 @@ t.test(
     const random = seededRandom('layers')
     const layersIn = (nodes: readonly MixnetNode[], nowMs: number) =>
       new Map(
-        viewMixnet(nodes, origin, nowMs).nodes.map(({ identity, role }) => [
+        buildTopology(nodes, origin, nowMs).nodes.map(({ identity, role }) => [
           bytesToHex(identity),
           typeof role === 'object' ? role.mixLayer : role,
         ]),
@@ -223,14 +223,14 @@ t.test(
 t.test('uses the Sphinx keys of the current rotation, including pre-announced ones', async (t) => {
   const nodes = sorted([mixnetNode('mix'), mixnetNode('gate', 0.25, true)])
   for (const rotationId of [20, 21]) {
-    const view = viewMixnet(nodes, origin, rotationId * 24 * hour)
+    const view = buildTopology(nodes, origin, rotationId * 24 * hour)
     t.equal(view.epoch.rotationId, rotationId)
     for (const { identity, sphinxKey } of view.nodes) {
       const name = compareBytes(identity, labelBytes('mix')) === 0 ? 'mix' : 'gate'
       t.strictSame(sphinxKey, labelBytes(`${name}/${rotationId}`))
     }
   }
-  const { nodes: listed } = viewMixnet(nodes, origin, 20 * 24 * hour)
+  const { nodes: listed } = buildTopology(nodes, origin, 20 * 24 * hour)
   const gateway = listed.find(({ role }) => role === 'gateway')
   matches(t, gateway, { performance: 0.25, entry: { port: 9_000 } }, 'its clients still need it')
 })
@@ -245,7 +245,7 @@ t.test('a failed mix loses its layer, and gets one again after it recovers', asy
   const ticks: (() => void)[] = []
   let changes = 0
   let nowMs = 0
-  const watch = new NymNodeWatch({
+  const watch = new NymNodeMonitor({
     timers: {
       after(_, run) {
         ticks.push(run)
@@ -280,13 +280,13 @@ t.test('a failed mix loses its layer, and gets one again after it recovers', asy
   t.equal(changes, 4)
   net.faults.powerMix(0, false)
   await look(1)
-  t.ok(isGood(watch.of(mix.key)), 'one miss is nothing')
+  t.ok(isHealthy(watch.of(mix.key)), 'one miss is nothing')
   await look(3)
-  t.notOk(isGood(watch.of(mix.key)))
+  t.notOk(isHealthy(watch.of(mix.key)))
   t.match(watch.of(mix.key).fault, /Cannot reach a nym-node at 127\.0\.0\.1:\d+/)
   net.faults.powerMix(0, true)
   await look(4)
-  t.ok(isGood(watch.of(mix.key)))
+  t.ok(isHealthy(watch.of(mix.key)))
   matches(t, watch.of(mix.key), { fault: undefined, packets: { received: 0, sent: 0 } })
   t.equal(changes, 6, 'everybody hears of it twice')
   t.equal(watch.measured.length, 4)
@@ -344,7 +344,7 @@ async function documentsOf({ nymApi }: RunningNode): Promise<string> {
 }
 
 t.test('all members serve the same documents for a nym-node that one of them added, even after restarts', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const nymApi = { host: '127.0.0.1', port: 0 }
   const start = async (directory: string) => askedNode(await several.start(directory, { nymApi }))
   const nodes = await Promise.all(several.directories.map(start))
@@ -416,7 +416,7 @@ t.test('the responses of a hostile nym-node do no harm', async (t) => {
     'metrics/packets-stats':
       '{"ingress_mixing":{"forward_hop_packets_received":1e999},"egress_mixing":[]}',
   })
-  const several = foundSeveral(t, 1)
+  const several = foundTestNodeCluster(t, 1)
   const nymApi = { host: '127.0.0.1', port: 0 }
   const node = askedNode(await several.start(several.directories[0] ?? '', { nymApi }))
   matches(t, await node.mixnet('add', `127.0.0.1:${port}`), { nodes: [{ role: 'gateway' }] })
@@ -466,7 +466,7 @@ async function answeringServer(t: CleanUp) {
 }
 
 t.test('refuses to add a server that is not a nym-node', async (t) => {
-  const several = foundSeveral(t, 1)
+  const several = foundTestNodeCluster(t, 1)
   const nymApi = { host: '127.0.0.1', port: 0 }
   const node = askedNode(await several.start(several.directories[0] ?? '', { nymApi }))
   const odd = new Map([
@@ -491,7 +491,7 @@ t.test('refuses to add a server that is not a nym-node', async (t) => {
 })
 
 t.test('refuses to add a nym-node by a loopback address that other members cannot reach', async (t) => {
-  const several = foundSeveral(t, 1)
+  const several = foundTestNodeCluster(t, 1)
   const node = askedNode(await several.start(several.directories[0] ?? ''))
   await t.rejects(
     node.mixnet('add', '127.0.0.1:80'),

@@ -4,13 +4,13 @@
  */
 import { p256 } from '@noble/curves/nist.js'
 import t from 'tap'
-import { nodeP256Signer, nodeSignatures, takeP256Keys } from '../../node/keys/signatures.js'
+import { nodeP256Signer, nodeSignatures, preloadP256Keys } from '../../node/keys/signatures.js'
 import { asciiBytes } from '../../proto/basics/bytes.js'
 import { p256Cases } from '../proto/signature-cases.js'
 
 t.test('preloaded keys give the same verdict for every edge case of a key or signature', async (t) => {
   const cases = p256Cases()
-  await takeP256Keys(cases.map(({ publicKey }) => publicKey))
+  await preloadP256Keys(cases.map(({ publicKey }) => publicKey))
   for (const { name, publicKey, message, signature, valid } of cases) {
     t.equal(nodeSignatures.verifyP256(publicKey, message, signature), valid, name)
   }
@@ -23,7 +23,7 @@ t.test('skips invalid keys and preloads the others', async (t) => {
   )
   const offCurve = Uint8Array.of(2, ...new Uint8Array(31), 7)
   const bad = [new Uint8Array(), new Uint8Array(33), uncompressed, offCurve]
-  await takeP256Keys([...bad, ...signers.map(({ publicKey }) => publicKey), ...bad])
+  await preloadP256Keys([...bad, ...signers.map(({ publicKey }) => publicKey), ...bad])
   const message = asciiBytes('message')
   for (const { publicKey, sign } of signers) {
     t.ok(nodeSignatures.verifyP256(publicKey, message, sign(message)))

@@ -6,11 +6,11 @@ import t from 'tap'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { RecentEntries } from '../../node/limits/recent-entries.js'
 import { createKeyedTokenBuckets, createTokenBucket } from '../../node/limits/token-buckets.js'
-import { replyBlocksEnd } from '../../node/mixnet/reply-blocks.js'
+import { replyBlockExpiry } from '../../node/mixnet/reply-blocks.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
-import { Answered } from '../../node/requests/answered.js'
+import { ResponseCache } from '../../node/requests/answered.js'
 import { challengeBytes, createChallenges } from '../../node/requests/challenge.js'
-import { createTakenChallenges } from '../../node/requests/taken-challenges.js'
+import { createUsedChallenges } from '../../node/requests/taken-challenges.js'
 import { createDayTraffic } from '../../node/status/day-traffic.js'
 import { createPerSecondCounter } from '../../node/status/per-second-counter.js'
 import { challengeBytesMax } from '../../proto/limits.js'
@@ -68,7 +68,7 @@ t.test('reply routes', async (t) => {
       t.ok(routes.isHinted(tag('a'), hintedMs + 59_000))
       t.notOk(routes.isHinted(tag('a'), hintedMs + 60_000))
       t.notOk(routes.isHinted(tag('a'), hintedMs - 10_000))
-      routes.followHint(tag('a'))
+      routes.clearHint(tag('a'))
       t.notOk(routes.isHinted(tag('a'), hintedMs))
     },
   )
@@ -80,11 +80,11 @@ t.test('reply routes', async (t) => {
     matches(t, routes.session(tag('a'), startMs), { repliesSpent: 4, budget: 6 })
     routes.spent(tag('a'), 40)
     matches(t, routes.session(tag('a'), startMs), { repliesSpent: 44, budget: 0 })
-    routes.noteRequest(tag('a'), 10, startMs)
+    routes.recordRequest(tag('a'), 10, startMs)
     matches(t, routes.session(tag('a'), startMs), { budget: 11 }, 'what was used is made up for')
-    for (let i = 0; i < 300; i++) routes.noteRequest(tag('a'), 0, startMs)
+    for (let i = 0; i < 300; i++) routes.recordRequest(tag('a'), 0, startMs)
     matches(t, routes.session(tag('a'), startMs), { budget: 200 })
-    routes.noteRequest(tag('stranger'), 10, startMs)
+    routes.recordRequest(tag('stranger'), 10, startMs)
     routes.spent(tag('stranger'), 1)
     t.equal(routes.size, 1)
   })
@@ -98,7 +98,7 @@ t.test('reply routes', async (t) => {
       ['keys that have ended already', startMs, dayMs],
     ]
     for (const [what, keysEndMs, expectedMs] of table) {
-      t.equal(replyBlocksEnd(startMs, keysEndMs) - startMs, expectedMs, what)
+      t.equal(replyBlockExpiry(startMs, keysEndMs) - startMs, expectedMs, what)
     }
     t.end()
   })
@@ -107,7 +107,7 @@ t.test('reply routes', async (t) => {
     const keys = { endMs: startMs + 600_000 }
     const routes = newRoutes({
       sessionSeconds: 3_600,
-      replyBlocksEndMs: (cameMs: number) => replyBlocksEnd(cameMs, keys.endMs),
+      replyBlocksEndMs: (cameMs: number) => replyBlockExpiry(cameMs, keys.endMs),
     })
     const tagAt = (seconds: number) => routes.tagOf('ada', device(1), startMs + seconds * 1_000)
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
@@ -116,7 +116,7 @@ t.test('reply routes', async (t) => {
     const laterMs = startMs + 650_000
     matches(t, routes.session(tag('a'), laterMs), { sessionSeconds: 2_950 }, 'no login is needed')
     keys.endMs += 86_400_000
-    routes.noteRequest(tag('a'), 10, laterMs)
+    routes.recordRequest(tag('a'), 10, laterMs)
     t.equal(tagAt(650), tag('a'), 'the next request has brought others')
     matches(
       t,
@@ -124,7 +124,7 @@ t.test('reply routes', async (t) => {
       { budget: 1 },
       'and those of before count no more',
     )
-    routes.noteRequest(tag('a'), 10, laterMs)
+    routes.recordRequest(tag('a'), 10, laterMs)
     matches(t, routes.session(tag('a'), laterMs), { budget: 11 })
     t.equal(tagAt(3_600), undefined, 'a session ends all the same')
     t.equal(routes.session(tag('a'), startMs + 3_600_000), undefined)
@@ -135,7 +135,7 @@ t.test('reply routes', async (t) => {
     const routes = newRoutes({ replyBlocksEndMs: (cameMs: number) => cameMs + 50_000 })
     routes.login(tag('a'), 'ada', device(1), 10, startMs)
     t.strictSame(routes.sweep(startMs + 92_000).expiring, [])
-    routes.noteRequest(tag('a'), 10, startMs + 93_000)
+    routes.recordRequest(tag('a'), 10, startMs + 93_000)
     matches(t, routes.sweep(startMs + 93_000).expiring, [{ senderTag: 'a', sessionSeconds: 7 }])
   })
 
@@ -266,22 +266,22 @@ t.test('a challenge is bound to its sender and purpose, and expires', async (t) 
 })
 
 t.test('a used challenge and older ones are refused for the same device', async (t) => {
-  const taken = createTakenChallenges(1_000)
-  taken.expectNewer('ada', device(1), 5)
+  const taken = createUsedChallenges(1_000)
+  taken.assertNewer('ada', device(1), 5)
   taken.take('ada', device(1), 5, startMs)
-  t.throws(() => taken.expectNewer('ada', device(1), 5), { code: 'bad-challenge' })
-  t.throws(() => taken.expectNewer('ada', device(1), 4), { code: 'bad-challenge' })
-  t.doesNotThrow(() => taken.expectNewer('ada', device(1), 6))
-  t.doesNotThrow(() => taken.expectNewer('ada', device(2), 4))
-  t.doesNotThrow(() => taken.expectNewer('bob', device(1), 4))
+  t.throws(() => taken.assertNewer('ada', device(1), 5), { code: 'bad-challenge' })
+  t.throws(() => taken.assertNewer('ada', device(1), 4), { code: 'bad-challenge' })
+  t.doesNotThrow(() => taken.assertNewer('ada', device(1), 6))
+  t.doesNotThrow(() => taken.assertNewer('ada', device(2), 4))
+  t.doesNotThrow(() => taken.assertNewer('bob', device(1), 4))
   taken.take('bob', device(2), 7, startMs + 1_000)
-  t.throws(() => taken.expectNewer('ada', device(1), 5), { code: 'bad-challenge' })
+  t.throws(() => taken.assertNewer('ada', device(1), 5), { code: 'bad-challenge' })
   taken.take('bob', device(2), 8, startMs + 2_000)
   t.equal(taken.size, 2, 'what would be refused as expired is forgotten')
 })
 
 t.test('the response cache is per sender, and bounded by age and size', async (t) => {
-  const answered = new Answered({ bytesMax: 3_000, ageMsMax: 1_000 })
+  const answered = new ResponseCache({ bytesMax: 3_000, ageMsMax: 1_000 })
   const id = (n: number) => new Uint8Array(16).fill(n)
   const answer = new Uint8Array(600)
   answered.set(tag('a'), id(1), answer, startMs)
@@ -299,7 +299,7 @@ t.test('the response cache is per sender, and bounded by age and size', async (t
 })
 
 t.test('the response cache handles many entries at a steady cost', async (t) => {
-  const answered = new Answered({ bytesMax: 3_000_000, ageMsMax: 1_000 })
+  const answered = new ResponseCache({ bytesMax: 3_000_000, ageMsMax: 1_000 })
   const answer = new Uint8Array(0)
   const id = (n: number) => {
     const bytes = new Uint8Array(16)

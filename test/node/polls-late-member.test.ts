@@ -1,8 +1,8 @@
 /** Tests a member that missed a poll's creation, and signing with shares of an absent member's key. */
 import t, { type Test } from 'tap'
 import { nodeEd25519Signer } from '../../node/keys/signatures.js'
-import { forgoOpenPolls } from '../../node/polls/database.js'
-import { OwnKeys } from '../../node/polls/own-keys.js'
+import { excludePollsBeforeRestore } from '../../node/polls/database.js'
+import { PollKeys } from '../../node/polls/own-keys.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayMs, dayOf } from '../../proto/basics/days.js'
 import { combineAnswers } from '../../proto/polls/blind-signatures.js'
@@ -12,13 +12,13 @@ import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
 import { openPoll, signedHead, Voter } from './support/polls.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 /** Starts four members and a poll that the last one does not know. */
 async function pollOfThree(t: Test) {
   const time = { aheadMs: 0 }
   const clock = () => Date.now() + time.aheadMs
-  const several = foundSeveral(t, 4, clock)
+  const several = foundTestNodeCluster(t, 4, clock)
   const started = await Promise.all(several.directories.map((one) => several.start(one)))
   const callers = several.founded.genesis.manifest.members.flatMap(({ nodeKey }) =>
     started.filter((one) => equalBytes(one.nodeKey, nodeKey)).map((one) => new Caller(one, clock)),
@@ -71,7 +71,7 @@ t.test('a late member gives a name no second ticket, either directly or through 
 
 t.test('a restored member does not join late, because it may already have acknowledged tickets', async (t) => {
   const { started, file, keep, late, voter } = await pollOfThree(t)
-  for (const { paths } of started) forgoOpenPolls(paths.polls, dayOf(Date.now()))
+  for (const { paths } of started) excludePollsBeforeRestore(paths.polls, dayOf(Date.now()))
   matches(t, refusal(await keep(file)), { sentence: /restored from a backup/ })
   matches(t, refusal(await voter.draw(late)), { code: 'no-ballot' })
 })
@@ -94,7 +94,7 @@ t.test('a key that an older version made without shares still signs', async (t) 
   const members = [nodeKey.publicKey, ...others, lowOrderKey].map((one) => ({ nodeKey: one }))
   const keysWith = (quorum: number) => {
     const membersOf = () => ({ members, quorum })
-    return new OwnKeys({ nodeSeed, nodeKey, federationId: labelBytes('federation'), membersOf })
+    return new PollKeys({ nodeSeed, nodeKey, federationId: labelBytes('federation'), membersOf })
   }
   const poll = { id: labelBytes('poll'), epoch: 0 }
   const [unshared, shared] = [keysWith(4).publicKey(poll, 0), keysWith(3).publicKey(poll, 0)]

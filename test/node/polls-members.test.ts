@@ -5,7 +5,7 @@ import { makeBackup } from '../../node/backup/make-backup.js'
 import { restoreBackup } from '../../node/backup/restore-backup.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { isBallotOf } from '../../proto/polls/poll-checks.js'
+import { isValidBallot } from '../../proto/polls/poll-checks.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -14,10 +14,10 @@ import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal, startTestNode, testClock } from './support/node.js'
 import { keysOfNode, openPoll, signedHead, Voter } from './support/polls.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 t.test('a member that leaves during a poll issues tickets and accepts ballots until its end', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const started = await Promise.all(several.directories.map((one) => several.start(one)))
   const { members, quorum } = several.founded.genesis.manifest
   const nodes = members.map(({ nodeKey }) => {
@@ -59,7 +59,7 @@ t.test('a member that leaves during a poll issues tickets and accepts ballots un
   const voter = new Voter(file, ann)
   const signers = new Map([1, 2, 3].map((i) => [i, callers[i] ?? gone]))
   const ballot = voter.vote(await voter.ticket(signers), 1)
-  t.ok(isBallotOf(file, ballot, quorum, portableSignatures), 'three of the four have signed')
+  t.ok(isValidBallot(file, ballot, quorum, portableSignatures), 'three of the four have signed')
   for (const one of callers) {
     expectKind(await one.ask({ kind: 'cast-ballot', fileHash: file.hash, ballot }), 'cast-ballot')
   }

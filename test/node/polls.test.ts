@@ -4,12 +4,12 @@ import { readFileSync } from 'node:fs'
 import t, { type Test } from 'tap'
 import { type RunningNode, startNode } from '../../node/compose.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { forgoOpenPolls } from '../../node/polls/database.js'
+import { excludePollsBeforeRestore } from '../../node/polls/database.js'
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
-import { dayOf, dayText } from '../../proto/basics/days.js'
+import { dayOf, formatDay } from '../../proto/basics/days.js'
 import { signRegistration } from '../../proto/names/registration.js'
-import { ballotId, heldSigningBytes, receiptSigningBytes } from '../../proto/polls/ballot.js'
-import { isTicketOf } from '../../proto/polls/poll-checks.js'
+import { ballotId, ballotListSigningBytes, receiptSigningBytes } from '../../proto/polls/ballot.js'
+import { isValidTicket } from '../../proto/polls/poll-checks.js'
 import {
   encodePollFile,
   type PollFile,
@@ -114,7 +114,7 @@ t.test('a name votes once, and any client can count the ballots after the end', 
     held,
   )
   for (const { signature } of pages) {
-    t.ok(nodeSignatures.verifyEd25519(node.nodeKey, heldSigningBytes(file, ids), signature))
+    t.ok(nodeSignatures.verifyEd25519(node.nodeKey, ballotListSigningBytes(file, ids), signature))
   }
   matches(t, await caller.ask(early), { ids: { length: 3 }, ballots: [] })
   matches(t, node.status().polls, { open: 0 })
@@ -186,7 +186,7 @@ t.test('a restart between obtaining a ticket and voting changes nothing', async 
   await again.close()
 
   // Simulates a restore: issued tickets stay valid, and no name gets a second one.
-  forgoOpenPolls(node.paths.polls, dayOf(clock()))
+  excludePollsBeforeRestore(node.paths.polls, dayOf(clock()))
   const restored = await startTestNode(t, { ...options, dataDirectory: node.paths.directory })
   const last = new Caller(restored, clock)
   t.strictSame(await last.ask(body), receipt)
@@ -212,7 +212,7 @@ t.test("a name must have the poll's minimum age on its first day", async (t) => 
   const young = new Voter(file, bob)
   matches(t, refusal(await young.draw(caller)), {
     code: 'too-young',
-    sentence: new RegExp(`on ${dayText(file.head.firstDay - 8)} or earlier can vote`),
+    sentence: new RegExp(`on ${formatDay(file.head.firstDay - 8)} or earlier can vote`),
   })
 
   // An owner who retires and reclaims a name keeps its age. For a new owner, the age starts again.
@@ -252,7 +252,7 @@ t.test('a too-young refusal names the last registration day that is eligible', a
   expectKind(await new Voter(file, ann).draw(caller), 'draw-ballot')
   matches(t, refusal(await new Voter(file, bob).draw(caller)), {
     code: 'too-young',
-    sentence: new RegExp(`registered on ${dayText(lastDay)} or earlier`),
+    sentence: new RegExp(`registered on ${formatDay(lastDay)} or earlier`),
   })
 })
 
@@ -359,7 +359,7 @@ t.test('a pass has a key for each day', async (t) => {
   const ann = await named(place, 'ann')
   const here = new Map([[0, caller]])
   for (const day of [0, 3]) {
-    t.ok(isTicketOf(file, await new Voter(file, ann, day).ticket(here), 1))
+    t.ok(isValidTicket(file, await new Voter(file, ann, day).ticket(here), 1))
   }
   matches(t, refusal(await new Voter(file, ann, 3).draw(caller)), { sentence: /already/ })
   matches(t, refusal(await new Voter(file, ann, 31).draw(caller)), { code: 'malformed' })

@@ -1,7 +1,7 @@
 /** Tests which presences of other nodes a node accepts and keeps. */
 import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { Presences, presentMs } from '../../node/peers/presences.js'
+import { Presences, presenceTimeoutMs } from '../../node/peers/presences.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type PresenceContent, signPresence } from '../../proto/members/presence.js'
 import { extendFederation, testFederation, testSigner } from '../support/federation.js'
@@ -69,7 +69,7 @@ t.test('keeps the newest presence of each node until it times out', async (t) =>
   t.equal(presences.take(first), 'ignore', 'older')
   t.equal(presences.of(other.node.publicKey)?.presence.namesCount, 7)
   t.equal(presences.memberHeardAtMs, clock())
-  clock.advance(presentMs)
+  clock.advance(presenceTimeoutMs)
   t.equal(presences.of(other.node.publicKey), undefined)
   t.strictSame(presences.all(), [])
 })
@@ -96,7 +96,7 @@ t.test('non-members can fill only their own quota, and members are still accepte
   t.equal(presences.take(said(other.label)), 'accept', 'a member')
   clock.advance(5_000)
   t.equal(presences.take(said('mirror 3')), 'accept', 'whoever is known goes on')
-  clock.advance(presentMs - 5_000)
+  clock.advance(presenceTimeoutMs - 5_000)
   t.equal(presences.take(said('one more')), 'accept', 'as others leave')
   t.equal(presences.all().length, 2)
   const two = extendFederation(federation, federation.members.slice(0, 2))
@@ -123,7 +123,7 @@ t.test(
     clock.advance(5_000)
     t.equal(presences.take(said(other.label, { mixnetAddress: 'new' })), 'accept')
     const heardAtMs = clock()
-    clock.advance(presentMs)
+    clock.advance(presenceTimeoutMs)
     t.equal(presences.of(other.node.publicKey), undefined)
     t.equal(presences.take(old), 'ignore')
     t.equal(presences.take(old, bytesToHex(third.node.publicKey)), 'ignore', 'from another')

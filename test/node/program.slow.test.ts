@@ -11,7 +11,7 @@ import { startLocalnet } from '../../tools/localnet/index.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
-import { runHere, runProgram, startProgram } from './support/program.js'
+import { runInProcess, runProgram, startProgram } from './support/program.js'
 
 t.test("the installed program's shebang has the same V8 options as other ways of starting it", (t) => {
   const main = new URL('../../node/main.js', import.meta.url)
@@ -113,7 +113,7 @@ t.test('invalid input exits with code 2 and an error message, and changes nothin
     [['export', join(directory, 'out'), '--data', data], /There is no node in/],
   ]
   for (const [args, message, environment] of table) {
-    const { code, stdout, stderr } = await runHere(args, environment)
+    const { code, stdout, stderr } = await runInProcess(args, environment)
     const shown = `${args.join(' ')}: ${stderr.trim().split('\n')[0]}`
     matches(
       t,
@@ -134,7 +134,7 @@ t.test('invalid input exits with code 2 and an error message, and changes nothin
     ['health', '--data', data],
     ['--data', data, 'health', '--often'],
   ]) {
-    matches(t, await runHere(args), { code: 1, stdout: '', stderr: /data|often/ })
+    matches(t, await runInProcess(args), { code: 1, stdout: '', stderr: /data|often/ })
   }
 })
 
@@ -187,19 +187,19 @@ t.test('init creates a data directory, and refuses to do so twice', async (t) =>
 
 t.test('reports a data directory that is locked by a process that does not answer', async (t) => {
   const data = join(temporaryDirectory(t), 'data')
-  matches(t, await runHere(['init', '--data', data]), { code: 0 })
+  matches(t, await runInProcess(['init', '--data', data]), { code: 0 })
   const lock = takeLock(join(data, 'lock'))
-  const status = await runHere(['status', '--data', data])
+  const status = await runInProcess(['status', '--data', data])
   matches(t, status, {
     code: 3,
     stdout: /running: false\ninUse: true\n/,
     stderr: /just starting or/,
   })
-  matches(t, await runHere(['health', '--data', data]), { code: 1, stdout: /just starting or/ })
+  matches(t, await runInProcess(['health', '--data', data]), { code: 1, stdout: /just starting or/ })
   lock.release()
-  const after = await runHere(['status', '--data', data, '--json'])
+  const after = await runInProcess(['status', '--data', data, '--json'])
   t.notOk('inUse' in JSON.parse(after.stdout))
-  matches(t, await runHere(['health', '--data', data]), {
+  matches(t, await runInProcess(['health', '--data', data]), {
     code: 1,
     stdout: /The node is not running/,
   })
@@ -214,11 +214,11 @@ t.test('help and version go to stdout', async (t) => {
     ['help', 'start'],
     ['start', '-h'],
   ]) {
-    t.equal((await runHere(args)).stdout, help.stdout)
+    t.equal((await runInProcess(args)).stdout, help.stdout)
   }
   matches(t, await runProgram(['--version']), { code: 0, stdout: /^\d+\.\d+\.\d+\n$/ })
-  matches(t, await runHere(['status', '-v']), { code: 0, stdout: /^\d+\.\d+\.\d+\n$/ })
-  matches(t, await runHere(['completion', 'bash']), {
+  matches(t, await runInProcess(['status', '-v']), { code: 0, stdout: /^\d+\.\d+\.\d+\n$/ })
+  matches(t, await runInProcess(['completion', 'bash']), {
     code: 0,
     stdout: /complete .* rookery-node\n$/,
   })

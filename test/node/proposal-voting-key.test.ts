@@ -4,10 +4,10 @@ import { formatProposal } from '../../node/membership/proposal-file.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { decodeManifest, encodeManifest } from '../../proto/members/manifest.js'
 import { testSigner } from '../support/federation.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 t.test('a node refuses a proposal that lists a wrong voting key for the node itself', async (t) => {
-  const several = foundSeveral(t, 1)
+  const several = foundTestNodeCluster(t, 1)
   const node = await several.start(several.directories[0] ?? '')
   const { manifest: current } = several.founded.genesis
   const votingKey = testSigner('somebody else').publicKey

@@ -1,9 +1,9 @@
 /** Tests the stored push addresses of browsers: their number, their lifetime, and the order of eviction. */
 import { join } from 'node:path'
 import t from 'tap'
-import { openRingDatabase } from '../../node/push/database.js'
+import { openPushDatabase } from '../../node/push/database.js'
 import { PushAddresses } from '../../node/push/push-addresses.js'
-import { RingNumbers } from '../../node/push/ring-numbers.js'
+import { PushTokens } from '../../node/push/ring-numbers.js'
 import { labelBytes } from '../support/federation.js'
 import { temporaryDirectory } from './support/directory.js'
 import { codeOf, startMs } from './support/mailboxes.js'
@@ -14,7 +14,7 @@ const [one, two, three, four] = ['one', 'two', 'three', 'four'].map((label) => l
 if (!one || !two || !three || !four) throw new Error('four numbers')
 
 t.test('evicts unproven addresses first, and keeps those that have received a push', async (t) => {
-  const database = openRingDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
+  const database = openPushDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
   t.teardown(() => database.close())
   const settings = { addressesMax: 2, keepMs }
   const addresses = new PushAddresses(database, settings)
@@ -40,7 +40,7 @@ t.test('evicts unproven addresses first, and keeps those that have received a pu
 })
 
 t.test('treats a corrupt address as missing until the browser registers it again', async (t) => {
-  const database = openRingDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
+  const database = openPushDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
   t.teardown(() => database.close())
   const addresses = new PushAddresses(database, { addressesMax: 2, keepMs })
   for (const damage of ['zeroblob(3)', 'zeroblob(60)']) {
@@ -53,9 +53,9 @@ t.test('treats a corrupt address as missing until the browser registers it again
 })
 
 t.test('removes push tokens together with the devices that a name drops', async (t) => {
-  const database = openRingDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
+  const database = openPushDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
   t.teardown(() => database.close())
-  const numbers = new RingNumbers(database, keepMs)
+  const numbers = new PushTokens(database, keepMs)
   const [phone, tablet] = [one, two].map((device) => ({ name: 'ada', device }))
   if (!phone || !tablet) throw new Error('two devices')
   const place = { node: three, number: four }
@@ -63,7 +63,7 @@ t.test('removes push tokens together with the devices that a name drops', async 
   await numbers.setDue(phone, { isDue: true })
   await numbers.leave(phone, { ...place, number: three }, startMs)
   t.equal(numbers.due().length, 1, 'what came is not forgotten with a new number')
-  await numbers.keepOnly('ada', [phone.device])
+  await numbers.retainDevices('ada', [phone.device])
   t.strictSame([numbers.count, numbers.of(tablet)], [1, undefined])
   t.equal(numbers.hasExpired(startMs + keepMs + dayMs), true)
 })

@@ -3,7 +3,7 @@
  * the node contact other hosts. These tests open no connections.
  */
 import t from 'tap'
-import { isPublicAddress, publicLookup, pushServiceOf } from '../../node/push/push-services.js'
+import { isPublicAddress, createPublicLookup, classifyPushAddress } from '../../node/push/push-services.js'
 
 const named = ['http://127.0.0.1:8080']
 
@@ -15,8 +15,8 @@ t.test('allows the push services of browsers, and services that the operator con
     'https://web.push.apple.com/abc',
     'https://wns2-par02p.notify.windows.com/w/?token=abc%2b',
   ]
-  for (const address of right) t.equal(pushServiceOf(address, []), 'public', address)
-  t.equal(pushServiceOf('http://127.0.0.1:8080/send', named), 'named')
+  for (const address of right) t.equal(classifyPushAddress(address, []), 'public', address)
+  t.equal(classifyPushAddress('http://127.0.0.1:8080/send', named), 'named')
   const wrong = [
     'no address',
     'http://fcm.googleapis.com/fcm/send/abc',
@@ -30,7 +30,7 @@ t.test('allows the push services of browsers, and services that the operator con
     'http://127.0.0.1:8080@example.org/',
     'blob:http://127.0.0.1:8080/send',
   ]
-  for (const address of wrong) t.equal(pushServiceOf(address, named), undefined, address)
+  for (const address of wrong) t.equal(classifyPushAddress(address, named), undefined, address)
 })
 
 t.test('treats loopback, private and reserved IP addresses as not public', async (t) => {
@@ -53,7 +53,7 @@ t.test('resolves a host name to public addresses only', async (t) => {
   ]
   const ask = (answers: typeof found, options: object) =>
     new Promise((resolve) => {
-      const lookup = publicLookup((_host, _options, done) => done(null, answers))
+      const lookup = createPublicLookup((_host, _options, done) => done(null, answers))
       lookup('push.example', options, (error, ...rest) => resolve(error?.message ?? rest))
     })
   t.strictSame(await ask(found, { all: true }), [found.slice(1)])

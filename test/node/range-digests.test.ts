@@ -2,10 +2,10 @@ import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
 import { rangeSetOf } from '../../cluster/rules/range-set.js'
 import { hasTable, migrate } from '../../node/store/migrations.js'
-import { type RangeDigests, rangeDigests } from '../../node/store/range-digests.js'
+import { type RangeDigests, openRangeDigests } from '../../node/store/range-digests.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
-import { crowded, pairs } from '../cluster/certified-pairs.js'
+import { pairWithPrefix, pairs } from '../cluster/certified-pairs.js'
 
 /** The density of a store with 250 million names: 4,096 names per stored range, and a 64th of that per bucket. */
 const crowdOfRange = 4_096
@@ -31,7 +31,7 @@ function counted(database: Database.Database, bucketNamesMax = 1e-4) {
       })
     },
   })
-  const digests = rangeDigests(watched, 1_000, bucketNamesMax)
+  const digests = openRangeDigests(watched, 1_000, bucketNamesMax)
   const rowsReadFor = (work: () => void): number => {
     const before = rows
     work()
@@ -54,7 +54,7 @@ function newDatabase(t: Test) {
 
 t.test('adding a name reads only its bucket, however many names its stored range has', async (t) => {
   const { database, add } = newDatabase(t)
-  const crowd = Array.from({ length: crowdOfRange + 30 }, (_, i) => crowded('abcd', `${i}`))
+  const crowd = Array.from({ length: crowdOfRange + 30 }, (_, i) => pairWithPrefix('abcd', `${i}`))
   let here = crowdOfRange
   /**
    * Adds names one at a time, as a node receives them.
@@ -108,10 +108,10 @@ t.test(
         // Most ranges get names in some runs only.
         const prefixes = ['0000', 'ffff', `ab0${run % 3}`, `ab1${run % 4}`]
         const more = prefixes.flatMap((prefix) =>
-          Array.from({ length: 25 }, (_, i) => crowded(prefix, `${prefix} ${run} ${step} ${i}`)),
+          Array.from({ length: 25 }, (_, i) => pairWithPrefix(prefix, `${prefix} ${run} ${step} ${i}`)),
         )
         // A single name leaves the other buckets of its range as they were loaded.
-        more.push(crowded(`cd0${step}`, `one ${run} ${step}`))
+        more.push(pairWithPrefix(`cd0${step}`, `one ${run} ${step}`))
         add(digests, more)
         all.push(...more)
         if (step % 3 === 1) digests.advance(256)
@@ -124,7 +124,7 @@ t.test(
 
     database.exec("UPDATE bucket_digests SET digests = x'000100' WHERE first_byte = 0")
     const { digests } = counted(database, 0.02)
-    const more = [crowded('0000', 'last')]
+    const more = [pairWithPrefix('0000', 'last')]
     add(digests, more)
     t.strictSame(
       digests.summary(''),
@@ -136,7 +136,7 @@ t.test(
 
 t.test('a store whose buckets were never split gets no new table', async (t) => {
   const { database, add } = newDatabase(t)
-  const digests = rangeDigests(database)
+  const digests = openRangeDigests(database)
   add(digests, pairs(100, 'few'))
   digests.leave()
   t.notOk(hasTable(database, 'bucket_digests'))

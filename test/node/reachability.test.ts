@@ -1,10 +1,10 @@
 /** Tests how a node detects and reports whether it is reachable over the mixnet. */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
-import type { CarrierEvents, CarrierState, Frame } from '../../client/mixnet/carrier.js'
+import type { TransportEvents, TransportState, Frame } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { createLoggers } from '../../node/loggers.js'
-import { plainReason } from '../../node/mixnet/carrier-reason.js'
+import { sanitizeReason } from '../../node/mixnet/carrier-reason.js'
 import { createLoopProbes } from '../../node/mixnet/loop-probes.js'
 import { Reachability } from '../../node/mixnet/reachability.js'
 import { SimulatedClock } from '../messaging/simulated-clock.js'
@@ -19,7 +19,7 @@ async function selfOnNetwork() {
   const clock = new SimulatedClock(network)
   const lines: Record<string, unknown>[] = []
   const unknown: Frame[] = []
-  const states: { readonly state: CarrierState; readonly atMs: number }[] = []
+  const states: { readonly state: TransportState; readonly atMs: number }[] = []
   const self = new Reachability({
     settings: { loopProbeMs: 3 * minuteMs, loopProbePatienceMs: 30_000 },
     timers: { now: () => clock.nowMs(), after: (ms, run) => clock.startTimer(ms, run) },
@@ -28,14 +28,14 @@ async function selfOnNetwork() {
     log: createLoggers('info', { write: (line) => lines.push(JSON.parse(line)) }).mixnet,
   })
   const take = (frame: Frame) => self.take(frame) || unknown.push(frame)
-  const events: CarrierEvents = {
+  const events: TransportEvents = {
     onFrame(frame) {
       if (faults.isSlow) clock.startTimer(40_000, () => take(frame))
       else take(frame)
     },
     onState(state, reason) {
       states.push({ state, atMs: clock.elapsedMs() })
-      self.heed(state, reason)
+      self.handleTransportState(state, reason)
     },
   }
   const carrier = await network.open(events)
@@ -126,11 +126,11 @@ t.test('stops advertising the node if nym-api does not list its gateway', async 
   const { clock, self, carrier } = await selfOnNetwork()
   self.open(carrier)
   await clock.run(1_000)
-  self.heedListing(false)
+  self.handleGatewayListing(false)
   matches(t, self, { state: 'reconnecting', isReachable: false, isForClients: true })
   await clock.run(60_000)
   matches(t, self, { isForClients: false, reason: /new clients cannot find the node/ })
-  self.heedListing(true)
+  self.handleGatewayListing(true)
   matches(t, self, { state: 'connected', isForClients: true, reason: undefined })
 })
 
@@ -163,7 +163,7 @@ t.test('a late probe counts as lost, and is not handled as a request', async (t)
   const frames: Frame[] = []
   const told: string[] = []
   const probes = createLoopProbes({
-    patienceMs: 30_000,
+    timeoutMs: 30_000,
     random: randomBytes,
     elapsedMs: () => clock.elapsedMs(),
     timers: { after: (ms, run) => clock.startTimer(ms, run) },
@@ -203,10 +203,10 @@ t.test('a late probe shows that the client is not stuck', async (t) => {
 t.test('logs a readable reason once for each change', async (t) => {
   const { self, lines } = await selfOnNetwork()
   lines.length = 0
-  self.heed('reconnecting', 'no route to host')
-  self.heed('reconnecting', 'no route to host')
-  self.heed('reconnecting', undefined)
-  self.heed('reconnecting', 'the gateway refuses us')
+  self.handleTransportState('reconnecting', 'no route to host')
+  self.handleTransportState('reconnecting', 'no route to host')
+  self.handleTransportState('reconnecting', undefined)
+  self.handleTransportState('reconnecting', 'the gateway refuses us')
   matches(t, lines, [{ reason: 'no route to host' }, { reason: 'the gateway refuses us' }])
   t.equal(lines.length, 2)
 
@@ -219,5 +219,5 @@ t.test('logs a readable reason once for each change', async (t) => {
     [`gateway ${gateway} is gone`, `gateway ${gateway} is gone`],
     ['x'.repeat(301), `${'x'.repeat(300)}…`],
   ]
-  for (const [said, plain] of table) t.equal(plainReason(said), plain)
+  for (const [said, plain] of table) t.equal(sanitizeReason(said), plain)
 })

@@ -268,7 +268,7 @@ async function runSchedule(t: Test, seed: number): Promise<void> {
         if (chance.happens(0.5)) world.connect(one)
         else world.disconnect(one)
       }
-    if (chance.happens(0.7)) await world.advance(chance.around(20_000))
+    if (chance.happens(0.7)) await world.advance(chance.exponential(20_000))
   }
   world.lossProbability = 0
   for (const one of homes) {

@@ -2,10 +2,10 @@
  * Tests the relay with simulated time and nodes: no accepted message is lost, even if nodes are offline, lie or crash.
  */
 import t from 'tap'
-import { toWholeHours } from '../../node/mailboxes/message-traces.js'
+import { roundUpToHour } from '../../node/mailboxes/message-traces.js'
 import { backoffMs, backoffMsMax } from '../../node/relay/backoff.js'
 import { defaultOutboxLimits } from '../../node/relay/outbox.js'
-import { sweepMs } from '../../node/relay/relay.js'
+import { outboxSweepMs } from '../../node/relay/relay.js'
 import { envelopeBytesMax } from '../../proto/limits.js'
 import { labelBytes, testTimeMs } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -60,11 +60,11 @@ t.test('a message is queued, delivered, and then recorded without its envelope',
   })
   world.crash()
   t.equal(stateOf(world, 'alice', 'one'), 'stored')
-  const untilMs = toWholeHours(testTimeMs + retentionMs)
+  const untilMs = roundUpToHour(testTimeMs + retentionMs)
   t.strictSame(await world.take(message), { untilMs }, 'again')
   await world.advance(10_000)
   t.equal(world.node('home').brought.length, 1)
-  await world.advance(retentionMs + hourMs + 2 * sweepMs)
+  await world.advance(retentionMs + hourMs + 2 * outboxSweepMs)
   t.equal(stateOf(world, 'alice', 'one'), 'unknown', 'and forgotten when its time is over')
 })
 
@@ -282,7 +282,7 @@ t.test('an undelivered message expires, and is reported as expired', async (t) =
   await t.rejects(world.take(relayed('bob', 'to nobody')), { code: 'unknown-name' })
   t.equal(stateOf(world, 'alice', 'in vain'), 'queued')
   world.crash()
-  await world.advance(retentionMs + 2 * sweepMs)
+  await world.advance(retentionMs + 2 * outboxSweepMs)
   t.equal(stateOf(world, 'alice', 'in vain'), 'expired')
   t.equal(envelopes(world), 0)
   matches(t, world.relay.counts(), { queued: 0, bytes: 0, expired: 1 })
@@ -291,7 +291,7 @@ t.test('an undelivered message expires, and is reported as expired', async (t) =
   world.connect('away')
   await world.advance(60_000)
   t.equal(world.node('away').brought.length, 0)
-  await world.advance(defaultOutboxLimits.expiredKeptMs + hourMs + 2 * sweepMs)
+  await world.advance(defaultOutboxLimits.expiredKeptMs + hourMs + 2 * outboxSweepMs)
   t.equal(stateOf(world, 'alice', 'in vain'), 'unknown')
 })
 
@@ -325,7 +325,7 @@ t.test('the outbox is bounded in total and per recipient', async (t) => {
   await world.advanceUntil(() => world.relay.counts().queued === 3, 1_000)
   t.equal(world.relay.counts().queued, 3)
   for (const i of [3, 4, 5]) await world.take(relayed('alice', `${i}`))
-  await world.advance(2 * sweepMs)
+  await world.advance(2 * outboxSweepMs)
   const records = world.database.sql.prepare("SELECT count(*) FROM outbox WHERE state = 'stored'")
   t.equal(records.pluck().get(), limits.recordsMax)
   t.equal(stateOf(world, 'bob', 'large'), 'queued')

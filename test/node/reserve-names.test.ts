@@ -1,7 +1,7 @@
 /** Tests the names that a node reserves for its community. Consensus is mocked. */
 import t from 'tap'
-import type { Answer, Driver } from '../../cluster/ports.js'
-import { type ReservingParts, reserveNames } from '../../node/invitations/reserve-names.js'
+import type { ClaimOutcome, Driver } from '../../cluster/ports.js'
+import { type ReservingDeps, reserveNames } from '../../node/invitations/reserve-names.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { labelBytes, testFederation, testSigner, testTimeMs } from '../support/federation.js'
@@ -16,13 +16,13 @@ t.test('a name counts as reserved if the claim of an earlier, interrupted comman
   const submit: Driver['submit'] = (claim, answer) => {
     if (claim.kind === 'manifest') throw new Error('It reserves names')
     const { registration } = claim
-    const answered: Answer = before
+    const answered: ClaimOutcome = before
       ? { outcome: 'taken', certificate: before }
       : { outcome: 'refused', refusal: busy }
     before ??= { registration, epoch: 0, round: 0, precommits: [] }
     answer(answered)
   }
-  const parts: ReservingParts = {
+  const deps: ReservingDeps = {
     federation: { id: federationId, chain, current, nodeKey: testSigner('node') },
     driver: { submit },
     names: { newest: () => undefined },
@@ -36,7 +36,7 @@ t.test('a name counts as reserved if the claim of an earlier, interrupted comman
   }
   const reserve = async () => {
     let last: object | undefined
-    for await (const one of reserveNames(parts, ['admin'])) last = one
+    for await (const one of reserveNames(deps, ['admin'])) last = one
     return last
   }
   matches(t, await reserve(), { reserved: [{ outcome: 'refused' }] })

@@ -7,22 +7,22 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import type { RunningNode } from '../../node/compose.js'
-import { defaultRingSettings, type RingSettings } from '../../node/push/settings.js'
+import { defaultPushSettings, type PushSettings } from '../../node/push/settings.js'
 import type { RequestBody } from '../../proto/requests/requests.js'
 import type { RingPlace } from '../../proto/requests/rings.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { matches } from '../support/matches.js'
-import { pushServiceHere } from '../support/push-service.js'
+import { startFakePushService } from '../support/push-service.js'
 import { until } from '../support/until.js'
 import type { CleanUp } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 const bytes = (length: number) => new Uint8Array(randomBytes(length))
 
 /** Settings that send a push as soon as the node has checked whether the device is online. */
-const soon: RingSettings = {
-  ...defaultRingSettings,
+const soon: PushSettings = {
+  ...defaultPushSettings,
   delayMsMin: 20,
   delayMsMax: 40,
   pauseMs: 0,
@@ -31,11 +31,11 @@ const soon: RingSettings = {
 }
 
 /** Starts three nodes. The first is Ada's home node, and the last is the push relay. */
-async function world(t: CleanUp, settings: Partial<RingSettings> = {}) {
-  const service = await pushServiceHere(t)
-  const several = foundSeveral(t, 3)
+async function world(t: CleanUp, settings: Partial<PushSettings> = {}) {
+  const service = await startFakePushService(t)
+  const several = foundTestNodeCluster(t, 3)
   const push = { contact: 'mailto:operator@example.org', services: [service.origin] }
-  const start = (i: number, changes: Partial<RingSettings> = settings) =>
+  const start = (i: number, changes: Partial<PushSettings> = settings) =>
     several.start(several.directories[i] ?? '', {
       settings: { rings: { ...soon, ...changes } },
       ...(i === 2 && { push }),

@@ -1,10 +1,10 @@
 /** A logout uses up its challenge, so that neither it nor an earlier login can be replayed. */
 import t from 'tap'
-import { adaAtHome } from './support/ada.js'
+import { startHomeNodeOfAda } from './support/ada.js'
 import { Caller, expectKind, refusal } from './support/node.js'
 
 t.test('a login whose challenge is older than a logout starts no session', async (t) => {
-  const { clock, node, phone, loggedIn } = await adaAtHome(t)
+  const { clock, node, phone, loggedIn } = await startHomeNodeOfAda(t)
   await loggedIn(phone)
   const caller = new Caller(node, clock)
   // This challenge is newer than the last login, so only the logout can make it invalid.

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { matches } from '../support/matches.js'
-import { adaAtHome } from './support/ada.js'
+import { startHomeNodeOfAda } from './support/ada.js'
 import { Caller, expectKind, newOwner, refusal, startTestNode, testClock } from './support/node.js'
 
 const hourly = { settings: { sessionSeconds: 3_600 } }
@@ -12,7 +12,7 @@ async function sessionSeconds(caller: Caller): Promise<number> {
 }
 
 t.test('a listed device logs in, and its session expires', async (t) => {
-  const { clock, node, phone } = await adaAtHome(t, hourly)
+  const { clock, node, phone } = await startHomeNodeOfAda(t, hourly)
   const caller = new Caller(node, clock)
   t.equal(await sessionSeconds(caller), 0)
   matches(t, await caller.session('login', 'ada', phone), { kind: 'login', waiting: 0 })
@@ -23,7 +23,7 @@ t.test('a listed device logs in, and its session expires', async (t) => {
 })
 
 t.test('refuses logins with unlisted keys or for unknown names', async (t) => {
-  const { clock, node, owner, phone } = await adaAtHome(t, hourly)
+  const { clock, node, owner, phone } = await startHomeNodeOfAda(t, hourly)
   const caller = new Caller(node, clock)
   const code = async (name: string, device: Signer) =>
     refusal(await caller.session('login', name, device)).code
@@ -46,7 +46,7 @@ t.test('refuses logins with unlisted keys or for unknown names', async (t) => {
 })
 
 t.test('without devices the owner key logs in', async (t) => {
-  const { clock, node } = await adaAtHome(t, hourly)
+  const { clock, node } = await startHomeNodeOfAda(t, hourly)
   const caller = new Caller(node, clock)
   const owner = newOwner()
   await caller.claim('bob', owner)
@@ -54,7 +54,7 @@ t.test('without devices the owner key logs in', async (t) => {
 })
 
 t.test('a second login of a device replaces the first', async (t) => {
-  const { clock, node, phone, laptop } = await adaAtHome(t, hourly)
+  const { clock, node, phone, laptop } = await startHomeNodeOfAda(t, hourly)
   const [first, second, other] = [1, 2, 3].map(() => new Caller(node, clock))
   if (!first || !second || !other) throw new Error('three callers')
   await first.session('login', 'ada', phone)
@@ -67,7 +67,7 @@ t.test('a second login of a device replaces the first', async (t) => {
 })
 
 t.test('a challenge can be used once, and not after a newer one', async (t) => {
-  const { clock, node, phone } = await adaAtHome(t, hourly)
+  const { clock, node, phone } = await startHomeNodeOfAda(t, hourly)
   const caller = new Caller(node, clock)
   const older = await caller.challenge('login')
   const newer = await caller.challenge('login')
@@ -80,7 +80,7 @@ t.test('a challenge can be used once, and not after a newer one', async (t) => {
 t.test(
   'a logout from any sender ends the session, and an earlier challenge starts no new one',
   async (t) => {
-    const { clock, node, phone } = await adaAtHome(t, hourly)
+    const { clock, node, phone } = await startHomeNodeOfAda(t, hourly)
     const there = new Caller(node, clock)
     const here = new Caller(node, clock)
     const early = await here.challenge('login')
@@ -93,7 +93,7 @@ t.test(
 )
 
 t.test('refuses a challenge that has expired or is for another sender or purpose', async (t) => {
-  const { clock, node, phone } = await adaAtHome(t, hourly)
+  const { clock, node, phone } = await startHomeNodeOfAda(t, hourly)
   const caller = new Caller(node, clock)
   const code = async (challenge: Uint8Array) =>
     refusal(await caller.session('login', 'ada', phone, challenge)).code
@@ -106,7 +106,7 @@ t.test('refuses a challenge that has expired or is for another sender or purpose
 })
 
 t.test('a session ends when a newer registration no longer lists its device', async (t) => {
-  const { clock, node, phone, laptop, supersede } = await adaAtHome(t, hourly)
+  const { clock, node, phone, laptop, supersede } = await startHomeNodeOfAda(t, hourly)
   const onPhone = new Caller(node, clock)
   const onLaptop = new Caller(node, clock)
   await onPhone.session('login', 'ada', phone)
@@ -118,7 +118,7 @@ t.test('a session ends when a newer registration no longer lists its device', as
 })
 
 t.test('retiring a name ends all its sessions', async (t) => {
-  const { clock, node, phone, supersede } = await adaAtHome(t, hourly)
+  const { clock, node, phone, supersede } = await startHomeNodeOfAda(t, hourly)
   const caller = new Caller(node, clock)
   await caller.session('login', 'ada', phone)
   expectKind(await supersede('retire', [phone]), 'register')

@@ -17,7 +17,7 @@ import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, nodeOptions, refusal } from './support/node.js'
-import { foundSeveral, freePolicy } from './support/several.js'
+import { foundTestNodeCluster, freePolicy } from './support/several.js'
 
 t.test('founding a federation again reuses the existing genesis', async (t) => {
   const root = temporaryDirectory(t)
@@ -58,7 +58,7 @@ t.test('founding a federation again reuses the existing genesis', async (t) => {
 })
 
 t.test('a genesis file survives a round trip, and an invalid one is refused', async (t) => {
-  const { founded, root } = foundSeveral(t, 3)
+  const { founded, root } = foundTestNodeCluster(t, 3)
   const path = join(root, 'genesis.json')
   writeGenesisFile(path, [founded.genesis])
   const [genesis] = readGenesisFile(path, nodeSignatures)
@@ -81,7 +81,7 @@ t.test('a genesis file survives a round trip, and an invalid one is refused', as
 })
 
 t.test('four members certify a name, and a mirror has it too', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const nodes = await Promise.all(several.directories.map((one) => several.start(one)))
   await until(() => nodes.every((node) => node.status().voting === true), 'all vote')
   const [first, ...others] = nodes
@@ -116,7 +116,7 @@ t.test('four members certify a name, and a mirror has it too', async (t) => {
 })
 
 t.test('advertises a node to clients only once it is reachable', async (t) => {
-  const several = foundSeveral(t, 3)
+  const several = foundTestNodeCluster(t, 3)
   const [first, second] = several.directories
   if (first === undefined || second === undefined) throw new RangeError('three members')
   const told = await several.start(first)
@@ -138,7 +138,7 @@ t.test('advertises a node to clients only once it is reachable', async (t) => {
 })
 
 t.test('a member that has lost its voting key serves, and reports why it does not vote', async (t) => {
-  const several = foundSeveral(t, 4)
+  const several = foundTestNodeCluster(t, 4)
   const [first, ...others] = several.directories
   if (first === undefined) throw new RangeError('four nodes')
   const paths = dataPaths(first)

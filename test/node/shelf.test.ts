@@ -2,10 +2,10 @@
 import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { openShelfDatabase } from '../../node/blobs/database.js'
-import { defaultShelfSettings, type ShelfSettings } from '../../node/blobs/settings.js'
-import { type NewPiece, openShelf, pieceRowBytes } from '../../node/blobs/shelf.js'
-import { ownerKeys } from '../../node/blobs/shelf-keys.js'
+import { openBlobDatabase } from '../../node/blobs/database.js'
+import { defaultBlobStoreSettings, type BlobStoreSettings } from '../../node/blobs/settings.js'
+import { type NewChunk, openBlobStore, chunkOverheadBytes } from '../../node/blobs/shelf.js'
+import { createOwnerKeyDeriver } from '../../node/blobs/shelf-keys.js'
 import { fileBytesMax } from '../../proto/limits.js'
 import { labelBytes } from '../support/federation.js'
 import { matches } from '../support/matches.js'
@@ -19,18 +19,18 @@ const bytesOf = (length: number, byte = 1) => new Uint8Array(length).fill(byte)
 
 function openTestShelf(
   t: CleanUp,
-  settings: Partial<ShelfSettings> = {},
+  settings: Partial<BlobStoreSettings> = {},
   path = join(temporaryDirectory(t), 'shelf.sqlite'),
 ) {
-  const parts = { settings: { ...defaultShelfSettings, ...settings }, ownerKey: ownerKeys(seed) }
-  const database = openShelfDatabase(path)
-  const shelf = openShelf({ database, ...parts })
+  const parts = { settings: { ...defaultBlobStoreSettings, ...settings }, ownerKey: createOwnerKeyDeriver(seed) }
+  const database = openBlobDatabase(path)
+  const shelf = openBlobStore({ database, ...parts })
   t.teardown(() => database.close())
   return {
     path,
     shelf,
     database,
-    put: (changes: Partial<NewPiece> = {}, nowMs = startMs) => {
+    put: (changes: Partial<NewChunk> = {}, nowMs = startMs) => {
       const one = { name: 'ada', fileId, number: 0, pieces: 1, piece: bytesOf(1_000) }
       return shelf.put({ ...one, isByStranger: false, ...changes }, nowMs, retentionMs)
     },
@@ -89,7 +89,7 @@ t.test('limits a file to exactly 12 MiB', async (t) => {
 })
 
 t.test("a name's full quota does not affect others, and is freed when files expire", async (t) => {
-  const bytesPerName = 2 * (1_000 + pieceRowBytes)
+  const bytesPerName = 2 * (1_000 + chunkOverheadBytes)
   const { shelf, put, sweepAll, rows } = openTestShelf(t, { bytesPerName })
   const untilMs = await put()
   const [second, third] = [labelBytes('second'), labelBytes('third')]
@@ -112,7 +112,7 @@ t.test("a name's full quota does not affect others, and is freed when files expi
 })
 
 t.test('strangers share half of the quota, until their files expire', async (t) => {
-  const settings = { bytesPerName: 4 * (1_000 + pieceRowBytes) }
+  const settings = { bytesPerName: 4 * (1_000 + chunkOverheadBytes) }
   const first = openTestShelf(t, settings)
   const stranger = (label: string) => ({ fileId: labelBytes(label), isByStranger: true })
   const untilMs = await first.put({ ...stranger('one'), pieces: 2 })
@@ -134,14 +134,14 @@ t.test('strangers share half of the quota, until their files expire', async (t) 
 })
 
 t.test('accepts a new file only if all of its chunks fit, so that no upload fails halfway', async (t) => {
-  const { put, shelf } = openTestShelf(t, { bytesPerName: 4 * (1_000 + pieceRowBytes) })
+  const { put, shelf } = openTestShelf(t, { bytesPerName: 4 * (1_000 + chunkOverheadBytes) })
   t.equal(await codeOf(put({ pieces: 5 })), 'mailbox-full')
   t.equal(shelf.counts().files, 0)
   for (let number = 0; number < 4; number++) await put({ number, pieces: 4 })
 })
 
 t.test('reserves the last quarter of the store for names that use little', async (t) => {
-  const ofOne = 1_000 + pieceRowBytes
+  const ofOne = 1_000 + chunkOverheadBytes
   const bytesMax = 4_096 * ofOne
   const { put, shelf } = openTestShelf(t, { bytesMax, bytesPerName: bytesMax })
   // Uses files with many chunks, because the check for space applies to each file as a whole.
@@ -200,5 +200,5 @@ t.test('the disk reveals neither names nor file ids', async (t) => {
   t.ok(disk.includes('a piece as it was encrypted'), 'it is looked for in the right place')
   t.notOk(disk.includes(name))
   t.notOk(disk.includes(Buffer.from(fileId)))
-  t.notSame(ownerKeys(labelBytes('other seed'))(name), ownerKeys(seed)(name))
+  t.notSame(createOwnerKeyDeriver(labelBytes('other seed'))(name), createOwnerKeyDeriver(seed)(name))
 })

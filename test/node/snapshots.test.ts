@@ -16,7 +16,7 @@ import { matches } from '../support/matches.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { Caller, expectKind, newOwner, startTestNode } from './support/node.js'
 import { runProgram } from './support/program.js'
-import { foundSeveral } from './support/several.js'
+import { foundTestNodeCluster } from './support/several.js'
 
 async function* pieces(bytes: Uint8Array) {
   for (let at = 0; at < bytes.length; at += 1_000) yield bytes.subarray(at, at + 1_000)
@@ -132,7 +132,7 @@ t.test('importing an invalid snapshot changes nothing', async (t) => {
     })
   const damaged = Uint8Array.from(snapshot)
   damaged[damaged.length - 60] = (damaged[damaged.length - 60] ?? 0) ^ 1
-  const other = foundSeveral(t, 1)
+  const other = foundTestNodeCluster(t, 1)
   const foreign = looking(join(other.directories[0] ?? '', 'names.sqlite'), (one) =>
     Buffer.concat([...writeSnapshot(one)]),
   )
@@ -151,7 +151,7 @@ t.test('importing an invalid snapshot changes nothing', async (t) => {
 })
 
 t.test('a member cannot skip closing an epoch by importing a snapshot', async (t) => {
-  const several = foundSeveral(t, 1)
+  const several = foundTestNodeCluster(t, 1)
   const [directory = ''] = several.directories
   const chain = openGenesis(
     several.founded.genesis,

@@ -4,18 +4,18 @@
  */
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import type { Known } from '../../cluster/ports.js'
+import type { NameLookupResult } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
 import {
-  aheadBelievedMs,
-  behindBelievedMs,
+  trustAheadAfterMs,
+  trustBehindAfterMs,
   openSteadyClock,
 } from '../../node/mailboxes/steady-clock.js'
 import { openFederation } from '../../node/membership/federation.js'
 import { createMessageService } from '../../node/messages/message-service.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
-import { LateOverlay } from '../../node/peers/peering.js'
+import { DeferredOverlay } from '../../node/peers/peering.js'
 import { Presences } from '../../node/peers/presences.js'
 import { createSentTimes } from '../../node/relay/sent-times.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -27,12 +27,12 @@ import { certify, claimName, testFederation, testPolicy } from '../support/feder
 import { matches } from '../support/matches.js'
 import { temporaryDirectory } from './support/directory.js'
 import { messageTo, startMs } from './support/mailboxes.js'
-import { unhurried } from './support/node.js'
+import { unthrottledSettings } from './support/node.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 const yearMs = 365 * dayMs
-const sweptMs = unhurried.mailboxes.sweepMs
+const sweptMs = unthrottledSettings.mailboxes.sweepMs
 const { retentionMs } = testPolicy
 
 const federation = testFederation(4)
@@ -41,7 +41,7 @@ if (member === undefined) throw new Error('a federation of four')
 const { node: nodeKey } = member
 const homeNodes = [nodeKey.publicKey]
 const certificate = certify(federation, claimName(federation, 'ada', { homeNodes }))
-const known: Known = { kind: 'certificate', certificate, settled: true, epoch: 0 }
+const known: NameLookupResult = { kind: 'certificate', certificate, settled: true, epoch: 0 }
 
 function presenceOf(node: Signer, issuedAtMs: number): Presence {
   const { federationId } = federation
@@ -97,12 +97,12 @@ function openMachine(t: Test) {
     const bootedMs = time.nowMs
     const messages = createMessageService({
       database,
-      settings: unhurried.mailboxes,
+      settings: unthrottledSettings.mailboxes,
       nodeKey: nodeKey.publicKey,
       federation: openFederation(federation.chain, nodeKey, nodeSignatures),
       names: { newest: () => ({ certificate, storedAtMs: startMs }) },
       look: () => known,
-      routes: new ReplyRoutes({ ...unhurried, noticeSeconds: 600 }, startMs),
+      routes: new ReplyRoutes({ ...unthrottledSettings, noticeSeconds: 600 }, startMs),
       timers: {
         now: () => dateMs() + setMs,
         after: (ms, run) => time.after(ms, run),
@@ -116,7 +116,7 @@ function openMachine(t: Test) {
         },
         all: () => presences.all(),
       },
-      overlay: new LateOverlay(),
+      overlay: new DeferredOverlay(),
       push: () => undefined,
       onFault: (fault) => faults.push(fault),
     })
@@ -295,8 +295,8 @@ t.test('messages still expire on time while the clock is distrusted', async (t) 
 
 t.test('distrusts a clock that jumps for a while, even across a restart', async (t) => {
   for (const [days, patienceMs] of [
-    [60, aheadBelievedMs],
-    [-60, behindBelievedMs],
+    [60, trustAheadAfterMs],
+    [-60, trustBehindAfterMs],
   ] as const) {
     const machine = openMachine(t)
     await machine.advance(2 * hourMs)
@@ -366,7 +366,7 @@ t.test('clock drift between saves does not accumulate into distrust', async (t) 
   let [wall, elapsed] = [startMs, 0.25]
   const clock = openSteadyClock({ database, wallMs: () => wall, elapsedMs: () => elapsed })
   for (let day = 0; day < 30; day++) {
-    await clock.keepMark()
+    await clock.saveIfDue()
     // The machine is suspended at night.
     wall += dayMs
     elapsed += 16 * hourMs
@@ -388,12 +388,12 @@ t.test("reports a message's send time to other nodes by the more reliable of two
     return { clock, times: createSentTimes(clock, () => retentionMs) }
   }
   const before = open()
-  await before.clock.keepMark()
+  await before.clock.saveIfDue()
   const waitingMs = before.clock.now()
   wall += 20 * dayMs
   const { clock, times } = open()
   t.equal(times.toDate(waitingMs), wall, 'what waited while the node was off has not become old')
-  clock.believe()
+  clock.trustSystemClock()
   t.equal(times.toDate(waitingMs), wall)
   wall -= 60 * dayMs
   elapsed += hourMs / 2

@@ -7,7 +7,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { openStore } from '../../node/store/store.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import { noWrites } from '../cluster/store-conformance.js'
 import { federation, ownNodeKey, richSlot } from '../cluster/store-samples.js'
 import { temporaryDirectory } from './support/directory.js'
@@ -41,7 +41,7 @@ t.test('flushes durable writes before confirming them', async (t) => {
     const told: number[] = []
     const tell = () => told.push(flushed.length)
     if (path === real) {
-      store.addManifest(newestOf(federation.chain))
+      store.addManifest(newestManifestOf(federation.chain))
       t.equal(flushed.length, 1, 'a manifest')
     }
     const first = flushed.length

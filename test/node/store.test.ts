@@ -12,11 +12,11 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import {
   type CertifiedManifest,
   encodeCertifiedManifest,
-  newestOf,
+  newestManifestOf,
 } from '../../proto/members/manifest.js'
 import { type Certificate, encodeCertificate } from '../../proto/names/certificate.js'
 import { signRegistration } from '../../proto/names/registration.js'
-import { crowded } from '../cluster/certified-pairs.js'
+import { pairWithPrefix } from '../cluster/certified-pairs.js'
 import { noWrites, storeConformance } from '../cluster/store-conformance.js'
 import {
   next,
@@ -29,7 +29,7 @@ import { certify, claimContent, testFederation, testOwner } from '../support/fed
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 
 const federation = testFederation(1)
-const genesis: CertifiedManifest = newestOf(federation.chain)
+const genesis: CertifiedManifest = newestManifestOf(federation.chain)
 
 /** Builds the certificates of one name: a claim and its updates. */
 function lineage(name: string, length: number): Certificate[] {
@@ -231,7 +231,7 @@ t.test('distinguishes many slots that share one bucket', async (t) => {
   const { store } = newStore(t)
   const [one] = lineage('ada', 1)
   if (one === undefined) throw new Error('a certificate')
-  const crowd = Array.from({ length: 300 }, (_, i) => crowded(i % 2 ? 'abcd' : 'abcd01', `${i}`))
+  const crowd = Array.from({ length: 300 }, (_, i) => pairWithPrefix(i % 2 ? 'abcd' : 'abcd01', `${i}`))
   const certificates = crowd.map(({ slot, id }, i) => {
     return { ...one, registration: { ...one.registration, name: `name${i}`, slot, id } }
   })

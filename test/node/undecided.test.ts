@@ -7,14 +7,14 @@ import { createDriver } from '../../cluster/driver.js'
 import type { Driver } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
-import { livingFederation, openFederation } from '../../node/membership/federation.js'
+import { createLiveFederation, openFederation } from '../../node/membership/federation.js'
 import { createMessageService } from '../../node/messages/message-service.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
-import { LateOverlay } from '../../node/peers/peering.js'
+import { DeferredOverlay } from '../../node/peers/peering.js'
 import { createChallenges } from '../../node/requests/challenge.js'
 import { FrameHandler } from '../../node/requests/handle-frame.js'
 import { createPendingRegistrations } from '../../node/requests/pending-registrations.js'
-import { createTakenChallenges } from '../../node/requests/taken-challenges.js'
+import { createUsedChallenges } from '../../node/requests/taken-challenges.js'
 import { openStore, type Store } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
@@ -30,7 +30,7 @@ import { federation, next, ownMember, ownNodeKey, richSlot } from '../cluster/st
 import { certify, claimContent, claimName, testOwner, testTimeMs } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
-import { expectKind, newTag, refusal, unhurried } from './support/node.js'
+import { expectKind, newTag, refusal, unthrottledSettings } from './support/node.js'
 
 const self = federation.members[ownMember]
 const other = bytesToHex(federation.members[0]?.node.publicKey ?? new Uint8Array())
@@ -68,12 +68,12 @@ function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefine
   }
   const faults: unknown[] = []
   const onFault = (fault: unknown) => faults.push(fault)
-  const all = { ...unhurried, ...settings }
+  const all = { ...unthrottledSettings, ...settings }
   const driver = createDriver({
     store,
     timers,
     onFault,
-    overlay: new LateOverlay(),
+    overlay: new DeferredOverlay(),
     keys: { signer: (epoch) => self?.voting(epoch), erase: () => undefined },
     signatures: nodeSignatures,
     nodeKey: ownNodeKey,
@@ -90,7 +90,7 @@ function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefine
     undecidedMax: all.deciding.slotsMax,
     push: (senderTag, body) => pushed.push({ senderTag, body }),
   })
-  const livingOne = livingFederation(opened, driver)
+  const livingOne = createLiveFederation(opened, driver)
   const routes = new ReplyRoutes({ ...all, noticeSeconds: 600 }, testTimeMs)
   const mailboxDatabase = openMailboxDatabase(join(temporaryDirectory(t), 'messages.sqlite'))
   t.teardown(() => mailboxDatabase.close())
@@ -108,7 +108,7 @@ function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefine
     nodeKey: ownNodeKey,
     presences: { of: () => undefined, all: () => [] },
     elapsedMs: () => 0,
-    overlay: new LateOverlay(),
+    overlay: new DeferredOverlay(),
   })
   const door = new FrameHandler(
     {
@@ -137,7 +137,7 @@ function memberDoor(t: CleanUp, prepare: (store: Store) => void = () => undefine
       names: store,
       undecided,
       challenges: createChallenges(all.challengeMs),
-      takenChallenges: createTakenChallenges(all.challengeMs),
+      takenChallenges: createUsedChallenges(all.challengeMs),
       presences: () => [],
       foreign: () => Promise.resolve(),
       onFault,
@@ -274,7 +274,7 @@ t.test('a rival learns who won, in the response or by a later push', async (t) =
 })
 
 t.test('refuses claims as busy when the slot table is full', async (t) => {
-  const settings = { deciding: { ...unhurried.deciding, slotsMax: 1 } }
+  const settings = { deciding: { ...unthrottledSettings.deciding, slotsMax: 1 } }
   const { register, undecided } = memberDoor(t, undefined, settings)
   await register(ada, 'owner of ada')
   const { answer } = await register(claimName(federation, 'bob'), 'owner of bob')

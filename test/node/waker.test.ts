@@ -4,10 +4,10 @@
  */
 import { join } from 'node:path'
 import t from 'tap'
-import { openRingDatabase } from '../../node/push/database.js'
-import { RingNumbers } from '../../node/push/ring-numbers.js'
-import { defaultRingSettings } from '../../node/push/settings.js'
-import { createWaker } from '../../node/push/waker.js'
+import { openPushDatabase } from '../../node/push/database.js'
+import { PushTokens } from '../../node/push/ring-numbers.js'
+import { defaultPushSettings } from '../../node/push/settings.js'
+import { createPushScheduler } from '../../node/push/waker.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { labelBytes } from '../support/federation.js'
 import { temporaryDirectory } from './support/directory.js'
@@ -16,18 +16,18 @@ import { startMs } from './support/mailboxes.js'
 const hourMs = 3_600_000
 
 t.test('a message that arrives while a push is in flight keeps another push due', async (t) => {
-  const database = openRingDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
+  const database = openPushDatabase(join(temporaryDirectory(t), 'rings.sqlite'))
   t.teardown(() => database.close())
-  const numbers = new RingNumbers(database, defaultRingSettings.keepMs)
+  const numbers = new PushTokens(database, defaultPushSettings.keepMs)
   const device = { name: 'ada', device: labelBytes('phone') }
   const place = { node: labelBytes('node'), number: labelBytes('number') }
   await numbers.leave(device, place, startMs)
   const time = createVirtualTime(1_000)
   const faults: unknown[] = []
   const rings: ((isRung: boolean) => void)[] = []
-  const waker = createWaker({
+  const waker = createPushScheduler({
     numbers,
-    settings: defaultRingSettings,
+    settings: defaultPushSettings,
     waiting: () => 1,
     ring: () => new Promise((resolve) => rings.push(resolve)),
     timers: time,

@@ -1,9 +1,9 @@
 /** Tests the warnings that a node shows its operator, and when it counts as healthy. */
 import t from 'tap'
 import type { FormerAddressStatus } from '../../node/addresses/former-status.js'
-import { type HealthFacts, healthOf } from '../../node/status/health.js'
+import { type HealthInput, assessHealth } from '../../node/status/health.js'
 import type { PeerStatus } from '../../node/status/peer-status.js'
-import { type WarningFacts, warningsOf } from '../../node/status/warnings.js'
+import { type WarningInput, buildWarnings } from '../../node/status/warnings.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { decodeManifest, encodeManifest, type Manifest } from '../../proto/members/manifest.js'
 import { testFederation } from '../support/federation.js'
@@ -32,7 +32,7 @@ function peer(member: number | null, changes: Partial<PeerStatus> = {}): PeerSta
   }
 }
 
-const good: WarningFacts = {
+const good: WarningInput = {
   manifest,
   driver: { voting: true, exposed: [], contradicted: 0, settled: true },
   role: 'member',
@@ -80,10 +80,10 @@ const withoutKey = (index: number): Manifest =>
   )
 
 t.test("warns about each condition that needs the operator's attention", async (t) => {
-  t.strictSame(warningsOf(good), [])
+  t.strictSame(buildWarnings(good), [])
   const [{ manifest: two }] = testFederation(2).chain
   const [{ manifest: one }] = testFederation(1).chain
-  const table: readonly [Partial<WarningFacts>, RegExp][] = [
+  const table: readonly [Partial<WarningInput>, RegExp][] = [
     [{ mailboxesPercentFull: 70 }, /mailboxes are 70 % full: above 75 %.*--mailboxes-megabytes/],
     [{ mailboxesPercentFull: 100 }, /mailboxes are 100 % full: nothing more can be stored/],
     [
@@ -155,15 +155,15 @@ t.test("warns about each condition that needs the operator's attention", async (
     [{ faultInjection: true }, /Fault injection is on/],
   ]
   for (const [changes, sentence] of table) {
-    const warnings = warningsOf({ ...good, ...changes })
+    const warnings = buildWarnings({ ...good, ...changes })
     t.equal(warnings.length, 1, `one warning: ${warnings.join(' / ')}`)
     matches(t, warnings[0], sentence)
   }
-  t.strictSame(warningsOf({ ...good, manifest: one, peers: [], hasOverlay: false }), [], 'alone')
+  t.strictSame(buildWarnings({ ...good, manifest: one, peers: [], hasOverlay: false }), [], 'alone')
 })
 
 t.test('reports whether the node is healthy, and if not, why', async (t) => {
-  const well: HealthFacts = {
+  const well: HealthInput = {
     nowMs: 1_000_000,
     state: 'serving',
     mixnet: 'connected',
@@ -172,15 +172,15 @@ t.test('reports whether the node is healthy, and if not, why', async (t) => {
     hasOthers: true,
     memberHeardAtMs: 995_000,
   }
-  t.strictSame(healthOf(well), { healthy: true, reasons: [] })
-  const fine: readonly Partial<HealthFacts>[] = [
+  t.strictSame(assessHealth(well), { healthy: true, reasons: [] })
+  const fine: readonly Partial<HealthInput>[] = [
     { state: 'synchronising' },
     { mixnet: 'reconnecting', mixnetSinceMs: 990_000 },
     { hasOthers: false, memberHeardAtMs: undefined },
   ]
   for (const changes of fine)
-    t.ok(healthOf({ ...well, ...changes }).healthy, JSON.stringify(changes))
-  const table: readonly [Partial<HealthFacts>, RegExp][] = [
+    t.ok(assessHealth({ ...well, ...changes }).healthy, JSON.stringify(changes))
+  const table: readonly [Partial<HealthInput>, RegExp][] = [
     [{ state: 'starting' }, /The node is starting/],
     [{ state: 'stopping' }, /The node is stopping/],
     [
@@ -200,7 +200,7 @@ t.test('reports whether the node is healthy, and if not, why', async (t) => {
     [{ memberHeardAtMs: 970_000 }, /No other member has answered for 30 s/],
   ]
   for (const [changes, sentence] of table) {
-    const { healthy, reasons } = healthOf({ ...well, ...changes })
+    const { healthy, reasons } = assessHealth({ ...well, ...changes })
     t.notOk(healthy)
     matches(t, reasons, [sentence])
   }

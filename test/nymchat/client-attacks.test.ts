@@ -1,7 +1,7 @@
 /** Tests the nymCHAT client against servers, senders and networks that lie, are silent or are late. */
 import t from 'tap'
-import type { NymchatClientParts } from '../../client/nymchat/ports.js'
-import { createServerKey, signersOf } from '../../client/nymchat/server-key.js'
+import type { NymchatClientDeps } from '../../client/nymchat/ports.js'
+import { createServerKey, recoverSigners } from '../../client/nymchat/server-key.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { sealBody } from '../../proto/nymchat/encryption.js'
 import {
@@ -18,7 +18,7 @@ import { signText } from '../../proto/nymchat/signature.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { matches } from '../support/matches.js'
-import { drawn, heard, idle, rig, until } from './client-rig.js'
+import { randomSecrets, deliverFrame, idle, rig, until } from './client-rig.js'
 
 const serverSigner = p256Signer(new Uint8Array(32).fill(11))
 const thief = p256Signer(new Uint8Array(32).fill(12))
@@ -36,21 +36,21 @@ const says = (action: Reply['action'], context: Reply['context'], content: strin
 const nonce = nonceText('0a'.repeat(16))
 
 /** Returns a client for alice that has logged in and has received two signed replies from her server. */
-async function settledAlice(changes: Partial<NymchatClientParts> = {}) {
+async function settledAlice(changes: Partial<NymchatClientDeps> = {}) {
   const made = rig('alice', aliceKey, changes)
   const { client, sent } = made
   const login = client.login()
   await until(() => sent.length === 1)
-  heard(client, says('challenge', 'login', nonce))
+  deliverFrame(client, says('challenge', 'login', nonce))
   await until(() => sent.length === 2)
-  heard(client, says('challengeResponse', 'login', 'success'))
+  deliverFrame(client, says('challengeResponse', 'login', 'success'))
   await login
   sent.length = 0
   return made
 }
 
 function messageOf(signer: Signer, text: string, attached?: string): string {
-  const body = sealBody({ kind: 'chat', text }, signer, aliceSigner.publicKey, drawn())
+  const body = sealBody({ kind: 'chat', text }, signer, aliceSigner.publicKey, randomSecrets())
   const first = attached === undefined ? '' : `, "senderPublicKey": ${pythonJson(attached)}`
   return `{"sender": "bob", "body": ${pythonJson(body)}${first}}`
 }
@@ -61,7 +61,7 @@ t.test('confirms received messages to the server after a delay, with one request
   t.strictSame(sent, [])
   const pem = pemOfKey(bobSigner.publicKey)
   for (const text of ['one', 'two']) {
-    heard(client, says('incomingMessage', 'chat', messageOf(bobSigner, text, pem)))
+    deliverFrame(client, says('incomingMessage', 'chat', messageOf(bobSigner, text, pem)))
   }
   await idle(client)
   t.equal(messages.length, 2)
@@ -70,7 +70,7 @@ t.test('confirms received messages to the server after a delay, with one request
   passTime()
   await until(() => sent.length === 1)
   t.strictSame(JSON.parse(sent[0]?.text ?? ''), { action: 'query', username: 'alice' })
-  heard(client, says('queryResponse', 'query', 'No user found'))
+  deliverFrame(client, says('queryResponse', 'query', 'No user found'))
   t.equal(await confirmed, true)
   t.equal(await client.confirmed(), true)
 })
@@ -79,7 +79,7 @@ t.test('confirmed() waits for an answer from the server, and is false if the cli
   const { client, sent, passTime } = await settledAlice({ firstContact: 'trust' })
   const pem = pemOfKey(bobSigner.publicKey)
   const come = async (text: string) => {
-    heard(client, says('incomingMessage', 'chat', messageOf(bobSigner, text, pem)))
+    deliverFrame(client, says('incomingMessage', 'chat', messageOf(bobSigner, text, pem)))
     await idle(client)
   }
   await come('one')
@@ -92,7 +92,7 @@ t.test('confirmed() waits for an answer from the server, and is false if the cli
   const second = client.confirmed()
   passTime()
   await until(() => sent.length === 2)
-  heard(client, says('queryResponse', 'query', 'No user found'))
+  deliverFrame(client, says('queryResponse', 'query', 'No user found'))
   t.strictSame(await Promise.all([unanswered, second]), [true, true], 'the second question did')
   await come('three')
   const left = client.confirmed()
@@ -102,21 +102,21 @@ t.test('confirmed() waits for an answer from the server, and is false if the cli
 
 t.test('cannot be used as a signing oracle', async (t) => {
   const { client, sent, problems } = await settledAlice()
-  heard(client, says('challenge', 'login', nonce))
-  heard(client, says('challenge', 'registration', nonce))
+  deliverFrame(client, says('challenge', 'login', nonce))
+  deliverFrame(client, says('challenge', 'registration', nonce))
   await idle(client)
   t.strictSame(sent, [], 'a challenge that nobody asked for is not answered')
   t.equal(problems.length, 2)
   const login = client.login()
   await until(() => sent.length === 1)
-  heard(client, by(thief, { action: 'challenge', context: 'login', content: nonce }))
-  heard(client, says('challenge', 'registration', nonce))
-  heard(client, says('challenge', 'login', nonce), 'a sender tag')
-  heard(client, replyText({ action: 'challenge', context: 'login', content: nonce }, 'rubbish'))
+  deliverFrame(client, by(thief, { action: 'challenge', context: 'login', content: nonce }))
+  deliverFrame(client, says('challenge', 'registration', nonce))
+  deliverFrame(client, says('challenge', 'login', nonce), 'a sender tag')
+  deliverFrame(client, replyText({ action: 'challenge', context: 'login', content: nonce }, 'rubbish'))
   await idle(client)
   t.equal(sent.length, 1, 'nor one that is not the server’s, or for something else')
   const forged = contentText({ sender: 'alice', recipient: 'bob', body: 'x' })
-  heard(client, says('challenge', 'login', nonceText(forged)))
+  deliverFrame(client, says('challenge', 'login', nonceText(forged)))
   await t.rejects(login, { code: 'refused' })
   t.equal(sent.length, 1, 'and nothing but 32 hex digits is signed')
 })
@@ -124,20 +124,20 @@ t.test('cannot be used as a signing oracle', async (t) => {
 t.test('pins keys only from answers to its own queries, and never replaces them', async (t) => {
   const { client, sent, contacts, problems } = await settledAlice()
   const bobFound = foundText('bob', pemOfKey(bobSigner.publicKey))
-  heard(client, says('queryResponse', 'query', bobFound))
+  deliverFrame(client, says('queryResponse', 'query', bobFound))
   await idle(client)
   t.equal(contacts.pinned.size, 0, 'nobody has asked')
   const asked = client.lookUp('bob')
   await until(() => sent.length === 1)
   const other = foundText('carol', pemOfKey(thief.publicKey))
-  heard(client, says('queryResponse', 'query', other))
-  heard(client, by(thief, { action: 'queryResponse', context: 'query', content: other }))
-  heard(client, says('queryResponse', 'query', bobFound))
+  deliverFrame(client, says('queryResponse', 'query', other))
+  deliverFrame(client, by(thief, { action: 'queryResponse', context: 'query', content: other }))
+  deliverFrame(client, says('queryResponse', 'query', bobFound))
   t.strictSame(await asked, bobSigner.publicKey)
   t.strictSame([...contacts.pinned], ['bob'])
   const again = client.lookUp('bob')
   await until(() => sent.length === 2)
-  heard(client, says('queryResponse', 'query', foundText('bob', pemOfKey(thief.publicKey))))
+  deliverFrame(client, says('queryResponse', 'query', foundText('bob', pemOfKey(thief.publicKey))))
   await t.rejects(again, { code: 'key-changed' })
   t.strictSame(await contacts.keyOf('bob'), bobSigner.publicKey)
   t.equal(problems.length, 3)
@@ -148,10 +148,10 @@ t.test('checks a first message against the key that the server has', async (t) =
   const forged = messageOf(thief, 'it is me, bob', pemOfKey(thief.publicKey))
   const deliver = async (content: string, answer: string) => {
     const before = sent.length
-    heard(client, says('incomingMessage', 'chat', content))
+    deliverFrame(client, says('incomingMessage', 'chat', content))
     await until(() => sent.length > before)
     t.equal(sent.at(-1)?.text, clientFrames.query('bob'))
-    heard(client, says('queryResponse', 'query', answer))
+    deliverFrame(client, says('queryResponse', 'query', answer))
     await idle(client)
   }
   await deliver(forged, 'No user found')
@@ -165,14 +165,14 @@ t.test('checks a first message against the key that the server has', async (t) =
     'what the server has, not what came',
   )
   const genuine = messageOf(bobSigner, 'hello', pemOfKey(bobSigner.publicKey))
-  heard(client, says('incomingMessage', 'chat', genuine))
+  deliverFrame(client, says('incomingMessage', 'chat', genuine))
   await idle(client)
   matches(t, messages, [{ sender: 'bob', text: 'hello', isVerified: true }])
 })
 
 t.test('shows a first message without pinning a key if the server does not answer', async (t) => {
   const { client, sent, contacts, messages, problems, passTime } = await settledAlice()
-  heard(
+  deliverFrame(
     client,
     says('incomingMessage', 'chat', messageOf(bobSigner, 'hello', pemOfKey(bobSigner.publicKey))),
   )
@@ -181,7 +181,7 @@ t.test('shows a first message without pinning a key if the server does not answe
   await idle(client)
   matches(t, messages, [{ sender: 'bob', text: 'hello', isVerified: false }])
   t.equal(contacts.pinned.size, 0)
-  heard(client, says('incomingMessage', 'chat', messageOf(bobSigner, 'no key')))
+  deliverFrame(client, says('incomingMessage', 'chat', messageOf(bobSigner, 'no key')))
   await until(() => sent.length === 2)
   passTime()
   await idle(client)
@@ -191,23 +191,23 @@ t.test('shows a first message without pinning a key if the server does not answe
 t.test('with trust on first contact, an invalid message pins no key', async (t) => {
   const { client, contacts, messages, problems } = await settledAlice({ firstContact: 'trust' })
   const forged = messageOf(thief, 'x', pemOfKey(bobSigner.publicKey))
-  heard(client, says('incomingMessage', 'chat', forged))
+  deliverFrame(client, says('incomingMessage', 'chat', forged))
   await idle(client)
   t.strictSame(problems.splice(0), [{ code: 'bad-message', sender: 'bob' }])
   t.equal(contacts.pinned.size, 0)
   const genuine = messageOf(bobSigner, 'hello', pemOfKey(bobSigner.publicKey))
-  for (let i = 0; i < 2; i++) heard(client, says('incomingMessage', 'chat', genuine))
+  for (let i = 0; i < 2; i++) deliverFrame(client, says('incomingMessage', 'chat', genuine))
   await idle(client)
   t.equal(messages.length, 1)
   t.strictSame(problems.splice(0), [{ code: 'repeated', sender: 'bob' }])
-  heard(client, by(thief, { action: 'incomingMessage', context: 'chat', content: genuine }))
+  deliverFrame(client, by(thief, { action: 'incomingMessage', context: 'chat', content: genuine }))
   for (const bad of [
     '[]',
     '{}',
     '{"sender": 5, "body": {}}',
     '{"sender": "bob", "body": "text"}',
   ]) {
-    heard(client, says('incomingMessage', 'chat', bad))
+    deliverFrame(client, says('incomingMessage', 'chat', bad))
   }
   await idle(client)
   t.strictSame(problems.map(({ code }) => code).sort(), [
@@ -220,15 +220,15 @@ t.test('direct messages must be signed by their sender, for this recipient', asy
   const { client, sent, contacts, messages, problems } = await settledAlice()
   await contacts.pin('bob', bobSigner.publicKey)
   const direct = (recipient: string, signer: Signer, saying: Parameters<typeof sealBody>[0]) => {
-    const body = sealBody(saying, bobSigner, aliceSigner.publicKey, drawn())
+    const body = sealBody(saying, bobSigner, aliceSigner.publicKey, randomSecrets())
     const content = contentText({ sender: 'bob', recipient, body })
     return clientFrames.direct(content, signText(signer, content))
   }
   const chat = (text: string) => ({ kind: 'chat', text }) as const
-  heard(client, direct('alice', bobSigner, chat('straight')), 'a tag')
-  heard(client, direct('alice', thief, chat('forged')), 'a tag')
-  heard(client, direct('carol', bobSigner, chat('not for alice')), 'a tag')
-  heard(client, direct('alice', bobSigner, { kind: 'handshake', address: 'no address' }), 'a tag')
+  deliverFrame(client, direct('alice', bobSigner, chat('straight')), 'a tag')
+  deliverFrame(client, direct('alice', thief, chat('forged')), 'a tag')
+  deliverFrame(client, direct('carol', bobSigner, chat('not for alice')), 'a tag')
+  deliverFrame(client, direct('alice', bobSigner, { kind: 'handshake', address: 'no address' }), 'a tag')
   await idle(client)
   matches(t, messages, [{ text: 'straight', isDirect: true }])
   t.strictSame(
@@ -236,7 +236,7 @@ t.test('direct messages must be signed by their sender, for this recipient', asy
     Array(3).fill('bad-message'),
   )
   await t.rejects(client.sendDirect('bob', chat('x')), { code: 'no-address' })
-  heard(client, direct('alice', bobSigner, { kind: 'handshake', address: 'bob@gateway' }), 'a tag')
+  deliverFrame(client, direct('alice', bobSigner, { kind: 'handshake', address: 'bob@gateway' }), 'a tag')
   await idle(client)
   await client.sendDirect('bob', chat('x'))
   matches(t, sent, [{ address: 'bob@gateway', replySurbs: 10 }])
@@ -250,7 +250,7 @@ t.test(
     await contacts.noteAddress('bob', 'bob@gateway')
     const answer = async (content: string) => {
       await until(() => sent.length === 1)
-      heard(client, says('queryResponse', 'query', content))
+      deliverFrame(client, says('queryResponse', 'query', content))
       sent.length = 0
     }
     const changed = foundText('bob', pemOfKey(thief.publicKey))
@@ -283,9 +283,9 @@ t.test(
     matches(t, await ended, { code: 'timeout' })
     const second = client.lookUp('carol')
     await until(() => sent.length === 2)
-    heard(client, says('queryResponse', 'query', 'No user found'))
+    deliverFrame(client, says('queryResponse', 'query', 'No user found'))
     const found = foundText('carol', pemOfKey(thief.publicKey))
-    heard(client, says('queryResponse', 'query', found))
+    deliverFrame(client, says('queryResponse', 'query', found))
     t.strictSame(await second, thief.publicKey, 'the first no was for bob')
     const lost = client.lookUp('frank').catch((error: unknown) => error)
     await until(() => sent.length === 3)
@@ -293,12 +293,12 @@ t.test(
     matches(t, await lost, { code: 'timeout' })
     const again = client.lookUp('frank')
     await until(() => sent.length === 4)
-    heard(client, says('queryResponse', 'query', 'No user found'))
+    deliverFrame(client, says('queryResponse', 'query', 'No user found'))
     t.equal(await again, undefined, 'the answer to either asking will do')
     const third = client.lookUp('dave')
     await until(() => sent.length === 5)
-    heard(client, says('queryResponse', 'query', 'No user found'))
-    heard(client, says('queryResponse', 'query', "error: missing 'username' field"))
+    deliverFrame(client, says('queryResponse', 'query', 'No user found'))
+    deliverFrame(client, says('queryResponse', 'query', "error: missing 'username' field"))
     await t.rejects(third, { code: 'refused' })
     const last = client.lookUp('erin')
     const closed = last.catch((error: unknown) => error)
@@ -320,7 +320,7 @@ t.test(
     })
     await contacts.pin('bob', bobSigner.publicKey)
     for (const text of ['one', 'two']) {
-      heard(client, says('incomingMessage', 'chat', messageOf(bobSigner, text)))
+      deliverFrame(client, says('incomingMessage', 'chat', messageOf(bobSigner, text)))
     }
     await idle(client)
     t.strictSame(faults, [broken, broken])
@@ -334,7 +334,7 @@ t.test("recovers the server's key from its signatures", async (t) => {
   const key = createServerKey(undefined, (keys) => told.push(keys))
   t.notOk(key.isKnown)
   for (const [text, signature] of signed) {
-    t.equal(signersOf(text, signature).length, 2)
+    t.equal(recoverSigners(text, signature).length, 2)
     t.ok(key.mayHaveSigned(text, signature))
     key.learn(text, signature)
   }
@@ -346,7 +346,7 @@ t.test("recovers the server's key from its signatures", async (t) => {
   t.notOk(key.mayHaveSigned('one', signText(thief, 'one')))
   t.notOk(key.mayHaveSigned('one', signed[1]?.[1]))
   for (const bad of [undefined, null, '', '00', bytesToHex(new Uint8Array(64))]) {
-    t.strictSame(signersOf('one', bad), [])
+    t.strictSame(recoverSigners('one', bad), [])
   }
-  t.strictSame(signersOf('\ud800', signed[0]?.[1]), [])
+  t.strictSame(recoverSigners('\ud800', signed[0]?.[1]), [])
 })

@@ -6,19 +6,19 @@ import {
   freshSecrets,
   type NymchatClient,
 } from '../../client/nymchat/client.js'
-import { memoryContacts } from '../../client/nymchat/memory.js'
+import { createInMemoryContacts } from '../../client/nymchat/memory.js'
 import type {
-  NymchatClientParts,
+  NymchatClientDeps,
   NymchatMessage,
   NymchatProblem,
 } from '../../client/nymchat/ports.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 
-export const drawn = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
+export const randomSecrets = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
 
 /** Returns an in-memory contact store that also records every name for which a key was pinned. */
 function watchedContacts() {
-  const contacts = memoryContacts()
+  const contacts = createInMemoryContacts()
   const pinned = new Set<string>()
   return {
     ...contacts,
@@ -43,7 +43,7 @@ export interface Sent {
 export function rig(
   name: string,
   privateKey: Uint8Array,
-  changes: Partial<NymchatClientParts> = {},
+  changes: Partial<NymchatClientDeps> = {},
 ) {
   const sent: Sent[] = []
   const messages: NymchatMessage[] = []
@@ -56,7 +56,7 @@ export function rig(
     privateKey,
     contacts,
     signatures: portableSignatures,
-    secrets: drawn,
+    secrets: randomSecrets,
     server: 'server',
     signer: p256Signer(privateKey),
     asker: {
@@ -98,7 +98,7 @@ export async function idle(client: NymchatClient): Promise<void> {
   await client.settled()
 }
 
-export function heard(client: NymchatClient, text: string, senderTag?: string): void {
+export function deliverFrame(client: NymchatClient, text: string, senderTag?: string): void {
   const tag = senderTag === undefined ? {} : { senderTag: senderTag as SenderTag }
   client.hear({ bytes: new Uint8Array(Buffer.from(text)), ...tag })
 }

@@ -3,7 +3,7 @@ import { p256 } from '@noble/curves/nist.js'
 import t, { type Test } from 'tap'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import type { NymchatClient } from '../../client/nymchat/client.js'
-import type { NymchatClientParts } from '../../client/nymchat/ports.js'
+import type { NymchatClientDeps } from '../../client/nymchat/ports.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import type { MessageSecrets } from '../../proto/nymchat/encryption.js'
 import { type JsonObject, parseJsonObject } from '../../proto/nymchat/json.js'
@@ -12,7 +12,7 @@ import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type NymchatWorld, openNymchatWorld } from '../../tools/fuzz/nymchat-world.js'
 import { matches } from '../support/matches.js'
-import { drawn, heard, idle, rig, type Sent, until } from './client-rig.js'
+import { randomSecrets, deliverFrame, idle, rig, type Sent, until } from './client-rig.js'
 import { privateKeyOf, transcript } from './vectors.js'
 
 // ---------------------------------------------------------------- replaying the recorded conversation
@@ -92,7 +92,7 @@ async function replay(t: Test, user: User): Promise<void> {
         sent.push({ address, text: Buffer.from(bytes).toString(), replySurbs })
       },
     },
-    secrets: () => secrets.shift() ?? drawn(),
+    secrets: () => secrets.shift() ?? randomSecrets(),
     // The recorded client does not check a sender's key with the server.
     firstContact: 'trust',
     onServerKeys: (keys) => void serverKeys.push(keys),
@@ -104,7 +104,7 @@ async function replay(t: Test, user: User): Promise<void> {
     const frame = JSON.parse(raw) as Socket
     if (at !== user || frame.message === undefined) continue
     if (direction === 'nym->app') {
-      heard(client, frame.message, frame.senderTag ?? undefined)
+      deliverFrame(client, frame.message, frame.senderTag ?? undefined)
       await idle(client)
       continue
     }
@@ -138,7 +138,7 @@ t.test("reproduces bob's side of the recorded conversation byte for byte", (t) =
 let clients = 0
 
 /** Creates a client whose transport leads to the nymCHAT server of a node. */
-function joined(world: NymchatWorld, name: string, changes: Partial<NymchatClientParts> = {}) {
+function joined(world: NymchatWorld, name: string, changes: Partial<NymchatClientDeps> = {}) {
   clients += 1
   const tag = `client-${clients}`
   const made = rig(name, p256.utils.randomSecretKey(), {
@@ -151,7 +151,7 @@ function joined(world: NymchatWorld, name: string, changes: Partial<NymchatClien
     ...changes,
   })
   const ears = earsOf(world)
-  ears.set(tag, (text) => heard(made.client, text))
+  ears.set(tag, (text) => deliverFrame(made.client, text))
   function deliver(): void {
     for (const { senderTag, text } of world.said()) ears.get(senderTag)?.(text)
   }

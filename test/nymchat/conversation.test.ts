@@ -12,7 +12,7 @@ import { isSignedText, signText } from '../../proto/nymchat/signature.js'
 import { p256Signer, portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { newNymchatSigner } from '../../tools/fuzz/nymchat-client.js'
-import { type NymchatWorld, openNymchatWorld, type Said } from '../../tools/fuzz/nymchat-world.js'
+import { type NymchatWorld, openNymchatWorld, type SentFrame } from '../../tools/fuzz/nymchat-world.js'
 import { matches } from '../support/matches.js'
 import { recordedDifferences } from './differences.js'
 import { type ErrorCase, privateKeyOf, transcript } from './vectors.js'
@@ -48,14 +48,14 @@ function withoutOwn(text: string): string {
 }
 
 /** Asserts that the content of every reply is signed with this server's key. */
-function expectSigned(t: Test, world: NymchatWorld, said: readonly Said[]): void {
+function expectSigned(t: Test, world: NymchatWorld, said: readonly SentFrame[]): void {
   for (const { text } of said) {
     const { content, signature } = parseReply(text)
     t.ok(isSignedText(portableSignatures, world.replyKey.publicKey, content, signature), 'signed')
   }
 }
 
-function nonceIn(said: readonly Said[]): string {
+function nonceIn(said: readonly SentFrame[]): string {
   return parseNonce(parseReply(said[0]?.text ?? '').content)
 }
 
@@ -80,7 +80,7 @@ t.test('reproduces the recorded conversation byte for byte, except for nonces an
       const recorded = fields.get('signature') as string
       message = message.replace(recorded, signText(signer, nonces.get(senderTag) ?? ''))
     }
-    const said = await world.hand(message, senderTag)
+    const said = await world.handleFrame(message, senderTag)
     if (action === 'register' || action === 'login') nonces.set(senderTag, nonceIn(said))
     const expected = replies.map((reply) => ({
       senderTag: reply.senderTag,
@@ -162,19 +162,19 @@ t.test('answers the 37 recorded error cases exactly, except for intended differe
   const bobTag =
     transcript.errorCases.find((one) => one.case === 'what bob receives for it')?.senderTag ?? ''
   const register = clientFrames.register('bob', pemOfKey(players.of('bob').publicKey))
-  const nonce = nonceIn(await world.hand(register, bobTag))
-  await world.hand(
+  const nonce = nonceIn(await world.handleFrame(register, bobTag))
+  await world.handleFrame(
     clientFrames.registrationResponse('bob', signText(players.of('bob'), nonce)),
     bobTag,
   )
 
   const differences = new Map(recordedDifferences.map((one) => [one.case, one]))
-  let said: Said[] = []
+  let said: SentFrame[] = []
   t.equal(transcript.errorCases.length, 37)
   for (const recorded of transcript.errorCases) {
     const { case: what, senderTag, reply, request } = recorded
     if (request !== null) {
-      said = await world.hand(players.frameOf(recorded), senderTag)
+      said = await world.handleFrame(players.frameOf(recorded), senderTag)
       expectSigned(t, world, said)
       if (parseJsonObject(request).get('action') === 'register') {
         const [first] = said

@@ -8,15 +8,15 @@ import { join } from 'node:path'
 import { p256 } from '@noble/curves/nist.js'
 import t from 'tap'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
-import { createKeyFile, KeyFileError, openKeyFile, publicKeyOf } from '../../node/keys/key-file.js'
-import { nodeSignatures, takeP256Point } from '../../node/keys/signatures.js'
+import { createKeyFile, KeyFileError, openKeyFile, readPublicKey } from '../../node/keys/key-file.js'
+import { nodeSignatures, cacheP256Point } from '../../node/keys/signatures.js'
 import { openReplyKey } from '../../node/nymchat/reply-key.js'
 import { NymchatRoutes } from '../../node/nymchat/routes.js'
 import { createSenderQueues } from '../../node/nymchat/sender-queues.js'
-import { verifyingOnce } from '../../node/nymchat/verifying-once.js'
-import { createWork, nodeWorkBitsMax } from '../../node/nymchat/work.js'
+import { withVerificationCache } from '../../node/nymchat/verifying-once.js'
+import { createProofOfWorkSolver, nodeWorkBitsMax } from '../../node/nymchat/work.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
-import { type Worked, workBits } from '../../proto/names/proof-of-work.js'
+import { type ProofOfWorkInput, workBits } from '../../proto/names/proof-of-work.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 import { newNymchatSigner } from '../../tools/fuzz/nymchat-client.js'
 import { temporaryDirectory } from '../node/support/directory.js'
@@ -30,7 +30,7 @@ t.test('the reply key is created once, is private, and cannot be loaded as anoth
   t.equal(statSync(paths.nymchatKey).mode & 0o777, 0o600)
   const again = openReplyKey(paths)
   t.strictSame(again.publicKey, made.publicKey)
-  t.strictSame(publicKeyOf(paths.nymchatKey, 'nymchat key'), made.publicKey)
+  t.strictSame(readPublicKey(paths.nymchatKey, 'nymchat key'), made.publicKey)
   const message = Uint8Array.of(1, 2, 3)
   t.ok(nodeSignatures.verifyP256(made.publicKey, message, again.sign(message)))
   t.throws(() => openKeyFile(paths.nymchatKey, 'node key'), KeyFileError)
@@ -53,14 +53,14 @@ t.test('reports a key file as damaged if its seed is not a valid P-256 key', asy
   writeFileSync(path, JSON.stringify(file), { mode: 0o600 })
   t.throws(() => openReplyKey({ nymchatKey: path }), /its seed is not a valid key/)
   writeFileSync(path, JSON.stringify({ ...file, publicKey: '02' }), { mode: 0o600 })
-  t.throws(() => publicKeyOf(path, 'nymchat key'), /is not 33 bytes/)
+  t.throws(() => readPublicKey(path, 'nymchat key'), /is not 33 bytes/)
 })
 
 /**
  * Returns a proof-of-work input that counter 0 does not solve at any difficulty, so that the worker thread has to
  * search.
  */
-function worked(): Worked {
+function worked(): ProofOfWorkInput {
   const one = {
     federationId: new Uint8Array(32),
     name: 'ada',
@@ -79,7 +79,7 @@ function newTag(): SenderTag {
 }
 
 t.test('finds proofs of work on a worker thread, in order, and refuses more than it can handle', async (t) => {
-  const work = createWork()
+  const work = createProofOfWorkSolver()
   t.teardown(() => work.close())
   const several = [worked(), worked(), worked()]
   const counters = await Promise.all(several.map((one) => work.find(one, 10, newTag())))
@@ -96,7 +96,7 @@ t.test('finds proofs of work on a worker thread, in order, and refuses more than
 })
 
 t.test('a sender has at most one search queued, so that others wait for only one of its searches', async (t) => {
-  const work = createWork()
+  const work = createProofOfWorkSolver()
   t.teardown(() => work.close())
   const [flooder, other] = [newTag(), newTag()]
   const first = work.find(worked(), 10, flooder)
@@ -112,7 +112,7 @@ t.test('a sender has at most one search queued, so that others wait for only one
 t.test('a failed thread rejects its queued searches, and a new thread is started', async (t) => {
   const warnings: string[] = []
   const program = new URL('data:text/javascript,throw new Error("broken")')
-  const work = createWork({ program, log: { warn: (_fields, text) => warnings.push(text) } })
+  const work = createProofOfWorkSolver({ program, log: { warn: (_fields, text) => warnings.push(text) } })
   t.teardown(() => work.close())
   await t.rejects(work.find(worked(), 20, newTag()), { code: 'busy' })
   await t.rejects(work.find(worked(), 20, newTag()), { code: 'busy' })
@@ -127,7 +127,7 @@ t.test(
       count += 1
       return nodeSignatures.verifyP256(...checked)
     }
-    const once = verifyingOnce({ ...nodeSignatures, verifyP256 })
+    const once = withVerificationCache({ ...nodeSignatures, verifyP256 })
     const [signer, other] = [newNymchatSigner(), newNymchatSigner()]
     const message = Uint8Array.of(1, 2, 3)
     const signature = signer.sign(message)
@@ -149,20 +149,20 @@ t.test(
 t.test('accepts a key only as a canonical point on the curve', (t) => {
   const signer = newNymchatSigner()
   const point = p256.Point.fromBytes(signer.publicKey).toBytes(false)
-  t.strictSame(takeP256Point(point), signer.publicKey)
+  t.strictSame(cacheP256Point(point), signer.publicKey)
   const message = Uint8Array.of(1)
   t.ok(nodeSignatures.verifyP256(signer.publicKey, message, signer.sign(message)))
   const changed = (at: number, to: number) => Uint8Array.from(point).fill(to, at, at + 1)
-  t.equal(takeP256Point(changed(64, (point[64] ?? 0) ^ 1)), undefined, 'off the curve')
-  t.equal(takeP256Point(changed(0, 6)), undefined, 'another form')
-  t.equal(takeP256Point(point.subarray(0, 64)), undefined, 'too short')
-  t.equal(takeP256Point(new Uint8Array(65).fill(4, 0, 1)), undefined, 'zeros')
+  t.equal(cacheP256Point(changed(64, (point[64] ?? 0) ^ 1)), undefined, 'off the curve')
+  t.equal(cacheP256Point(changed(0, 6)), undefined, 'another form')
+  t.equal(cacheP256Point(point.subarray(0, 64)), undefined, 'too short')
+  t.equal(cacheP256Point(new Uint8Array(65).fill(4, 0, 1)), undefined, 'zeros')
   // x = 5 is on the curve, and x + p still fits 32 bytes.
   const small = p256.Point.fromBytes(Uint8Array.of(2, ...new Uint8Array(31), 5)).toBytes(false)
-  t.ok(takeP256Point(small))
+  t.ok(cacheP256Point(small))
   const prime = p256.Point.Fp.ORDER
   const unreduced = hexToBytes((prime + 5n).toString(16))
-  t.equal(takeP256Point(Uint8Array.of(4, ...unreduced, ...small.subarray(33))), undefined)
+  t.equal(cacheP256Point(Uint8Array.of(4, ...unreduced, ...small.subarray(33))), undefined)
   t.end()
 })
 

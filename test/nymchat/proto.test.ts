@@ -39,7 +39,7 @@ import { keyOfPem, pemOfKey } from '../../proto/nymchat/public-key.js'
 import {
   hexOfSignature,
   isSignedText,
-  lowSignature,
+  normaliseToLowS,
   signatureOfHex,
   signText,
 } from '../../proto/nymchat/signature.js'
@@ -79,7 +79,7 @@ t.test('reproduces the recorded ciphertexts byte for byte, and decrypts them', a
     t.equal(pythonJson(recorded), vector.signedString, 'the order of members is kept')
     t.equal(bytesToHex(decryptPayload(recorded, recipientPrivateKey)), vector.plaintextUtf8Hex)
     const [ours, theirs] = [signText(sender, vector.signedString), vector.payloadSignature].map(
-      (signature) => lowSignature(signatureOfHex(signature)),
+      (signature) => normaliseToLowS(signatureOfHex(signature)),
     )
     t.strictSame(ours, theirs, 'RFC 6979, but for the sign of s')
   }
@@ -131,7 +131,7 @@ t.test('the high-s and low-s forms of a signature normalise to the same value', 
   if (twin === undefined || first === undefined) throw new Error('vectors missing')
   t.not(twin.signature, first.payloadSignature)
   const low = [twin.signature, first.payloadSignature].map((one) =>
-    lowSignature(signatureOfHex(one)),
+    normaliseToLowS(signatureOfHex(one)),
   )
   t.strictSame(low[0], low[1])
   const ids = [twin.signature, first.payloadSignature].map((one) => storedMessageId('text', one))

@@ -64,13 +64,13 @@ t.test("a send does not change the sender's route, and is delivered once however
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   const frame = alice.sending('bob', 'x')
   const thief = newNymchatTag()
-  const first = await world.hand(frame, thief)
+  const first = await world.handleFrame(frame, thief)
   t.strictSame(
     first.map(({ senderTag }) => senderTag),
     [bob.tag, thief],
     'the message, then the answer',
   )
-  const second = await world.hand(frame, thief)
+  const second = await world.handleFrame(frame, thief)
   t.strictSame(
     second.map(({ senderTag }) => senderTag),
     [thief],

@@ -23,7 +23,7 @@ t.test('invalid input gets the documented reply or none, and affects no other us
   const [alice, bob] = [await registered('alice'), await registered('bob')]
   for (const { what, frame, ours, why } of differences) {
     const tag = newNymchatTag()
-    const said = await world.hand(frame, tag)
+    const said = await world.handleFrame(frame, tag)
     t.strictSame(
       said.map(({ senderTag }) => senderTag),
       ours === undefined ? [] : [tag],
@@ -78,7 +78,7 @@ t.test('handles each field of each action being missing or of any type', async (
           .map(([name, one]) => `${JSON.stringify(name)}: ${JSON.stringify(one)}`)
         const own = value === undefined ? [] : [`${JSON.stringify(field)}: ${value}`]
         const tag = newNymchatTag()
-        const replies = repliesTo(await world.hand(`{${[...others, ...own].join(',')}}`, tag), tag)
+        const replies = repliesTo(await world.handleFrame(`{${[...others, ...own].join(',')}}`, tag), tag)
         const what = `${action} with ${field} ${value?.slice(0, 30) ?? 'missing'}`
         t.equal(replies.length, 1, what)
         // The username in a challenge response is ignored, as the original server does.
@@ -95,10 +95,10 @@ t.test('handles each field of each action being missing or of any type', async (
 t.test('drops frames that are not text, have no sender tag or are too long', async (t) => {
   const { world } = await open(t)
   const frames = [Uint8Array.of(), Uint8Array.of(0xff), Buffer.from('\ufeff{}'), Buffer.from('{}')]
-  for (const frame of frames) t.strictSame(await world.hand(frame, 'tag'), [])
-  t.strictSame(await world.hand('{"action": "hasOwnProperty"}', 'tag'), [])
+  for (const frame of frames) t.strictSame(await world.handleFrame(frame, 'tag'), [])
+  t.strictSame(await world.handleFrame('{"action": "hasOwnProperty"}', 'tag'), [])
   await world.server.handle(Buffer.from(clientFrames.query('ada')), undefined)
-  t.strictSame(await world.hand(new Uint8Array(1_048_577), 'tag'), [])
+  t.strictSame(await world.handleFrame(new Uint8Array(1_048_577), 'tag'), [])
   t.strictSame(world.said(), [])
   matches(t, world.server.counts, { dropped: { anonymous: 1, oversized: 1, unreadable: 5 } })
 })

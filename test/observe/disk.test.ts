@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { openMailboxDatabase } from '../../node/mailboxes/database.js'
-import { exactIn, readDisk } from '../../tools/observe/disk.js'
+import { findRevealingColumns, scanDatabases } from '../../tools/observe/disk.js'
 import { temporaryDirectory } from '../node/support/directory.js'
 import { phone, startMs } from '../node/support/mailboxes.js'
 import { dayMs } from '../node/support/numbered-messages.js'
@@ -25,22 +25,22 @@ t.test('detects counts and exact times per name in the old tables', (t) => {
     .run('ada', phone, 8, new Uint8Array(9), startMs + 30 * dayMs + 12_345)
   sql.prepare('UPDATE queues SET seen_at_ms = ?').run(startMs + 12_345)
   sql.close()
-  t.strictSame(readDisk([path], names).exact, [
+  t.strictSame(scanDatabases([path], names).exact, [
     'key_packages.expires_at_ms',
     'key_packages.position',
     'queues.last_place',
     'queues.seen_at_ms',
   ])
   openMailboxDatabase(path).close()
-  t.strictSame(readDisk([path], names).exact, [], 'and not in those of today')
+  t.strictSame(scanDatabases([path], names).exact, [], 'and not in those of today')
   t.end()
 })
 
 t.test('detects a leak in an unexpected column', (t) => {
-  const row = (value: number) => exactIn('chats', [{ name: 'ada', value }], names)
+  const row = (value: number) => findRevealingColumns('chats', [{ name: 'ada', value }], names)
   t.strictSame(row(3), ['chats.value'])
   t.strictSame(row(startMs + 1), ['chats.value'])
   t.strictSame([row(0), row(30 * dayMs * 700), row(2 ** 45)], [[], [], []])
-  t.strictSame(exactIn('chats', [{ name: 'carl', value: 3 }], names), [], 'of nobody here')
+  t.strictSame(findRevealingColumns('chats', [{ name: 'carl', value: 3 }], names), [], 'of nobody here')
   t.end()
 })

@@ -5,8 +5,8 @@
 import t from 'tap'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { encodeRequest, type RequestBody } from '../../proto/requests/requests.js'
-import { Reader } from '../../tools/observe/facts.js'
-import { conclude } from '../../tools/observe/joins.js'
+import { ObservationCollector } from '../../tools/observe/facts.js'
+import { linkNames } from '../../tools/observe/joins.js'
 
 const fileId = new Uint8Array(32).fill(7)
 const left = (number: number): RequestBody => ({
@@ -22,7 +22,7 @@ const taken = (number: number): RequestBody => {
 }
 
 function seen(...said: readonly (readonly [atMs: number, tag: string, body: RequestBody])[]) {
-  const reader = new Reader()
+  const reader = new ObservationCollector()
   for (const [atMs, tag, body] of said) {
     const hex = bytesToHex(encodeRequest({ id: new Uint8Array(16), body }))
     reader.take({ kind: 'frame', atMs, tag, hex })
@@ -43,7 +43,7 @@ t.test('each file is recorded once, and so is each downloader', async (t) => {
     { atMs: 30, name: 'ben' },
     { atMs: 50, name: 'ben' },
   ])
-  t.equal(conclude(facts).named.size, 0, 'nobody says who that is')
+  t.equal(linkNames(facts).named.size, 0, 'nobody says who that is')
 })
 
 t.test('a user who downloads a file under the sender tag of a login is linked to its owner', async (t) => {
@@ -55,5 +55,5 @@ t.test('a user who downloads a file under the sender tag of a login is linked to
     signature: new Uint8Array(64),
   }
   const { facts } = seen([10, 'a', left(0)], [20, 'b', taken(0)], [30, 'b', leaves])
-  t.strictSame([...conclude(facts).named], ['ann ben'])
+  t.strictSame([...linkNames(facts).named], ['ann ben'])
 })

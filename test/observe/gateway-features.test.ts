@@ -5,14 +5,14 @@ import t from 'tap'
 import {
   compareMinutes,
   isCurvePoint,
-  leaks,
-  type Sighting,
+  findLeaks,
+  type FrameObservation,
 } from '../../tools/observe/gateway-features.js'
 
 const hashOf = (n: number) => sha256(Uint8Array.of(n))
 
 /** Returns the features that leak when eight of sixteen minutes also contain these frames. */
-function leaksOf(more: readonly Sighting[]): string[] {
+function leaksOf(more: readonly FrameObservation[]): string[] {
   const minutes = Array.from({ length: 16 }, (_, minute) => {
     const sent = Array.from(
       { length: 200 + (minute >> 1) },
@@ -26,7 +26,7 @@ function leaksOf(more: readonly Sighting[]): string[] {
     ] as const
     return { hasMessages, sightings: [...usual, ...(hasMessages ? more : [])] }
   })
-  return leaks(compareMinutes(minutes)).map(({ feature }) => feature)
+  return findLeaks(compareMinutes(minutes)).map(({ feature }) => feature)
 }
 
 t.test('each kind of leak is detected', async (t) => {

@@ -1,25 +1,25 @@
 /** Tests which names a node can link. An observer that finds nothing is only convincing if it can find real links. */
 import t from 'tap'
-import { conclude, type Fact, pairOf } from '../../tools/observe/joins.js'
+import { linkNames, type Fact, pairOf } from '../../tools/observe/joins.js'
 
 const login = (tag: string, own: string): Fact => ({ marks: [`tag ${tag}`, `device ${own}`], own })
 const asks = (tag: string, ...asked: string[]): Fact => ({ marks: [`tag ${tag}`], asked })
-const named = (facts: readonly Fact[]) => [...conclude(facts).named].sort()
+const named = (facts: readonly Fact[]) => [...linkNames(facts).named].sort()
 
 t.test('a lookup under the sender tag of a login reveals a contact', async (t) => {
-  const { named, crowdedMarks } = conclude([login('1', 'ann'), asks('1', 'ann'), asks('1', 'ben')])
+  const { named, crowdedMarks } = linkNames([login('1', 'ann'), asks('1', 'ann'), asks('1', 'ben')])
   t.strictSame([...named], [pairOf('ben', 'ann')])
   t.strictSame(crowdedMarks, ['tag 1'])
 })
 
 t.test('a separate sender tag for each name reveals nothing', async (t) => {
   const facts = [login('1', 'ann'), asks('2', 'ben'), asks('3', 'carl'), login('4', 'ben')]
-  const { named, nameless, crowdedMarks } = conclude(facts)
+  const { named, nameless, crowdedMarks } = linkNames(facts)
   t.strictSame([[...named], [...nameless], crowdedMarks], [[], [], []])
 })
 
 t.test('two lookups under one anonymous sender tag link the two names', async (t) => {
-  const { named, nameless } = conclude([asks('1', 'ben'), asks('1', 'carl'), login('2', 'ann')])
+  const { named, nameless } = linkNames([asks('1', 'ben'), asks('1', 'carl'), login('2', 'ann')])
   t.strictSame([[...named], [...nameless]], [[], ['ben carl']])
 })
 

@@ -1,11 +1,11 @@
 /** Tests the timing attacks. The observer must find real correlations, and none where there are none. */
 import t from 'tap'
-import { some, tooMany } from '../../tools/observe/coalitions.js'
+import { combinations, attacksOverLimit } from '../../tools/observe/coalitions.js'
 import { factOfRow } from '../../tools/observe/disk.js'
-import type { Sighting } from '../../tools/observe/facts.js'
-import { conclude, pairOf } from '../../tools/observe/joins.js'
-import { guess, type Play, plays, type TimesSeen, together } from '../../tools/observe/timing.js'
-import { drawFrom } from '../../tools/soak/plan.js'
+import type { UserEvent } from '../../tools/observe/facts.js'
+import { linkNames, pairOf } from '../../tools/observe/joins.js'
+import { runTimingAttack, type TimingAttack, timingAttacks, type TimingData, mergeTimingData } from '../../tools/observe/timing.js'
+import { createSeededRandomInt } from '../../tools/soak/plan.js'
 import { matches } from '../support/matches.js'
 
 const names = Array.from({ length: 12 }, (_, i) => `user-${i + 1}`)
@@ -26,17 +26,17 @@ const kinds = ['copies', 'logins', 'readings', 'questions', 'files', 'takes'] as
  * @param beside Returns what a node observes of each sender around the time of an envelope.
  */
 function hours(
-  beside: (writer: string, atMs: number, draw: (below: number) => number) => Partial<TimesSeen>,
-): TimesSeen {
-  const draw = drawFrom('hours')
-  const letters = new Map<string, Sighting>()
+  beside: (writer: string, atMs: number, draw: (below: number) => number) => Partial<TimingData>,
+): TimingData {
+  const draw = createSeededRandomInt('hours')
+  const letters = new Map<string, UserEvent>()
   const seen = {
-    copies: [] as Sighting[],
-    logins: [] as Sighting[],
-    readings: [] as Sighting[],
-    questions: [] as Sighting[],
-    files: [] as Sighting[],
-    takes: [] as Sighting[],
+    copies: [] as UserEvent[],
+    logins: [] as UserEvent[],
+    readings: [] as UserEvent[],
+    questions: [] as UserEvent[],
+    files: [] as UserEvent[],
+    takes: [] as UserEvent[],
   }
   for (const writer of names) {
     for (let text = 0; text < 40; text++) {
@@ -52,13 +52,13 @@ function hours(
   return { letters, ...seen }
 }
 
-const playOf = (name: string): Play => {
-  const play = plays.find((one) => one.name === name)
+const playOf = (name: string): TimingAttack => {
+  const play = timingAttacks.find((one) => one.name === name)
   if (play === undefined) throw new Error(`Nobody plays ${name}.`)
   return play
 }
 
-const shown: [play: string, (writer: string, atMs: number) => Partial<TimesSeen>][] = [
+const shown: [play: string, (writer: string, atMs: number) => Partial<TimingData>][] = [
   ['letters beside copies', (name, atMs) => ({ copies: [{ atMs: atMs + 300, name }] })],
   ['letters after logins', (name, atMs) => ({ logins: [{ atMs: atMs - 4_000, name }] })],
   [
@@ -102,9 +102,9 @@ const shown: [play: string, (writer: string, atMs: number) => Partial<TimesSeen>
 ]
 
 t.test('each attack identifies the users who show the pattern that it looks for', async (t) => {
-  t.strictSame(shown.map(([name]) => name).sort(), plays.map(({ name }) => name).sort())
+  t.strictSame(shown.map(([name]) => name).sort(), timingAttacks.map(({ name }) => name).sort())
   for (const [name, beside] of shown) {
-    const { right, wrong, pairs, chance } = guess(playOf(name), hours(beside), names, truth)
+    const { right, wrong, pairs, chance } = runTimingAttack(playOf(name), hours(beside), names, truth)
     t.equal(pairs, 6)
     t.equal(chance, 36 / 66)
     t.ok(right >= 5, `${name}: ${right} right, ${wrong} wrong`)
@@ -116,8 +116,8 @@ t.test('users without a timing pattern are not identified', async (t) => {
     const any = [{ atMs: draw(8 * hourMs), name }]
     return Object.fromEntries(kinds.map((kind) => [kind, any]))
   })
-  for (const play of plays) {
-    const { right } = guess(play, seen, names, truth)
+  for (const play of timingAttacks) {
+    const { right } = runTimingAttack(play, seen, names, truth)
     t.ok(right <= 3, `${play.name}: ${right} right`)
   }
 })
@@ -126,7 +126,7 @@ t.test('the limit is exceeded by real leaks, but not by chance guesses', (t) => 
   const found = (habit: 'devices' | 'groups', play: string, right: number) => {
     const pairs = habit === 'groups' ? 30 : 20
     const three = { pairs, right, wrong: pairs - right, chance: 2 }
-    return tooMany({ habit, plays: [{ play, one: three, three }] }).length > 0
+    return attacksOverLimit({ habit, plays: [{ play, one: three, three }] }).length > 0
   }
   const table: readonly ['devices' | 'groups', string, number, boolean][] = [
     ['devices', 'letters beside copies', 8, false],
@@ -145,21 +145,21 @@ t.test('the limit is exceeded by real leaks, but not by chance guesses', (t) => 
 
 t.test('nothing is guessed without observations', async (t) => {
   const none = { ...nothing, letters: new Map() }
-  for (const play of plays) matches(t, guess(play, none, names, truth), { right: 0, wrong: 0 })
+  for (const play of timingAttacks) matches(t, runTimingAttack(play, none, names, truth), { right: 0, wrong: 0 })
 })
 
 t.test(
   'colluding nodes count each envelope once, at the time the first of them saw it',
   async (t) => {
-    const seen = (atMs: number): TimesSeen => ({
+    const seen = (atMs: number): TimingData => ({
       ...nothing,
       letters: new Map([['a', { atMs, name: 'ann' }]]),
       copies: [{ atMs, name: 'ben' }],
     })
-    const all = together([seen(20), seen(10)])
+    const all = mergeTimingData([seen(20), seen(10)])
     t.strictSame([...all.letters], [['a', { atMs: 10, name: 'ann' }]])
     t.equal(all.copies.length, 2)
-    t.strictSame(some(['a', 'b', 'c'], 2), [
+    t.strictSame(combinations(['a', 'b', 'c'], 2), [
       ['a', 'b'],
       ['a', 'c'],
       ['b', 'c'],
@@ -174,5 +174,5 @@ t.test('a row on disk links the names and ids that it contains', async (t) => {
   t.strictSame(letter, { marks: [`message ${'01'.repeat(16)}`], asked: ['ben'] })
   t.strictSame(factOfRow([7, 'carl', id], people), [], 'of nobody here')
   const both = factOfRow(['ann', 3, 'ben'], people)
-  t.strictSame([...conclude(both).named], [pairOf('ann', 'ben')], 'two names in one row')
+  t.strictSame([...linkNames(both).named], [pairOf('ann', 'ben')], 'two names in one row')
 })

@@ -77,7 +77,7 @@ export function sumsOf(app: string): readonly string[] {
  * Writes a program whose users exchange a message on their own cluster. It prints the received message, which should
  * equal {@link expectedChatOutput}.
  */
-export function writeTalk(app: string): void {
+export function writeChatProgram(app: string): void {
   writeFileSync(
     join(app, 'talk.js'),
     `import { startCluster } from 'rookery/testing'
@@ -91,4 +91,4 @@ export function writeTalk(app: string): void {
     await cluster.close()`,
   )
 }
-export const talked = 'alice hello from a package\n'
+export const expectedChatOutput = 'alice hello from a package\n'

@@ -18,9 +18,9 @@ import {
   root,
   run,
   sumsOf,
-  talked,
+  expectedChatOutput,
   version,
-  writeTalk,
+  writeChatProgram,
 } from './install.js'
 import { canFetchNode, envOf, fetchNode, oldestNode, skip } from './other-nodes.js'
 
@@ -168,8 +168,8 @@ t.test('a program that imports it starts a cluster, and its users exchange a mes
   const pnpm = join(root, 'node_modules/pnpm/bin/pnpm.cjs')
   const options = ['--store-dir', join(folder, 'store')]
   await run(process.execPath, [pnpm, 'add', file, ...options], { cwd: strict })
-  writeTalk(strict)
-  t.equal((await run(process.execPath, ['talk.js'], { cwd: strict })).stdout, talked)
+  writeChatProgram(strict)
+  t.equal((await run(process.execPath, ['talk.js'], { cwd: strict })).stdout, expectedChatOutput)
 })
 
 t.test('every import path that a released manual names still works', async (t) => {
@@ -245,8 +245,8 @@ const portabilityTests = [
 async function expectWorksOn(t: Test, nodeVersion: string, installedIn: string): Promise<void> {
   const node = await fetchNode(nodeVersion)
   t.equal((await run(node, ['--version'])).stdout, `v${nodeVersion}\n`)
-  writeTalk(installedIn)
-  t.equal((await run(node, ['talk.js'], { cwd: installedIn, env: envOf(node) })).stdout, talked)
+  writeChatProgram(installedIn)
+  t.equal((await run(node, ['talk.js'], { cwd: installedIn, env: envOf(node) })).stdout, expectedChatOutput)
   const files = portabilityTests.map((name) => `${name}.test`)
   const runner = ['dist/tools/test-runner/main.js', '--jobs', '1', ...files]
   t.match((await run(node, runner, { cwd: root })).stdout, /^\d+ passed, 0 failed$/m)
@@ -278,7 +278,7 @@ t.test('on Node.js 20 the programs run on a newer version', { skip }, async (t) 
     { cwd: app, env: envOf(node) },
   ).catch((error: { stdout: string; stderr: string }) => error)
   matches(t, JSON.parse(stdout), { ok: false, error: { code: 'missing' } }, stderr)
-  writeTalk(app)
+  writeChatProgram(app)
   const refused = run(node, ['talk.js'], { cwd: app, env: envOf(node) })
   await t.rejects(refused, /need Node\.js 22\.14 or newer; this is 20\.19\.6/)
 })

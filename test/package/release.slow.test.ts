@@ -6,11 +6,11 @@ import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import t from 'tap'
 import tar from 'tar-stream'
-import { archiveOf } from '../../tools/release/archive.js'
+import { createArchive } from '../../tools/release/archive.js'
 import { billOfMaterials } from '../../tools/release/bill-of-materials.js'
 import { changesOf } from '../../tools/release/changelog.js'
-import { withTimes } from '../../tools/release/image.js'
-import { publishable } from '../../tools/release/publishable.js'
+import { clampImageTimes } from '../../tools/release/image.js'
+import { toPublishedManifest } from '../../tools/release/publishable.js'
 import { ReleaseError } from '../../tools/release/release-error.js'
 import { checkSources, copySources } from '../../tools/release/sources.js'
 import { temporaryDirectory } from '../node/support/directory.js'
@@ -69,7 +69,7 @@ t.test('archives and bills of materials are reproducible', async (t) => {
   for (const day of [10, 11]) {
     writeFileSync(file, 'the same')
     utimesSync(file, new Date(), new Date(Date.UTC(2026, 10, day)))
-    const archive = await archiveOf(folder, 'site', 1_700_000_000)
+    const archive = await createArchive(folder, 'site', 1_700_000_000)
     made.push({ archive, bill: await billOfMaterials(root, 1_700_000_000) })
   }
   const [one, other] = made
@@ -94,7 +94,7 @@ t.test(
   async (t) => {
     const sources = { name: 'rookery', private: true, scripts: {}, devDependencies: {}, bin: {} }
     const publishConfig = { access: 'public' }
-    t.strictSame(publishable(sources, '@a/b'), { name: '@a/b', bin: {}, publishConfig })
+    t.strictSame(toPublishedManifest(sources, '@a/b'), { name: '@a/b', bin: {}, publishConfig })
   },
 )
 
@@ -130,7 +130,7 @@ t.test('an image is identical whenever it was built', async (t) => {
   const images = []
   for (const day of [10, 11]) {
     await savedImage(file, new Date(Date.UTC(2026, 10, day, 1, 2, 3, 4)))
-    images.push(await withTimes(file, `rookery:${version}`, 1_700_000_000))
+    images.push(await clampImageTimes(file, `rookery:${version}`, 1_700_000_000))
   }
   const [one, other] = images
   t.ok(one?.equals(other ?? Buffer.alloc(0)))

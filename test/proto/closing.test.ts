@@ -2,16 +2,16 @@ import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { compareBytes } from '../../proto/basics/bytes.js'
 import {
-  type ClosingCover,
-  coverSummary,
-  decodeClosing,
-  decodeClosingPart,
-  encodeClosing,
-  encodeClosingPart,
+  type CloseContentPart,
+  summariseCloseContent,
+  decodeEpochClose,
+  decodeCloseContentPart,
+  encodeEpochClose,
+  encodeCloseContentPart,
   type Lock,
-  signClosing,
-  verifyClosing,
-  verifyCover,
+  signEpochClose,
+  verifyEpochClose,
+  verifyCloseContent,
   verifyLock,
 } from '../../proto/decisions/closing.js'
 import type { Phase } from '../../proto/decisions/votes.js'
@@ -38,50 +38,50 @@ function lockOn(registration: Registration, round: number, epoch = 0): Lock {
 
 const certified = names.slice(0, 3).map(({ slot, id }) => ({ slot, id }))
 const locks = names.slice(3).map((one, i) => lockOn(one, i))
-const cover: ClosingCover = { certified, locks }
+const cover: CloseContentPart = { certified, locks }
 const content = { federationId: four.federationId, epoch: 0, member: 1 }
 const signer = (four.members[1] as TestMember).voting(0)
-const closing = signClosing({ ...content, ...coverSummary(cover) }, signer)
+const closing = signEpochClose({ ...content, ...summariseCloseContent(cover) }, signer)
 
 t.test('a CLOSE and its content survive a round trip and verify', async (t) => {
-  const again = decodeClosing(encodeClosing(closing))
+  const again = decodeEpochClose(encodeEpochClose(closing))
   t.strictSame(again, closing)
-  const part = decodeClosingPart(encodeClosingPart(cover))
+  const part = decodeCloseContentPart(encodeCloseContentPart(cover))
   t.strictSame(part, cover)
-  const known = verifyClosing(again, four.chain, nodeSignatures)
-  t.strictSame(verifyCover(known, part, four.chain, nodeSignatures), cover)
+  const known = verifyEpochClose(again, four.chain, nodeSignatures)
+  t.strictSame(verifyCloseContent(known, part, four.chain, nodeSignatures), cover)
   const parts = [
     ...certified.map((one) => ({ certified: [one], locks: [] })),
     { certified: [], locks },
   ]
-  const gathered = parts.map((one) => decodeClosingPart(encodeClosingPart(one)))
+  const gathered = parts.map((one) => decodeCloseContentPart(encodeCloseContentPart(one)))
   const whole = {
     certified: gathered.flatMap((one) => one.certified),
     locks: gathered.flatMap((one) => one.locks),
   }
-  t.ok(verifyCover(known, whole, four.chain, nodeSignatures))
+  t.ok(verifyCloseContent(known, whole, four.chain, nodeSignatures))
 })
 
 t.test('a CLOSE must be signed by its member with the voting key of its epoch', async (t) => {
-  const summary = coverSummary(cover)
+  const summary = summariseCloseContent(cover)
   const node = (four.members[1] as TestMember).node
   const later = (four.members[1] as TestMember).voting(1)
   for (const wrong of [node, later, (four.members[2] as TestMember).voting(0)]) {
-    const forged = signClosing({ ...content, ...summary }, wrong)
-    t.throws(() => verifyClosing(forged, four.chain, nodeSignatures), { code: 'bad-signature' })
+    const forged = signEpochClose({ ...content, ...summary }, wrong)
+    t.throws(() => verifyEpochClose(forged, four.chain, nodeSignatures), { code: 'bad-signature' })
   }
-  const away = signClosing({ ...content, ...summary, federationId: labelBytes('x') }, signer)
-  t.throws(() => verifyClosing(away, four.chain, nodeSignatures), { code: 'wrong-federation' })
-  const nobody = signClosing({ ...content, ...summary, member: 4 }, signer)
-  t.throws(() => verifyClosing(nobody, four.chain, nodeSignatures), { code: 'bad-signature' })
-  const future = signClosing({ ...content, ...summary, epoch: 1 }, signer)
-  t.throws(() => verifyClosing(future, four.chain, nodeSignatures), { code: 'unknown-epoch' })
+  const away = signEpochClose({ ...content, ...summary, federationId: labelBytes('x') }, signer)
+  t.throws(() => verifyEpochClose(away, four.chain, nodeSignatures), { code: 'wrong-federation' })
+  const nobody = signEpochClose({ ...content, ...summary, member: 4 }, signer)
+  t.throws(() => verifyEpochClose(nobody, four.chain, nodeSignatures), { code: 'bad-signature' })
+  const future = signEpochClose({ ...content, ...summary, epoch: 1 }, signer)
+  t.throws(() => verifyEpochClose(future, four.chain, nodeSignatures), { code: 'unknown-epoch' })
 })
 
 t.test('refuses CLOSE content that is invalid or does not match the signed roots', async (t) => {
-  const known = verifyClosing(closing, four.chain, nodeSignatures)
+  const known = verifyEpochClose(closing, four.chain, nodeSignatures)
   const [first, ...rest] = locks as [Lock, ...Lock[]]
-  const others: [string, ClosingCover][] = [
+  const others: [string, CloseContentPart][] = [
     ['a lock less', { certified, locks: rest }],
     ['a certified slot less', { certified: certified.slice(1), locks }],
     ['turned round', { certified: [...certified].reverse(), locks }],
@@ -90,12 +90,12 @@ t.test('refuses CLOSE content that is invalid or does not match the signed roots
   ]
   for (const [what, other] of others) {
     t.throws(
-      () => verifyCover(known, other, four.chain, nodeSignatures),
+      () => verifyCloseContent(known, other, four.chain, nodeSignatures),
       { code: 'malformed', message: /not what it covers/ },
       what,
     )
   }
-  const unsound: [string, ClosingCover, string][] = [
+  const unsound: [string, CloseContentPart, string][] = [
     [
       'a lock without its quorum',
       { certified, locks: [{ ...first, prevotes: first.prevotes.slice(1) }] },
@@ -114,22 +114,22 @@ t.test('refuses CLOSE content that is invalid or does not match the signed roots
     ],
   ]
   for (const [what, other, code] of unsound) {
-    const made = signClosing({ ...content, ...coverSummary(other) }, signer)
-    const verifiedOne = verifyClosing(made, four.chain, nodeSignatures)
-    t.throws(() => verifyCover(verifiedOne, other, four.chain, nodeSignatures), { code }, what)
+    const made = signEpochClose({ ...content, ...summariseCloseContent(other) }, signer)
+    const verifiedOne = verifyEpochClose(made, four.chain, nodeSignatures)
+    t.throws(() => verifyCloseContent(verifiedOne, other, four.chain, nodeSignatures), { code }, what)
   }
-  t.throws(() => coverSummary({ certified: [...certified].reverse(), locks: [] }), RangeError)
+  t.throws(() => summariseCloseContent({ certified: [...certified].reverse(), locks: [] }), RangeError)
   t.throws(
-    () => coverSummary({ certified: [certified[0] as never, certified[0] as never], locks: [] }),
+    () => summariseCloseContent({ certified: [certified[0] as never, certified[0] as never], locks: [] }),
     RangeError,
   )
 })
 
 t.test('an empty CLOSE is valid', async (t) => {
   const nothing = { certified: [], locks: [] }
-  const made = signClosing({ ...content, ...coverSummary(nothing) }, signer)
-  const known = verifyClosing(decodeClosing(encodeClosing(made)), four.chain, nodeSignatures)
-  t.ok(verifyCover(known, nothing, four.chain, nodeSignatures))
+  const made = signEpochClose({ ...content, ...summariseCloseContent(nothing) }, signer)
+  const known = verifyEpochClose(decodeEpochClose(encodeEpochClose(made)), four.chain, nodeSignatures)
+  t.ok(verifyCloseContent(known, nothing, four.chain, nodeSignatures))
 })
 
 t.test('a lock adopted from an earlier epoch verifies against that epoch', async (t) => {

@@ -2,27 +2,27 @@ import t from 'tap'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { compareBytes } from '../../proto/basics/bytes.js'
 import {
-  type Closing,
-  type ClosingCover,
+  type EpochClose,
+  type CloseContentPart,
   certifiedLeaf,
-  coverSummary,
+  summariseCloseContent,
   type Lock,
   lockEntry,
   lockLeaf,
-  signClosing,
-  verifyClosing,
-  verifyCover,
+  signEpochClose,
+  verifyEpochClose,
+  verifyCloseContent,
 } from '../../proto/decisions/closing.js'
 import {
   decodeEvidence,
   type Evidence,
   encodeEvidence,
   type HiddenLock,
-  hiddenLock,
+  buildHiddenLockEvidence,
   verifyEvidence,
 } from '../../proto/decisions/evidence.js'
 import { signProposal } from '../../proto/decisions/proposal.js'
-import { placesOf } from '../../proto/decisions/sorted-tree.js'
+import { buildSlotProofs } from '../../proto/decisions/sorted-tree.js'
 import type { Phase, ProvenVote, Vote } from '../../proto/decisions/votes.js'
 import { manifestSlot } from '../../proto/members/manifest.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -66,10 +66,10 @@ function lockOn(registration: Registration, round: number, epoch = 0): Lock {
   return { registration, epoch, round, prevotes: testProofs(vote, four.members, [0, 1, 3]) }
 }
 
-function close(cover: ClosingCover, member = 2, epoch = 0): Closing {
+function close(cover: CloseContentPart, member = 2, epoch = 0): EpochClose {
   const signer = (four.members[member] as TestMember).voting(epoch)
   const { federationId } = four
-  return signClosing({ federationId, epoch, member, ...coverSummary(cover) }, signer)
+  return signEpochClose({ federationId, epoch, member, ...summariseCloseContent(cover) }, signer)
 }
 
 const certifiedOf = (registrations: readonly Registration[]) =>
@@ -171,7 +171,7 @@ t.test('a CLOSE that hides a lock exposes its member, wherever the slot sorts', 
   for (const [i, hidden] of names.entries()) {
     const others = names.filter((_, other) => other !== i)
     const vote = proven({ slot: hidden.slot, value: hidden.id })
-    const covers: ClosingCover[] = [
+    const covers: CloseContentPart[] = [
       { certified: [], locks: [] },
       { certified: certifiedOf(others), locks: [] },
       { certified: [], locks: others.map((one) => lockOn(one, 3)) },
@@ -181,14 +181,14 @@ t.test('a CLOSE that hides a lock exposes its member, wherever the slot sorts', 
       },
       { certified: certifiedOf(others), locks: [lockOn(hidden, 0)] },
     ]
-    for (const cover of covers) exposes(t, hiddenLock(close(cover), cover, vote))
+    for (const cover of covers) exposes(t, buildHiddenLockEvidence(close(cover), cover, vote))
   }
 })
 
 t.test('an honest CLOSE can never be used as evidence', async (t) => {
   const [first, second, ...rest] = names as [Registration, Registration, ...Registration[]]
   const vote = proven({ slot: first.slot, value: first.id })
-  const honest: [string, ClosingCover][] = [
+  const honest: [string, CloseContentPart][] = [
     ['it certifies the slot', { certified: certifiedOf(names), locks: [] }],
     ['it certifies another value', { certified: [{ slot: first.slot, id: bob.id }], locks: [] }],
     ['it locks that round', { certified: certifiedOf(rest), locks: [lockOn(first, 1)] }],
@@ -196,19 +196,19 @@ t.test('an honest CLOSE can never be used as evidence', async (t) => {
   ]
   for (const [what, cover] of honest) {
     const closing = close(cover)
-    verifyCover(
-      verifyClosing(closing, four.chain, nodeSignatures),
+    verifyCloseContent(
+      verifyEpochClose(closing, four.chain, nodeSignatures),
       cover,
       four.chain,
       nodeSignatures,
     )
-    refused(t, hiddenLock(closing, cover, vote), 'malformed', what)
+    refused(t, buildHiddenLockEvidence(closing, cover, vote), 'malformed', what)
     // An accuser may pick any entries that really are in the trees.
     const entries = cover.locks.map(lockEntry)
     const certifiedChoices = choices(
-      cover.certified.flatMap(({ slot }) => placesOf(slot, cover.certified, certifiedLeaf)),
+      cover.certified.flatMap(({ slot }) => buildSlotProofs(slot, cover.certified, certifiedLeaf)),
     )
-    const lockChoices = choices(entries.flatMap(({ slot }) => placesOf(slot, entries, lockLeaf)))
+    const lockChoices = choices(entries.flatMap(({ slot }) => buildSlotProofs(slot, entries, lockLeaf)))
     for (const certified of certifiedChoices) {
       for (const locks of lockChoices) {
         refused(
@@ -258,7 +258,7 @@ t.test('entries that are not adjacent do not prove that a lock is missing', asyn
   const others = names.filter((one) => one !== hidden)
   const cover = { certified: certifiedOf(others), locks: [] }
   const precommit = proven({ slot: hidden.slot, value: hidden.id })
-  const evidence = hiddenLock(close(cover), cover, precommit) as HiddenLock
+  const evidence = buildHiddenLockEvidence(close(cover), cover, precommit) as HiddenLock
   const [left, right] = evidence.certified
   if (left === undefined || right === undefined) throw new Error('Two neighbours')
   const wrong: [string, HiddenLock['certified']][] = [

@@ -2,7 +2,7 @@ import t from 'tap'
 import { concatBytes } from '../../proto/basics/bytes.js'
 import { encode } from '../../proto/codec.js'
 import * as limits from '../../proto/limits.js'
-import { replyPackets } from '../../proto/requests/reply-packets.js'
+import { countReplyPackets } from '../../proto/requests/reply-packets.js'
 import {
   decodeRequest,
   decodeResponse,
@@ -23,7 +23,7 @@ const response = (one: wire.Response.$Properties) =>
   concatBytes(Uint8Array.of(1), encode(wire.Response, { requestId: id, ...one }))
 
 t.test('accepts file requests at their limits, and refuses them beyond', async (t) => {
-  const long = new Uint8Array(limits.pieceBytesMax + 1)
+  const long = new Uint8Array(limits.fileChunkBytesMax + 1)
   const right: [string, wire.Request.$Properties][] = [
     ['the last of 1,024 pieces', { shelve: { ...shelve, number: 1_023, pieces: 1_024 } }],
     ['a longest piece', { shelve: { ...shelve, piece: long.subarray(1) } }],
@@ -77,15 +77,15 @@ t.test('the first chunk is the lowest bit of the bitmap', async (t) => {
 })
 
 t.test('the largest chunk fits into a request, and its response into the reply blocks of one request', async (t) => {
-  const largest = new Uint8Array(limits.pieceBytesMax)
+  const largest = new Uint8Array(limits.fileChunkBytesMax)
   const name = 'n'.repeat(limits.nameLengthLimit)
-  const pieces = limits.filePiecesMax
+  const pieces = limits.fileChunksMax
   const asked = encodeRequest({
     id,
     body: { kind: 'shelve', name, fileId, number: pieces - 1, pieces, piece: largest },
   })
   t.ok(asked.length <= limits.requestBytesMax, `${asked.length} bytes`)
   const answer = encodeResponse({ requestId: id, body: { kind: 'take-piece', piece: largest } })
-  t.equal(replyPackets(answer.length), 41)
-  t.ok(limits.filePiecesMax * limits.pieceBytesMax > limits.fileBytesMax)
+  t.equal(countReplyPackets(answer.length), 41)
+  t.ok(limits.fileChunksMax * limits.fileChunkBytesMax > limits.fileBytesMax)
 })

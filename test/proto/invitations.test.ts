@@ -10,7 +10,7 @@ import {
 import { formatInvite, parseInvite, withInvitationCode } from '../../proto/invites/invite.js'
 import { mixnetAddressOf } from '../../proto/invites/mixnet-address.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
-import { type Policy, policyFault, policyToWire, readPolicy } from '../../proto/members/policy.js'
+import { type Policy, describePolicyProblem, policyToWire, readPolicy } from '../../proto/members/policy.js'
 import { decodeVoucher, encodeVoucher, verifyVoucher } from '../../proto/members/voucher.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { labelBytes } from '../support/federation.js'
@@ -43,7 +43,7 @@ t.test(
       'not less',
     )
     t.match(
-      policyFault({ ...policy, quarantineMs: 5_111 }),
+      describePolicyProblem({ ...policy, quarantineMs: 5_111 }),
       /by invitation/,
       'nobody says it by chance',
     )

@@ -1,7 +1,7 @@
 /** Tests parsing invites as people share them: pasted from other programs, typed, or truncated. */
 import t from 'tap'
 import { formatInvite, type Invite, parseInvite } from '../../proto/invites/invite.js'
-import { mixnetAddressOf, mixnetKeysOf, pastedAddress } from '../../proto/invites/mixnet-address.js'
+import { mixnetAddressOf, mixnetKeysOf, parsePastedAddress } from '../../proto/invites/mixnet-address.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 
 const federationId = Uint8Array.from({ length: 32 }, (_, i) => i * 7 + 1)
@@ -112,9 +112,9 @@ t.test('parses typed and pasted mixnet addresses', async (t) => {
     const keys = mixnetKeysOf(address)
     t.equal(keys && mixnetAddressOf(keys), address)
     for (const text of [` ${address}\n`, `"${address}"`, `‹${address}›`, inLines(address, 60)]) {
-      t.equal(pastedAddress(text), address)
+      t.equal(parsePastedAddress(text), address)
     }
-    t.equal(pastedAddress(address.slice(0, 100)), undefined)
+    t.equal(parsePastedAddress(address.slice(0, 100)), undefined)
   }
-  t.equal(pastedAddress(''), undefined)
+  t.equal(parsePastedAddress(''), undefined)
 })

@@ -1,5 +1,5 @@
 import t from 'tap'
-import { encodeClosing, encodeClosingPart, signClosing } from '../../proto/decisions/closing.js'
+import { encodeEpochClose, encodeCloseContentPart, signEpochClose } from '../../proto/decisions/closing.js'
 import { encodeEvidence } from '../../proto/decisions/evidence.js'
 import { encodeProposalOffer, signProposal } from '../../proto/decisions/proposal.js'
 import { quorumOf } from '../../proto/decisions/quorum.js'
@@ -175,7 +175,7 @@ t.test('the largest value of each type fits its size limit, and the limit is tig
       federationId: hash,
       nodeKey: hash,
       day: uint32Max,
-      number: limits.vouchersOfDayMax,
+      number: limits.vouchersPerDayMax,
       registrationId: hash,
     },
     testSigner('node'),
@@ -193,7 +193,7 @@ t.test('the largest value of each type fits its size limit, and the limit is tig
     testSigner('node'),
   )
   within(t, 'absence', absence.bytes, limits.absenceBytesMax)
-  const closing = signClosing(
+  const closing = signEpochClose(
     {
       federationId: hash,
       epoch: uint32Max,
@@ -205,7 +205,7 @@ t.test('the largest value of each type fits its size limit, and the limit is tig
     },
     testSigner('voting'),
   )
-  within(t, 'closing', closing.bytes, limits.closingBytesMax)
+  within(t, 'closing', closing.bytes, limits.epochCloseBytesMax)
   const path = many(limits.pathLengthMax, () => hash)
   const index = Number.MAX_SAFE_INTEGER
   const placed = { entry: { slot: hash, id: hash }, index, path }
@@ -219,7 +219,7 @@ t.test('the largest value of each type fits its size limit, and the limit is tig
     locks: [lock, lock],
   })
   within(t, 'evidence', evidence, limits.evidenceBytesMax)
-  t.ok(encodeClosing(closing).length <= 2 * limits.closingBytesMax)
+  t.ok(encodeEpochClose(closing).length <= 2 * limits.epochCloseBytesMax)
   const largestLock = {
     registration,
     epoch: uint32Max,
@@ -227,7 +227,7 @@ t.test('the largest value of each type fits its size limit, and the limit is tig
     prevotes: proofs,
   }
   const locks = many(60, () => largestLock)
-  within(t, 'closing part', encodeClosingPart({ certified: [], locks }), limits.closingPartBytesMax)
+  within(t, 'closing part', encodeCloseContentPart({ certified: [], locks }), limits.closeContentPartBytesMax)
   within(
     t,
     'request',
@@ -331,10 +331,10 @@ t.test('messages between nodes fit their frames', async (t) => {
   const pairs = many(limits.partCertifiedMax, () => ({ slot: hash, id: hash }))
   const lock = { registration, epoch: uint32Max, round: uint32Max, prevotes: proofs }
   const locks = many(limits.partLocksMax, () => lock)
-  const { closingPartBytesMax } = limits
-  within(t, 'pairs', encodeClosingPart({ certified: pairs, locks: [] }), closingPartBytesMax)
-  within(t, 'locks', encodeClosingPart({ certified: [], locks }), closingPartBytesMax)
-  t.ok(closingPartBytesMax + 2 * limits.closingBytesMax + 64 <= limits.peerMessageBytesMax)
+  const { closeContentPartBytesMax: closingPartBytesMax } = limits
+  within(t, 'pairs', encodeCloseContentPart({ certified: pairs, locks: [] }), closingPartBytesMax)
+  within(t, 'locks', encodeCloseContentPart({ certified: [], locks }), closingPartBytesMax)
+  t.ok(closingPartBytesMax + 2 * limits.epochCloseBytesMax + 64 <= limits.peerMessageBytesMax)
   const beside = limits.frameBytesTarget + 1_024
   t.ok(limits.peerMessageBytesMax + beside <= limits.streamFrameBytesMax)
   t.ok(limits.certifiedManifestBytesMax + beside <= limits.gossipFrameBytesMax)

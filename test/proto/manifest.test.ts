@@ -13,10 +13,10 @@ import {
   type ManifestContent,
   manifestOf,
   manifestSlot,
-  newestOf,
+  newestManifestOf,
   openGenesis,
   type Policy,
-  policyFault,
+  describePolicyProblem,
 } from '../../proto/members/manifest.js'
 import {
   extendFederation,
@@ -73,7 +73,7 @@ t.test('a chain can be extended by adding and removing members and changing the 
   for (const next of [[...members, fifth], [...members.slice(1), fifth], members]) {
     federation = extendFederation(federation, next)
   }
-  t.equal(newestOf(federation.chain).manifest.epoch, 3)
+  t.equal(newestManifestOf(federation.chain).manifest.epoch, 3)
   t.equal(manifestOf(federation.chain, 1).quorum, 4)
   t.strictSame(manifestOf(federation.chain, 2).previous, manifestOf(federation.chain, 1).id)
   t.throws(() => manifestOf(federation.chain, 4), { code: 'unknown-epoch' })
@@ -82,7 +82,7 @@ t.test('a chain can be extended by adding and removing members and changing the 
   const again = decodeCertifiedManifest(encodeCertifiedManifest(changed))
   t.strictSame(again, changed)
   const longer = extendChain(federation.chain, again, nodeSignatures)
-  t.equal(newestOf(longer).manifest.policy.admissionBits, 20)
+  t.equal(newestManifestOf(longer).manifest.policy.admissionBits, 20)
 })
 
 t.test('a member without a voting key counts towards n but cannot vote', async (t) => {
@@ -94,7 +94,7 @@ t.test('a member without a voting key counts towards n but cannot vote', async (
   }))
   const next = nextManifest(four, members, { members: listed })
   const longer = extendChain(chain, next, nodeSignatures)
-  t.equal(newestOf(longer).manifest.quorum, 3)
+  t.equal(newestManifestOf(longer).manifest.quorum, 3)
   const after = { ...four, chain: longer }
   const late = nextManifest(after, members)
   t.throws(() => extendChain(longer, late, nodeSignatures), { code: 'bad-signature' })
@@ -281,7 +281,7 @@ t.test('refuses invalid policies', async (t) => {
     const bytes = encodeManifest({ ...genesis.manifest, policy })
     if (message === undefined) t.ok(decodeManifest(bytes))
     else {
-      matches(t, policyFault(policy), message)
+      matches(t, describePolicyProblem(policy), message)
       t.throws(() => decodeManifest(bytes), { code: 'malformed', message })
     }
   }

@@ -2,15 +2,15 @@ import { createHash } from 'node:crypto'
 import t from 'tap'
 import { asciiBytes, concatBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import {
-  GrowingTree,
+  IncrementalMerkleTree,
   leafHash,
   merklePath,
   merkleRoot,
   merkleTree,
-  pathLeadsTo,
+  isValidMerklePath,
   rootFromPath,
 } from '../../proto/decisions/merkle.js'
-import { placesOf, provesAbsence, provesEntry, treeOf } from '../../proto/decisions/sorted-tree.js'
+import { buildSlotProofs, provesAbsence, provesEntry, summariseTree } from '../../proto/decisions/sorted-tree.js'
 import { domainBytes } from '../../proto/signatures/signing.js'
 import { labelBytes } from '../support/federation.js'
 
@@ -53,18 +53,18 @@ t.test('every path in trees of 1 to 64 leaves verifies, and no altered path does
     for (const [index, leaf] of leaves.entries()) {
       const path = merklePath(leaves, index)
       if (String(path) !== String(paths[index])) faults++
-      if (!pathLeadsTo(root, leaf, index, count, path)) faults++
-      if (pathLeadsTo(root, leaf, index, count, [...path, root])) faults++
-      if (path.length > 0 && pathLeadsTo(root, leaf, index, count, path.slice(1))) faults++
-      if (count > 1 && pathLeadsTo(root, leaf, (index + 1) % count, count, path)) faults++
-      if (pathLeadsTo(root, labelBytes('other'), index, count, path)) faults++
+      if (!isValidMerklePath(root, leaf, index, count, path)) faults++
+      if (isValidMerklePath(root, leaf, index, count, [...path, root])) faults++
+      if (path.length > 0 && isValidMerklePath(root, leaf, index, count, path.slice(1))) faults++
+      if (count > 1 && isValidMerklePath(root, leaf, (index + 1) % count, count, path)) faults++
+      if (isValidMerklePath(root, labelBytes('other'), index, count, path)) faults++
     }
     t.equal(faults, 0, `${count} leaves`)
   }
 })
 
 t.test('an incrementally built tree has the same root', async (t) => {
-  const tree = new GrowingTree()
+  const tree = new IncrementalMerkleTree()
   const leaves: Uint8Array[] = []
   t.strictSame(tree.root, merkleRoot([]))
   for (let i = 0; i < 70; i++) {
@@ -104,18 +104,18 @@ t.test('a sorted tree proves inclusion and absence', async (t) => {
   const leafOf = ({ slot }: { slot: Uint8Array }) => leafHash('certified-leaf', slot)
   for (let count = 0; count <= 9; count++) {
     const entries = Array.from({ length: count }, (_, i) => ({ slot: Uint8Array.of(2 * i + 1) }))
-    const tree = treeOf(entries, leafOf)
+    const tree = summariseTree(entries, leafOf)
     let faults = 0
     for (let value = 0; value <= 2 * count + 1; value++) {
       const slot = Uint8Array.of(value)
-      const places = placesOf(slot, entries, leafOf)
+      const places = buildSlotProofs(slot, entries, leafOf)
       const held = value % 2 === 1 && value < 2 * count
       if (provesAbsence(tree, places, slot, leafOf) === held) faults++
       const [only] = places
       if (held && !(only && places.length === 1 && provesEntry(tree, only, leafOf))) faults++
       if (!held || only === undefined) continue
       // No choice of entries may prove the absence of a slot that is present.
-      const all = entries.flatMap((entry) => placesOf(entry.slot, entries, leafOf))
+      const all = entries.flatMap((entry) => buildSlotProofs(entry.slot, entries, leafOf))
       for (const a of all) {
         if (provesAbsence(tree, [a], slot, leafOf)) faults++
         for (const b of all) if (provesAbsence(tree, [a, b], slot, leafOf)) faults++

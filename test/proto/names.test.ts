@@ -4,9 +4,9 @@ import {
   expectName,
   expectNormalName,
   type NameGrammar,
-  nameFault,
+  describeNameFault,
   normaliseName,
-  typedName,
+  parseTypedName,
 } from '../../proto/names/names.js'
 
 t.test('the default grammar accepts and rejects the expected names', async (t) => {
@@ -46,15 +46,15 @@ t.test('the default grammar accepts and rejects the expected names', async (t) =
 
 t.test('the policy can make the grammar stricter or wider', async (t) => {
   const strict: NameGrammar = { lengthMin: 4, lengthMax: 6, separators: '' }
-  t.equal(nameFault('abcd', strict), undefined)
-  t.match(nameFault('abc', strict), /at least 4/)
-  t.match(nameFault('abcdefg', strict), /at most 6/)
-  t.match(nameFault('ab.cd', strict), /not "\."/)
+  t.equal(describeNameFault('abcd', strict), undefined)
+  t.match(describeNameFault('abc', strict), /at least 4/)
+  t.match(describeNameFault('abcdefg', strict), /at most 6/)
+  t.match(describeNameFault('ab.cd', strict), /not "\."/)
   const wide: NameGrammar = { lengthMin: 1, lengthMax: 1_000, separators: '_' }
-  t.equal(nameFault('a', wide), undefined)
-  t.equal(nameFault('a'.repeat(64), wide), undefined)
-  t.match(nameFault('a'.repeat(65), wide), /at most 64/, 'slots have a bound beyond any policy')
-  t.match(nameFault('a-b', wide), /not "-"/)
+  t.equal(describeNameFault('a', wide), undefined)
+  t.equal(describeNameFault('a'.repeat(64), wide), undefined)
+  t.match(describeNameFault('a'.repeat(65), wide), /at most 64/, 'slots have a bound beyond any policy')
+  t.match(describeNameFault('a-b', wide), /not "-"/)
 })
 
 t.test('normalisation only lower-cases ASCII, independent of Unicode versions', async (t) => {
@@ -88,14 +88,14 @@ t.test('parses names as people type and paste them', async (t) => {
     'b\u200bob',
     '\ufeffbob\u00a0',
   ]
-  for (const typed of bob) t.equal(typedName(typed), 'bob', JSON.stringify(typed))
+  for (const typed of bob) t.equal(parseTypedName(typed), 'bob', JSON.stringify(typed))
   // A federation may allow more than the default grammar does.
-  for (const name of ['x', '0', 'a'.repeat(64), 'a-b_c.d']) t.equal(typedName(name), name)
+  for (const name of ['x', '0', 'a'.repeat(64), 'a-b_c.d']) t.equal(parseTypedName(name), name)
   const none = ['', ' ', '@', '@@bob', 'bob@home', 'b ob', 'bob,', 'bøb', '\u212aim', 'a..b', '-a']
   for (const typed of [...none, 'a'.repeat(65)]) {
     const message =
       /is not a valid name\. Use letters \(a-z\), digits, and single .* up to 64 characters/
-    t.throws(() => typedName(typed), { code: 'invalid-name', message }, JSON.stringify(typed))
+    t.throws(() => parseTypedName(typed), { code: 'invalid-name', message }, JSON.stringify(typed))
   }
 })
 

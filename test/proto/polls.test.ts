@@ -7,7 +7,7 @@ import { type Ballot, ballotId, encodeBallot, ticketMessage } from '../../proto/
 import {
   blind,
   blindSigner,
-  isAnswerOf,
+  isValidBlindSignature,
   isKeyProven,
   isSignedBy,
   proveKey,
@@ -15,8 +15,8 @@ import {
   unblind,
 } from '../../proto/polls/blind-signatures.js'
 import { countBallots, countRules } from '../../proto/polls/counting.js'
-import { type Draw, type DrawNote, isNoted, noteSigningBytes } from '../../proto/polls/drawing.js'
-import { isBallotOf, isTicketOf, verifyPollFile } from '../../proto/polls/poll-checks.js'
+import { type TicketRequest, type TicketAck, isAcknowledgedByQuorum, ticketAckSigningBytes } from '../../proto/polls/drawing.js'
+import { isValidBallot, isValidTicket, verifyPollFile } from '../../proto/polls/poll-checks.js'
 import { decodePollFile, encodePollHead } from '../../proto/polls/poll-file.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
@@ -80,7 +80,7 @@ t.test('a key needs its proof of possession, and a point must be in the subgroup
   outside[95] = 2
   for (const point of [zero, new Uint8Array(96), outside, new Uint8Array(48)]) {
     t.throws(() => signBlinded(signer, point), RefusedError)
-    t.notOk(isAnswerOf(signer.publicKey, point, point))
+    t.notOk(isValidBlindSignature(signer.publicKey, point, point))
   }
 })
 
@@ -88,8 +88,8 @@ t.test('identifies a lying member by its invalid blind signature', async (t) => 
   const [honest, liar] = ['honest', 'liar'].map((name) => blindSigner(labelBytes(name, 48)))
   if (!honest || !liar) return
   const { point } = blind(asciiBytes('ticket'), labelBytes('blind', 48))
-  t.ok(isAnswerOf(honest.publicKey, point, signBlinded(honest, point)))
-  t.notOk(isAnswerOf(honest.publicKey, point, signBlinded(liar, point)))
+  t.ok(isValidBlindSignature(honest.publicKey, point, signBlinded(honest, point)))
+  t.notOk(isValidBlindSignature(honest.publicKey, point, signBlinded(liar, point)))
 })
 
 t.test('a poll file survives a round trip, and verifies only for its federation', async (t) => {
@@ -135,7 +135,7 @@ t.test('refuses invalid poll heads', async (t) => {
 
 t.test('a ballot needs a quorum, its own key and its own poll', async (t) => {
   const ballot = testBallot(poll, 'alice', 1)
-  const holds = (one: Ballot, of = file) => isBallotOf(of, one, quorum, portableSignatures)
+  const holds = (one: Ballot, of = file) => isValidBallot(of, one, quorum, portableSignatures)
   t.ok(holds(ballot))
   t.ok(holds(testBallot(poll, 'alice', 1, [1, 2, 3])), 'any quorum will do')
   t.notOk(holds(testBallot(poll, 'alice', 1, [0, 1])), 'two of four')
@@ -150,12 +150,12 @@ t.test('a ballot needs a quorum, its own key and its own poll', async (t) => {
 t.test('members sign only a ticket request that a quorum has acknowledged', async (t) => {
   const { members, quorum } = manifestOf(four)
   const draw = { pollId: file.head.id, day: 0, name: 'alice', blinded: new Uint8Array(96).fill(1) }
-  const note = (member: number, of: Draw = draw) => {
-    const signature = four.members[member]?.node.sign(noteSigningBytes(of)) ?? new Uint8Array()
+  const note = (member: number, of: TicketRequest = draw) => {
+    const signature = four.members[member]?.node.sign(ticketAckSigningBytes(of)) ?? new Uint8Array()
     return { member, signature }
   }
-  const holds = (...notes: readonly DrawNote[]) =>
-    isNoted(draw, notes, { members, quorum }, portableSignatures)
+  const holds = (...notes: readonly TicketAck[]) =>
+    isAcknowledgedByQuorum(draw, notes, { members, quorum }, portableSignatures)
   t.ok(holds(note(0), note(2), note(3)))
   t.notOk(holds(note(0), note(2)), 'two of four')
   t.notOk(holds(note(0), note(2), note(2)), 'one twice')
@@ -169,9 +169,9 @@ t.test('members sign only a ticket request that a quorum has acknowledged', asyn
 t.test('a pass is valid only for its day', async (t) => {
   const passes = testPoll(four, { kind: 'pass', choices: [], question: 'Wifi' })
   const ticket = testTicket(passes, 'alice', undefined, 2)
-  t.ok(isTicketOf(passes.file, ticket, quorum))
-  t.notOk(isTicketOf(passes.file, { ...ticket, day: 3 }, quorum))
-  t.notOk(isTicketOf(passes.file, { ...ticket, day: 7 }, quorum))
+  t.ok(isValidTicket(passes.file, ticket, quorum))
+  t.notOk(isValidTicket(passes.file, { ...ticket, day: 3 }, quorum))
+  t.notOk(isValidTicket(passes.file, { ...ticket, day: 7 }, quorum))
   t.strictSame(ticketMessage(passes.file, ticket).length > 64, true)
 })
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { bls12_381 as bls } from '@noble/curves/bls12-381.js'
 import { hexToBytes } from '@noble/hashes/utils.js'
 import t from 'tap'
-import { loadSignerCheck } from '../../client/platform/native/signer-check.js'
+import { loadBlsVerifier } from '../../client/platform/native/signer-check.js'
 import {
   blind,
   blindSigner,
@@ -58,7 +58,7 @@ t.test('unblinded signatures match the published ones', async (t) => {
     t.strictSame(signer.publicKey, hexToBytes(publicKey))
     return signer
   })
-  const checks = [isSignedBy, loadSignerCheck().check]
+  const checks = [isSignedBy, loadBlsVerifier().check]
   t.not(checks[0], checks[1], 'nodes have a check of their own')
   for (const one of signatures.cases) {
     const message = hexToBytes(one.message)

@@ -3,7 +3,7 @@ import { concatBytes } from '../../proto/basics/bytes.js'
 import { encode } from '../../proto/codec.js'
 import * as limits from '../../proto/limits.js'
 import { decodeRequest, decodeResponse } from '../../proto/requests/requests.js'
-import { decodeRing, encodeRing } from '../../proto/requests/rings.js'
+import { decodePushFrame, encodePushFrame } from '../../proto/requests/rings.js'
 import * as wire from '../../proto/wire.js'
 import { labelBytes } from '../support/federation.js'
 
@@ -36,8 +36,8 @@ t.test('refuses malformed push responses and push frames', async (t) => {
   t.throws(() => decodeResponse(short), { code: 'malformed' }, 'a compressed key')
   const never = response({ leavePushAddress: { untilMs: 8.64e15 + 1 } })
   t.throws(() => decodeResponse(never), { code: 'malformed' }, 'kept beyond any date')
-  t.strictSame(decodeRing(encodeRing(secret)), secret)
-  t.equal(encodeRing(secret).length, limits.ringFrameBytes)
-  t.throws(() => decodeRing(encodeRing(id)), { code: 'malformed' })
-  t.throws(() => decodeRing(new Uint8Array(limits.ringFrameBytes + 1)), { code: 'oversized' })
+  t.strictSame(decodePushFrame(encodePushFrame(secret)), secret)
+  t.equal(encodePushFrame(secret).length, limits.pushFrameBytes)
+  t.throws(() => decodePushFrame(encodePushFrame(id)), { code: 'malformed' })
+  t.throws(() => decodePushFrame(new Uint8Array(limits.pushFrameBytes + 1)), { code: 'oversized' })
 })

@@ -4,20 +4,20 @@
 
 import { compareBytes } from '../../proto/basics/bytes.js'
 import {
-  type ClosingCover,
-  coverSummary,
-  decodeClosing,
-  decodeClosingPart,
-  encodeClosing,
-  encodeClosingPart,
+  type CloseContentPart,
+  summariseCloseContent,
+  decodeEpochClose,
+  decodeCloseContentPart,
+  encodeEpochClose,
+  encodeCloseContentPart,
   type Lock,
-  signClosing,
+  signEpochClose,
 } from '../../proto/decisions/closing.js'
 import {
   decodeEvidence,
   type Evidence,
   encodeEvidence,
-  hiddenLock,
+  buildHiddenLockEvidence,
 } from '../../proto/decisions/evidence.js'
 import {
   decodeProposalOffer,
@@ -78,7 +78,7 @@ import {
   registerSigningBytes,
   sessionSigningBytes,
 } from '../../proto/requests/requests.js'
-import { decodeRing, encodeRing } from '../../proto/requests/rings.js'
+import { decodePushFrame, encodePushFrame } from '../../proto/requests/rings.js'
 import {
   certify,
   claimContent,
@@ -165,16 +165,16 @@ const names = ['bob', 'carol', 'dora', 'emil', 'fred']
 const known = names
   .map((name) => claimName(four, name))
   .sort((a, b) => compareBytes(a.slot, b.slot))
-export const cover: ClosingCover = {
+export const cover: CloseContentPart = {
   certified: known.slice(0, 3).map(({ slot, id }) => ({ slot, id })),
   locks: known.slice(3).map(lockOf),
 }
-const closing = signClosing(
-  { federationId, epoch: 0, member: 0, ...coverSummary(cover) },
+const closing = signEpochClose(
+  { federationId, epoch: 0, member: 0, ...summariseCloseContent(cover) },
   member.voting(0),
 )
-const emptySummary = coverSummary({ certified: [], locks: [] })
-const emptyClosing = signClosing(
+const emptySummary = summariseCloseContent({ certified: [], locks: [] })
+const emptyClosing = signEpochClose(
   { federationId, epoch: 0, member: 0, ...emptySummary },
   member.voting(0),
 )
@@ -222,7 +222,7 @@ export const evidences: Record<string, Evidence> = {
   votes: { kind: 'votes', first: proven(vote), second: proven({ ...vote, value: undefined }) },
   proposals: { kind: 'proposals', first: proposal, second: rival },
   closings: { kind: 'closings', first: closing, second: emptyClosing },
-  'hidden-lock': hiddenLock(closing, cover, proven(vote)),
+  'hidden-lock': buildHiddenLockEvidence(closing, cover, proven(vote)),
 }
 
 export const voucher: Voucher = signVoucher(
@@ -567,8 +567,8 @@ export const codecs: Record<string, Codec> = {
     next: nextManifest,
   }),
   voucher: codec(decodeVoucher, encodeVoucher, { voucher }),
-  closing: codec(decodeClosing, encodeClosing, { closing, empty: emptyClosing }),
-  closingPart: codec(decodeClosingPart, encodeClosingPart, { cover }),
+  closing: codec(decodeEpochClose, encodeEpochClose, { closing, empty: emptyClosing }),
+  closingPart: codec(decodeCloseContentPart, encodeCloseContentPart, { cover }),
   presence: codec(decodePresence, encodePresence, { serving: presence, starting }),
   evidence: codec(decodeEvidence, encodeEvidence, evidences),
   relayFrame: codec(
@@ -576,7 +576,7 @@ export const codecs: Record<string, Codec> = {
     (frame) => encodeRelayFrame(federationId, frame),
     relayFrames,
   ),
-  ring: codec(decodeRing, encodeRing, { number: secret }),
+  ring: codec(decodePushFrame, encodePushFrame, { number: secret }),
   request: codec(
     decodeRequest,
     encodeRequest,

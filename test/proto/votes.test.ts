@@ -10,7 +10,7 @@ import {
   isProven,
   readProof,
   signBatch,
-  standingVotes,
+  provenVotesOf,
   type Vote,
   verifyBatch,
 } from '../../proto/decisions/votes.js'
@@ -36,7 +36,7 @@ t.test('batches of every size survive a round trip, verify, and split into indiv
     const { batch, proofs } = signBatch(votes, 2, 77, voting)
     const again = decodeBatch(encodeBatch(batch))
     t.strictSame(again, batch)
-    const standing = standingVotes(verifyBatch(again, voting.publicKey, nodeSignatures))
+    const standing = provenVotesOf(verifyBatch(again, voting.publicKey, nodeSignatures))
     t.strictSame(
       standing,
       votes.map((one, i) => ({ vote: one, proof: proofs[i] })),
@@ -76,7 +76,7 @@ t.test('an invalid vote does not invalidate the others in its batch', async (t) 
   const header = { federationId, epoch: 3, number: 5, leafCount: 4, root: merkleRoot(leaves) }
   const signature = voting.sign(domainBytes('vote-batch', encode(wire.VoteBatchHeader, header)))
   const batch = { federationId, epoch: 3, number: 5, member: 0, votes, signature }
-  const standing = standingVotes(verifyBatch(batch, voting.publicKey, nodeSignatures))
+  const standing = provenVotesOf(verifyBatch(batch, voting.publicKey, nodeSignatures))
   t.strictSame(
     standing.map((one) => one.vote),
     [votes[0], votes[3]],

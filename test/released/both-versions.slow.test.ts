@@ -19,7 +19,7 @@ import { startFederation } from './mixed-federation.js'
 import { voteAcross, voteAfterUpgrade } from './polls-across.js'
 import { replaceNodes } from './replace-nodes.js'
 import { shareHomes } from './shared-home.js'
-import { talkAcross } from './talk-across.js'
+import { chatAcrossVersions } from './talk-across.js'
 import { untilReceived } from './texts.js'
 
 const earlier = await earlierVersion('f24a687')
@@ -105,7 +105,7 @@ t.test('the chat pages of both versions work together on a local mixnet', { skip
     return { url, client, page: await ChatUser.open(browser, url) }
   }
   const [old, current] = await Promise.all([start(earlier, 'ben'), start(currentVersion, 'dan')])
-  await talkAcross(t, { earlier: old, current })
+  await chatAcrossVersions(t, { earlier: old, current })
 
   await t.test('a page is downgraded and upgraded again', async (t) => {
     const urls = { earlier: old.url, current: current.url }

@@ -1,6 +1,6 @@
 /** Every command and option that a released version of `rookery` or `rookery-node` offered still exists. */
 import t from 'tap'
-import { rookeryHere } from '../client/rookery-here.js'
+import { rookeryInProcess } from '../client/rookery-here.js'
 import { currentVersion } from './earlier-version.js'
 import { runNodeCommand } from './node-command.js'
 import { checkHelp, releasedCommands } from './released-commands.js'
@@ -11,7 +11,7 @@ async function clientHelp(args: readonly string[]) {
   const lines: string[] = []
   console.log = (text: string) => void lines.push(text)
   try {
-    const { exitCode, stdout } = await rookeryHere([...args, '--help'])
+    const { exitCode, stdout } = await rookeryInProcess([...args, '--help'])
     return { exitCode, help: stdout + lines.join('\n') }
   } finally {
     console.log = log

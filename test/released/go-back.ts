@@ -5,7 +5,7 @@
 import type { Browser } from 'playwright-core'
 import type { Test } from 'tap'
 import type { RookeryOptions } from '../../client/library/index.js'
-import { decidedAt } from '../../tools/chaos/decided.js'
+import { readDecidedRegistrations } from '../../tools/chaos/decided.js'
 import { fillStorage, storageOf } from '../support/page-storage.js'
 import { ChatUser } from '../web/chat-user.js'
 import { currentVersion, type Version } from './earlier-version.js'
@@ -18,14 +18,14 @@ export async function downgradeNode(
   earlier: Version,
 ): Promise<void> {
   const [node] = federation.nodes
-  const before = decidedAt(node.directory)
+  const before = readDecidedRegistrations(node.directory)
   for (const version of [earlier, currentVersion]) {
     await node.stop()
     await node.start(version)
     await federation.untilSynchronised()
   }
   t.ok(before.length > 0, 'the node had names')
-  t.strictSame(decidedAt(node.directory), before, 'it still has all of them')
+  t.strictSame(readDecidedRegistrations(node.directory), before, 'it still has all of them')
 }
 
 /**

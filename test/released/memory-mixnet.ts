@@ -8,7 +8,7 @@ import type { Test } from 'tap'
 import { WebSocketServer } from 'ws'
 import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { createApplication } from '../../tools/nym-client/application.js'
-import { Postbox } from '../../tools/nym-client/postbox.js'
+import { IncomingQueue } from '../../tools/nym-client/postbox.js'
 
 export interface MemoryMixnet {
   readonly network: MemoryNetwork
@@ -22,7 +22,7 @@ export function startMemoryMixnet(t: Test): MemoryMixnet {
   const closers: (() => Promise<void>)[] = []
   t.teardown(() => Promise.all(closers.map((close) => close())))
   async function addClient() {
-    const postbox = new Postbox()
+    const postbox = new IncomingQueue()
     const carrier = await network.open({ onFrame: (frame) => postbox.put(frame) })
     const server = new WebSocketServer({ host: '127.0.0.1', port: 0 })
     let previousLeft: Promise<unknown> = Promise.resolve()

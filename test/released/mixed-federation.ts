@@ -12,7 +12,7 @@ import type { Rookery, RookeryOptions } from '../../client/library/index.js'
 import type * as listening from '../../client/library/listeners.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { askStatus, isWell } from '../../tools/cluster/node-facts.js'
+import { fetchNodeStatus, isNodeHealthy } from '../../tools/cluster/node-facts.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { run } from '../package/install.js'
 import { until } from '../support/until.js'
@@ -72,9 +72,9 @@ export async function startFederation(t: Test, earlier: Version): Promise<MixedF
   t.teardown(() => Promise.all(nodes.map((node) => node.stop())))
   const untilSynchronised = () =>
     until(async () => {
-      const statuses = await Promise.all(nodes.map(({ directory }) => askStatus(directory)))
+      const statuses = await Promise.all(nodes.map(({ directory }) => fetchNodeStatus(directory)))
       const roots = new Set(statuses.map((status) => status?.namesRoot))
-      return roots.size === 1 && statuses.every((status) => isWell({ state: 'running', status }))
+      return roots.size === 1 && statuses.every((status) => isNodeHealthy({ state: 'running', status }))
     })
   const [invite = ''] = await Promise.all(nodes.map((node) => node.start(earlier)))
   await untilSynchronised()
@@ -92,7 +92,7 @@ export async function startFederation(t: Test, earlier: Version): Promise<MixedF
   }
   const nodeWithKey = async (key: Uint8Array) => {
     for (const node of nodes) {
-      if ((await askStatus(node.directory))?.nodeKey === bytesToHex(key)) return node
+      if ((await fetchNodeStatus(node.directory))?.nodeKey === bytesToHex(key)) return node
     }
     throw new Error('No running node has this key.')
   }
@@ -104,14 +104,14 @@ async function openOnNetwork(
   network: MemoryNetwork,
   invite: string,
 ): Promise<Rookery> {
-  const [{ connect }, { createRookery }, { forgetfulPlace }, { createListeners }] =
+  const [{ connect }, { createRookery }, { createInMemoryStorage }, { createListeners }] =
     await Promise.all([
       importFrom<typeof connecting>(version, 'client/core/connect.js'),
       importFrom<typeof creating>(version, 'client/library/create-rookery.js'),
       importFrom<typeof places>(version, 'client/library/homes/storage-location.js'),
       importFrom<typeof listening>(version, 'client/library/listeners.js'),
     ])
-  const place = forgetfulPlace()
+  const place = createInMemoryStorage()
   const client = await connect({
     invite,
     openCarrier: (carrier) => network.open(carrier),

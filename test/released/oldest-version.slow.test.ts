@@ -8,7 +8,7 @@ import * as pageHome from '../../client/library/page/home.js'
 import { secretScryptCost } from '../../client/web/page/account/home-secret.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
-import { decidedAt } from '../../tools/chaos/decided.js'
+import { readDecidedRegistrations } from '../../tools/chaos/decided.js'
 import { readDatabases } from '../support/page-storage.js'
 import { smallJpeg } from '../support/small-jpeg.js'
 import { until } from '../support/until.js'
@@ -102,7 +102,7 @@ t.test('a federation with three nodes of 2cf1d87 and a current one', async (t) =
       await federation.untilSynchronised()
       await node.stop()
       await t.rejects(node.start(oldest), { message: /newer version/ })
-      const names = decidedAt(node.directory).map(({ name }) => name)
+      const names = readDecidedRegistrations(node.directory).map(({ name }) => name)
       t.strictSame(names.sort(), ['ann', 'cleo'])
       await node.start(currentVersion)
       await federation.untilSynchronised()

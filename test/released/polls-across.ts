@@ -1,7 +1,7 @@
 /** Polls whose keys come from nodes of both versions, with organisers and voters of both versions. */
 import type { Test } from 'tap'
 import type { Rookery } from '../../client/library/index.js'
-import { ownIs } from '../library/voters.js'
+import { waitForBallotState } from '../library/voters.js'
 import { currentVersion, type Version } from './earlier-version.js'
 import type { MixedFederation } from './mixed-federation.js'
 
@@ -46,6 +46,6 @@ async function register(federation: MixedFederation, version: Version, name: str
 
 async function vote(t: Test, rookery: Rookery, link: string): Promise<void> {
   await rookery.polls.vote(link, 1, { isNow: true })
-  const { warning } = await ownIs({ rookery }, link, 'cast')
+  const { warning } = await waitForBallotState({ rookery }, link, 'cast')
   t.equal(warning, undefined, `the ballot of ${rookery.name} is cast, and no member is suspected`)
 }

@@ -2,7 +2,7 @@
 import type { Test } from 'tap'
 import type { Rookery } from '../../client/library/index.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { decidedAt } from '../../tools/chaos/decided.js'
+import { readDecidedRegistrations } from '../../tools/chaos/decided.js'
 import { Ledger } from '../../tools/chaos/ledger.js'
 import { until } from '../support/until.js'
 import { currentVersion } from './earlier-version.js'
@@ -39,14 +39,14 @@ export async function replaceNodes(
   listening.abort()
   await Promise.all(listeners)
 
-  const stores = new Map(federation.nodes.map((node) => [node.name, decidedAt(node.directory)]))
+  const stores = new Map(federation.nodes.map((node) => [node.name, readDecidedRegistrations(node.directory)]))
   t.strictSame(ledger.judge(stores).faults, [], 'no name is lost, and each message arrives once')
   t.strictSame({ names: ledger.decided, messages: ledger.said }, { names: 9, messages: 36 })
 }
 
 async function listen(user: Rookery, ledger: Ledger, signal: AbortSignal): Promise<void> {
   for await (const { sender, text } of user.messages({ signal })) {
-    ledger.noteHeard({ from: sender, to: user.name ?? '', text })
+    ledger.recordReceived({ from: sender, to: user.name ?? '', text })
   }
 }
 
@@ -57,12 +57,12 @@ async function runRound(users: readonly Rookery[], round: number, ledger: Ledger
     const to = others[round % others.length]?.name ?? ''
     const text = `${user.name} ${round}`
     await user.send(to, text, { wait: 'written' })
-    ledger.noteSaid({ from: user.name ?? '', to, text })
+    ledger.recordSent({ from: user.name ?? '', to, text })
   }
   const register = async (user: Rookery) => {
     const { certificate } = await user.register(`${user.name}-${round}`)
     const { name, sequence, id } = certificate.registration
-    ledger.noteDecided({ name, sequence, id: bytesToHex(id) })
+    ledger.recordDecided({ name, sequence, id: bytesToHex(id) })
   }
   const registering = users.filter((_, index) => index === round % users.length)
   await Promise.all([...users.map(send), ...registering.map(register)])

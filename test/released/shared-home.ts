@@ -6,7 +6,7 @@ import { startMemoryNode } from '../../tools/testing/memory-node.js'
 import { inTerminal, noTerminal } from '../client/in-terminal.js'
 import { temporaryFolder } from '../client/local-federation.js'
 import { start } from '../client/rookery.js'
-import { rookeryHere } from '../client/rookery-here.js'
+import { rookeryInProcess } from '../client/rookery-here.js'
 import { matches } from '../support/matches.js'
 import { currentVersion, type Version } from './earlier-version.js'
 import { startMemoryMixnet } from './memory-mixnet.js'
@@ -48,7 +48,7 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
     }
     const run = (...args: string[]) =>
       guest === currentVersion
-        ? rookeryHere([...args, '--home', home], env)
+        ? rookeryInProcess([...args, '--home', home], env)
         : spawn(guest, args).ended
     const holding = spawn(holder, ['login', '--stay'])
     await holding.says('Online.')

@@ -12,7 +12,7 @@ import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { ClusterOverview } from '../../tools/cluster/cluster.js'
 import { clusterPaths } from '../../tools/cluster/cluster-plan.js'
 import { askCluster } from '../../tools/cluster/control-client.js'
-import { rookeryHere } from '../client/rookery-here.js'
+import { rookeryInProcess } from '../client/rookery-here.js'
 import { clusterUp } from '../support/attached-cluster.js'
 import { browserOptions, skip as noBrowser } from '../support/chromium.js'
 import { fillStorage, readPageStorage } from '../support/page-storage.js'
@@ -102,7 +102,7 @@ async function checkHomes(t: Test, version: StoredVersion, data: StoredData, api
       .text('invite.txt')
       .replace(/^[^@]*@/, '')
       .split(',')
-    const { exitCode, stderr } = await rookeryHere([
+    const { exitCode, stderr } = await rookeryInProcess([
       ...['--home', data.path('home-old'), '--passphrase-file', data.path('pass.txt')],
       ...(hasMoved ? ['--mixnet-api', apiUrl] : []),
       ...['--nymchat', server, 'login'],

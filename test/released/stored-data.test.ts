@@ -6,7 +6,7 @@ import { createReadStream, readFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import t, { type Test } from 'tap'
 import { openRookery, type Rookery, restoreHome } from '../../client/library/index.js'
-import { decidedAt } from '../../tools/chaos/decided.js'
+import { readDecidedRegistrations } from '../../tools/chaos/decided.js'
 import { currentVersion } from './earlier-version.js'
 import { runNodeCommand } from './node-command.js'
 import { type StoredData, storedVersions, unpack } from './stored-data.js'
@@ -106,7 +106,7 @@ for (const version of storedVersions) {
         ...['--passphrase-file', data.path('pass.txt')],
       ])
       t.equal(exitCode, 0, 'it is restored', { stderr })
-      const names = new Set(decidedAt(data.path('restored')).map(({ name }) => name))
+      const names = new Set(readDecidedRegistrations(data.path('restored')).map(({ name }) => name))
       const missing = ['alice', 'bob', 'carol', 'dave', 'gone'].filter((name) => !names.has(name))
       t.strictSame(missing, [])
     })

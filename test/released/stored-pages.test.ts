@@ -9,9 +9,9 @@ import type { Rookery } from '../../client/library/index.js'
 import { openPageHome } from '../../client/library/page/home.js'
 import { currentHome } from '../../client/web/page/account/current-home.js'
 import { Draft } from '../../client/web/page/account/drafts.js'
-import { isLocked, unlockedSecret } from '../../client/web/page/account/home-secret.js'
-import { loadFact } from '../../client/web/page/account/page-facts.js'
-import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
+import { isLocked, unlockSecret } from '../../client/web/page/account/home-secret.js'
+import { loadPageValue } from '../../client/web/page/account/page-facts.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { readDatabases, readPageStorage, writeDatabases } from '../support/page-storage.js'
@@ -34,12 +34,12 @@ async function loadBrowser(t: Test, data: StoredData, name: string): Promise<str
 
 /** Opens a user's stored data as the page does while it is offline. */
 async function openOffline(t: Test, home: string, passphrase = '') {
-  const secret = await unlockedSecret(home, passphrase)
+  const secret = await unlockSecret(home, passphrase)
   const place = await openPageHome({ name: home, passphrase: secret })
   const invite = parseInvite(place.setting('invite') ?? '')
   const rookery = await openInPlace({ place, invite, ways: undefined, options: {}, settings: {} })
   t.teardown(() => rookery.close())
-  return { rookery, notes: new SealedNotes(await place.keys.vault()) }
+  return { rookery, notes: new EncryptedLocalStorage(await place.keys.vault()) }
 }
 
 async function searchIndexRows(): Promise<unknown[]> {
@@ -104,7 +104,7 @@ t.test('reads browser storage without a passphrase', async (t) => {
     ['Lake house'],
   )
   t.equal(new Draft(notes, '@karl').text.value, 'Half a thought')
-  t.strictSame(await loadFact('settings'), {
+  t.strictSame(await loadPageValue('settings'), {
     notifications: 'off',
     isDirect: false,
     language: 'en',

@@ -11,7 +11,7 @@ export interface Participants {
 }
 
 /** Registers paul on the older page and petra on the current one, and lets all participants exchange messages. */
-export async function talkAcross(t: Test, { earlier, current }: Participants): Promise<void> {
+export async function chatAcrossVersions(t: Test, { earlier, current }: Participants): Promise<void> {
   const [paul, petra] = [earlier.page, current.page]
   await Promise.all([paul.register('paul'), petra.register('petra')])
 

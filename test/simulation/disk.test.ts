@@ -1,7 +1,7 @@
 /** Tests that the simulated disk conforms to `MemberStore`, and models durability, crashes and restores. */
 import t from 'tap'
 import type { Writes } from '../../cluster/ports.js'
-import { chanceOf } from '../../tools/simulator/chance.js'
+import { createRandomStream } from '../../tools/simulator/chance.js'
 import { createDisk, type Disk } from '../../tools/simulator/disk.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { noWrites, storeConformance } from '../cluster/store-conformance.js'
@@ -25,12 +25,12 @@ storeConformance(t, 'simulated disk, at once', (nodeKey) => {
 
 storeConformance(t, 'simulated disk, slow', (nodeKey) => {
   const time = createVirtualTime(1_000)
-  const chance = chanceOf(1, 'disk')
+  const chance = createRandomStream(1, 'disk')
   const disk = createDisk({
     nodeKey,
     after: time.after,
     genesis: undefined,
-    syncMs: () => chance.around(100),
+    syncMs: () => chance.exponential(100),
     onDurable: () => {},
   })
   const flush = () => time.runUntil(time.nowMs + 60_000)

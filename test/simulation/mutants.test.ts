@@ -7,7 +7,7 @@ import { type PlantedFault, plantedFaults } from '../../cluster/rules/planted-fa
 import { makeScenario } from '../../tools/simulator/make-scenario.js'
 import { shrink } from '../../tools/simulator/shrink.js'
 import { breaksPromise, isFailure, verdictOf } from '../../tools/simulator/verdict.js'
-import { play } from '../../tools/simulator/world.js'
+import { playScenario } from '../../tools/simulator/world.js'
 
 const seedOf: Record<PlantedFault, number> = {
   'vote-before-durable': 6,
@@ -45,10 +45,10 @@ for (const planted of plantedFaults) {
 t.test('shrinks a failing world to the events that cause the failure', async (t) => {
   const planted = 'closes-without-locks'
   const whole = makeScenario(seedOf[planted])
-  const { broken } = play(whole, { planted })
+  const { broken } = playScenario(whole, { planted })
   if (broken === undefined) throw new Error('This world fails')
   const small = shrink(whole, broken.promise, planted)
-  t.equal(play(small, { planted }).broken?.promise, broken.promise)
+  t.equal(playScenario(small, { planted }).broken?.promise, broken.promise)
   t.ok(small.acts.length + small.owners.length <= whole.acts.length + whole.owners.length)
   t.ok(small.changes.length > 0, 'without a change nobody closes')
 })

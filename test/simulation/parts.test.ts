@@ -2,8 +2,8 @@
 import t from 'tap'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
 import { createCensus } from '../../tools/simulator/census.js'
-import { chanceOf } from '../../tools/simulator/chance.js'
-import { createLedger } from '../../tools/simulator/ledger.js'
+import { createRandomStream } from '../../tools/simulator/chance.js'
+import { createVoteLedger } from '../../tools/simulator/ledger.js'
 import { createNetwork } from '../../tools/simulator/network.js'
 import { nodeSigner, ownerSigner, simulatedSignatures } from '../../tools/simulator/signatures.js'
 import { createTally } from '../../tools/simulator/tally.js'
@@ -70,7 +70,7 @@ t.test('a network cut works in one direction, and a targeted drop affects only t
   const network = createNetwork(
     {
       time,
-      chance: chanceOf(1, 'network'),
+      chance: createRandomStream(1, 'network'),
       tally: createTally(),
       nodes: 2,
       isUp: () => true,
@@ -103,7 +103,7 @@ t.test('the vote ledger detects a quorum that no member has assembled into a cer
   const [genesis] = testFederation(4).chain
   const certifiable: string[] = []
   const census = createCensus(genesis, (epoch) => ledger.recount(epoch))
-  const ledger = createLedger({
+  const ledger = createVoteLedger({
     census,
     onCertifiable: (_, value) => certifiable.push(value),
     onTwoVotes: () => certifiable.push('two votes'),
@@ -114,11 +114,11 @@ t.test('the vote ledger detects a quorum that no member has assembled into a cer
   ledger.cast({ ...vote, member: 1 })
   t.strictSame(certifiable, [], 'two honest votes of four are no quorum')
   const liar = bytesToHex(genesis.manifest.members[3]?.nodeKey ?? new Uint8Array())
-  census.distrust(liar, 0)
+  census.markFaulty(liar, 0)
   t.strictSame(certifiable.splice(0), ['v'], 'with a liar they are')
   t.equal(census.outside, undefined)
   ledger.cast({ ...vote, member: 1, value: 'w' })
   t.strictSame(certifiable.splice(0), ['two votes'])
-  census.distrust(bytesToHex(genesis.manifest.members[2]?.nodeKey ?? new Uint8Array()), 0)
+  census.markFaulty(bytesToHex(genesis.manifest.members[2]?.nodeKey ?? new Uint8Array()), 0)
   t.match(census.outside, /2 of 4 members of epoch 0 are faulty, 1 may be/)
 })

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { playPoll } from '../../tools/simulator/polls/play-poll.js'
 import { type PollFault, pollFaults } from '../../tools/simulator/polls/poll-faults.js'
-import { makePoll } from '../../tools/simulator/polls/poll-scenario.js'
+import { makePollScenario } from '../../tools/simulator/polls/poll-scenario.js'
 import { runPolls, shrinkPoll } from '../../tools/simulator/polls/run-polls.js'
 
 const seedOf: Record<PollFault, number> = {
@@ -30,7 +30,7 @@ t.test('the promises hold in 1,000 polls', async (t) => {
 
 for (const planted of pollFaults) {
   t.test(planted, async (t) => {
-    const scenario = makePoll(seedOf[planted])
+    const scenario = makePollScenario(seedOf[planted])
     const caught = playPoll(scenario, { planted })
     t.ok(caught.broken, `seed ${scenario.seed} notices: ${caught.broken?.sentence}`)
     t.notOk(playPoll(scenario).broken, `seed ${scenario.seed} passes without it`)
@@ -42,7 +42,7 @@ for (const planted of pollFaults) {
 t.test('the same seed gives the same poll trace', async (t) => {
   const traceOf = (seed: number) => {
     const lines: string[] = []
-    playPoll(makePoll(seed), { trace: (line) => lines.push(line) })
+    playPoll(makePollScenario(seed), { trace: (line) => lines.push(line) })
     return lines
   }
   for (const seed of [1, 2, 3, 4, 5]) t.strictSame(traceOf(seed), traceOf(seed))

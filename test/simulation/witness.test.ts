@@ -6,10 +6,10 @@ import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Vote } from '../../proto/decisions/votes.js'
 import { createCensus } from '../../tools/simulator/census.js'
-import type { MemberNode, Stage } from '../../tools/simulator/stage.js'
+import type { MemberNode, WorldContext } from '../../tools/simulator/stage.js'
 import { createTally } from '../../tools/simulator/tally.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
-import { createWitness } from '../../tools/simulator/witness.js'
+import { createDoubleVoteChecker } from '../../tools/simulator/witness.js'
 import {
   batchOf,
   claimMessage,
@@ -44,8 +44,8 @@ function watched({ isBusy = false } = {}) {
     nodes,
     tally: createTally(),
     promises: { census },
-  } as unknown as Stage
-  const witness = createWitness(stage)
+  } as unknown as WorldContext
+  const witness = createDoubleVoteChecker(stage)
   let number = 0
   member.receive(1, claimMessage(registration))
 

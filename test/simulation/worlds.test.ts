@@ -4,18 +4,18 @@
  */
 import t, { type Test } from 'tap'
 import '../../node/keys/sha256.js'
-import { makeScenario, type Wish } from '../../tools/simulator/make-scenario.js'
+import { makeScenario, type ScenarioOptions } from '../../tools/simulator/make-scenario.js'
 import { runSeeds } from '../../tools/simulator/run-seeds.js'
 import { isFailure, type Verdict, verdictOf } from '../../tools/simulator/verdict.js'
-import { play } from '../../tools/simulator/world.js'
+import { playScenario } from '../../tools/simulator/world.js'
 
 const from = 1_000
 
-function verdicts(from: number, seeds: number, wish: Wish): Verdict[] {
+function verdicts(from: number, seeds: number, wish: ScenarioOptions): Verdict[] {
   return Array.from({ length: seeds }, (_, i) => verdictOf(from + i, wish))
 }
 
-function expectKept(t: Test, all: readonly Verdict[], { members, family }: Wish): void {
+function expectKept(t: Test, all: readonly Verdict[], { members, family }: ScenarioOptions): void {
   const wish = `${members ? ` --members ${members}` : ''}${family ? ` --family ${family}` : ''}`
   const failures = all.filter(isFailure).map(({ seed, broken }) => {
     const replay = `npm run simulate -- --seeds 1 --from ${seed}${wish} --trace`
@@ -61,7 +61,7 @@ t.test('with three rivals and two liars among seven members, calm worlds decide 
 t.test('the same seed gives the same trace, on any thread', async (t) => {
   const traceOf = (seed: number) => {
     const lines: string[] = []
-    play(makeScenario(seed), { trace: (line) => lines.push(line) })
+    playScenario(makeScenario(seed), { trace: (line) => lines.push(line) })
     return lines
   }
   for (const seed of [1, 2, 3, 4, 5]) t.strictSame(traceOf(seed), traceOf(seed))

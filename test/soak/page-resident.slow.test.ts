@@ -6,12 +6,12 @@ import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import { serveSite } from '../../client/web/serve-site.js'
 import { readSite } from '../../client/web/site-files.js'
-import { PageResident } from '../../tools/soak/page-resident.js'
-import type { PlannedText } from '../../tools/soak/plan.js'
+import { BrowserUser } from '../../tools/soak/page-resident.js'
+import type { PlannedMessage } from '../../tools/soak/plan.js'
 import { startCluster } from '../../tools/testing/index.js'
 import { skip } from '../support/chromium.js'
 
-const texts: readonly PlannedText[] = [
+const texts: readonly PlannedMessage[] = [
   { to: 'bob', kind: 'pair', text: '0 by user-1: la la' },
   // The page collapses a message this long.
   { to: 'bob', kind: 'pair', text: '1 by user-1:'.padEnd(3_000, ' la') },
@@ -27,7 +27,7 @@ t.test('a simulated user on the page sends, receives and reports messages', { sk
   const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
   const user = { name: 'user-1', homes: [0], texts }
-  const resident = await PageResident.open({ user, folder: t.testdir() }, site.url)
+  const resident = await BrowserUser.open({ user, folder: t.testdir() }, site.url)
   t.teardown(() => resident.close())
   const { key } = await users.bob.groups.create(group.title, ['user-1'])
   await users.bob.groups.send(key, '3 by bob: la')
@@ -49,7 +49,7 @@ t.test('a simulated user on the page sends, receives and reports messages', { sk
  * Polls until the condition holds.
  * @throws Error On timeout, with everything that the user's page shows.
  */
-async function until(resident: PageResident, what: string, isSo: () => boolean): Promise<void> {
+async function until(resident: BrowserUser, what: string, isSo: () => boolean): Promise<void> {
   const endMs = Date.now() + patienceMs
   while (!isSo()) {
     if (Date.now() > endMs) {

@@ -3,8 +3,8 @@
  * detection.
  */
 import t from 'tap'
-import { makePlan, type SoakPlan, textsFor } from '../../tools/soak/plan.js'
-import { faultsOf, showFault, type UserReport } from '../../tools/soak/verdict.js'
+import { makePlan, type SoakPlan, expectedTextsFor } from '../../tools/soak/plan.js'
+import { findDeliveryFaults, formatFault, type UserReport } from '../../tools/soak/verdict.js'
 import { containing, matches } from '../support/matches.js'
 
 const wishes = { users: 10, messages: 400, seed: 'a', nodes: 4 }
@@ -48,18 +48,18 @@ t.test('adding pictures does not change the planned texts', async (t) => {
 function perfect(plan: SoakPlan): UserReport[] {
   return plan.users.map(({ name, texts }) => ({
     name,
-    received: [...textsFor(plan, name)],
+    received: [...expectedTextsFor(plan, name)],
     sent: texts.map(({ text }) => ({ text, state: 'delivered' })),
   }))
 }
 
 t.test('a message is expected at all other members of its group or direct conversation', async (t) => {
   const plan = makePlan(wishes)
-  const due = plan.users.reduce((sum, { name }) => sum + textsFor(plan, name).size, 0)
+  const due = plan.users.reduce((sum, { name }) => sum + expectedTextsFor(plan, name).size, 0)
   const inGroups = plan.users.flatMap(({ texts }) => texts).filter(({ kind }) => kind === 'group')
   t.ok(inGroups.length > 20)
   t.equal(due, 400 + 2 * inGroups.length)
-  t.strictSame(faultsOf(plan, perfect(plan)), [])
+  t.strictSame(findDeliveryFaults(plan, perfect(plan)), [])
 })
 
 type Spoil = (report: UserReport, text: string) => UserReport
@@ -84,11 +84,11 @@ for (const [kind, spoil] of spoilt) {
     const plan = makePlan(wishes)
     const [first, ...others] = perfect(plan)
     if (first === undefined) throw new Error('A user.')
-    const faults = faultsOf(plan, [spoil(first, first.received[0] ?? ''), ...others])
+    const faults = findDeliveryFaults(plan, [spoil(first, first.received[0] ?? ''), ...others])
     matches(t, faults, [{ kind, user: 'user-1' }])
     matches(
       t,
-      showFault(faults[0] ?? { kind: 'missing', user: '', text: '' }),
+      formatFault(faults[0] ?? { kind: 'missing', user: '', text: '' }),
       containing(`${kind} at user-1`),
     )
   })
@@ -97,7 +97,7 @@ for (const [kind, spoil] of spoilt) {
 t.test('a user without a report counts as missing every message', async (t) => {
   const plan = makePlan(wishes)
   const [, ...others] = perfect(plan)
-  const faults = faultsOf(plan, others)
-  const expected = textsFor(plan, 'user-1').size + (plan.users[0]?.texts.length ?? 0)
+  const faults = findDeliveryFaults(plan, others)
+  const expected = expectedTextsFor(plan, 'user-1').size + (plan.users[0]?.texts.length ?? 0)
   t.equal(faults.length, expected)
 })

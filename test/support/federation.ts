@@ -15,7 +15,7 @@ import {
   type ManifestChain,
   type ManifestContent,
   manifestSlot,
-  newestOf,
+  newestManifestOf,
   openGenesis,
   type Policy,
 } from '../../proto/members/manifest.js'
@@ -134,7 +134,7 @@ export function testProofs(
 
 /** Returns the member indexes 0 to q-1 of the newest epoch, which form a quorum. */
 export function testVoters(chain: ManifestChain): number[] {
-  return Array.from({ length: newestOf(chain).manifest.quorum }, (_, i) => i)
+  return Array.from({ length: newestManifestOf(chain).manifest.quorum }, (_, i) => i)
 }
 
 /** Returns the approved and decided manifest of the next epoch. `content` overrides its defaults. */
@@ -143,7 +143,7 @@ export function nextManifest(
   nextMembers: readonly TestMember[],
   content: Partial<ManifestContent> = {},
 ): CertifiedManifest {
-  const { manifest: newest } = newestOf(chain)
+  const { manifest: newest } = newestManifestOf(chain)
   const epoch = newest.epoch + 1
   const bytes = encodeManifest({
     federationId,
@@ -192,7 +192,7 @@ export function claimContent(
 ): RegistrationContent {
   return {
     federationId,
-    epoch: newestOf(chain).manifest.epoch,
+    epoch: newestManifestOf(chain).manifest.epoch,
     name,
     sequence: 0,
     action: 'claim',
@@ -221,7 +221,7 @@ export function certify(
   registration: Registration,
   { round = 0, siblings = 0 } = {},
 ): Certificate {
-  const { epoch } = newestOf(chain).manifest
+  const { epoch } = newestManifestOf(chain).manifest
   const certificate = { registration, epoch, round, precommits: [] }
   const vote = certifiedVote(certificate)
   return { ...certificate, precommits: testProofs(vote, members, testVoters(chain), siblings) }

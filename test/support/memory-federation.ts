@@ -1,9 +1,9 @@
 /** One real node and its users in this process, on the in-memory mixnet. No Nym client is started. */
-import type { Ways } from '../../client/library/homes/mixnet.js'
+import type { TransportFactories } from '../../client/library/homes/mixnet.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
 import type { CommonOptions, Rookery } from '../../client/library/rookery.js'
-import type { CarrierEvents } from '../../client/mixnet/carrier.js'
+import type { TransportEvents } from '../../client/mixnet/carrier.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openHome } from '../../client/store/home.js'
 import type { RunningNode } from '../../node/compose.js'
@@ -15,14 +15,14 @@ import { scryptCost } from './cheap-home.js'
 export interface MemoryFederation {
   readonly node: RunningNode
   /** The transports of the in-memory mixnet. */
-  readonly ways: Ways
+  readonly ways: TransportFactories
   /**
    * The settings of a data directory that has joined this federation. A program that opens it without `ways` reaches no
    * mixnet.
    */
   readonly settings: Readonly<Record<string, string>>
   /** Opens a device, by default a new one that stores nothing on disk. It is closed when the test ends. */
-  open(place?: Place, options?: CommonOptions): Promise<Rookery>
+  open(place?: HomeStorage, options?: CommonOptions): Promise<Rookery>
   /** Opens a device with this folder as its data directory, which is created if it does not exist. */
   openFolder(folder: string, passphrase: string, options?: CommonOptions): Promise<Rookery>
   /** Opens a new device and registers the name on it. */
@@ -39,7 +39,7 @@ export async function startMemoryFederation(t: {
   teardown(run: () => unknown): void
 }): Promise<MemoryFederation> {
   const network = createMemoryNetwork()
-  const openCarrier = (events: CarrierEvents) => network.open(events)
+  const openCarrier = (events: TransportEvents) => network.open(events)
   const { node, close } = await startMemoryNode(openCarrier)
   const opened: Rookery[] = []
   t.teardown(() => Promise.all(opened.map((rookery) => rookery.close())).finally(close))
@@ -47,7 +47,7 @@ export async function startMemoryFederation(t: {
   const ways = { openCarrier, openSeparateCarrier: openCarrier }
   const settings = { invite, mixnet: JSON.stringify(unreachableMixnet) }
 
-  async function open(place = forgetfulPlace(), options: CommonOptions = {}): Promise<Rookery> {
+  async function open(place = createInMemoryStorage(), options: CommonOptions = {}): Promise<Rookery> {
     const rookery = await openInPlace({
       place,
       invite: parseInvite(invite),

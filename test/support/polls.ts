@@ -4,7 +4,7 @@ import type { Manifest } from '../../proto/members/manifest.js'
 import {
   type Ballot,
   ballotId,
-  heldSigningBytes,
+  ballotListSigningBytes,
   makeBallot,
   type Ticket,
   ticketMessage,
@@ -21,7 +21,7 @@ import {
   encodePollFile,
   encodePollHead,
   keyContext,
-  keysOf,
+  keysPerMember,
   type PollFile,
   type PollHeadContent,
   pollKeySigningBytes,
@@ -67,7 +67,7 @@ export function testPoll(
     ...content,
   })
   const signers = federation.members.map((_, member) => {
-    return Array.from({ length: keysOf(head) }, (_, day) => {
+    return Array.from({ length: keysPerMember(head) }, (_, day) => {
       return blindSigner(labelBytes(`poll key ${member} ${day}`, 48))
     })
   })
@@ -134,7 +134,7 @@ export function testResult(
     those.toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1))
   const lists = held.map((those, member) => {
     const ids = rising(those).map(ballotId)
-    const signed = heldSigningBytes(poll.file, ids)
+    const signed = ballotListSigningBytes(poll.file, ids)
     const signature = members[member]?.node.sign(signed) ?? new Uint8Array()
     return { member, ids, signature }
   })

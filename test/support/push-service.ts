@@ -17,7 +17,7 @@ export interface Push {
   readonly claims: { readonly aud: string; readonly sub: string; readonly exp: number }
 }
 
-export interface PushServiceHere {
+export interface FakePushService {
   readonly origin: string
   readonly pushes: readonly Push[]
   /** The HTTP status of all further responses. It is 201 at first. */
@@ -28,7 +28,7 @@ interface Test {
   teardown(run: () => unknown): void
 }
 
-export async function pushServiceHere(t: Test): Promise<PushServiceHere> {
+export async function startFakePushService(t: Test): Promise<FakePushService> {
   const pushes: Push[] = []
   const service = { origin: '', pushes, status: 201 }
   const server = createServer(async (request, response) => {

@@ -6,7 +6,7 @@ import { mock } from 'node:test'
 import { signal } from '@preact/signals'
 import t from 'tap'
 import type { Rookery } from '../../client/library/rookery.js'
-import { followAttention } from '../../client/web/page/account/attention.js'
+import { syncOnVisibilityChange } from '../../client/web/page/account/attention.js'
 import { replaceGlobal } from './replace-global.js'
 
 const seen = Object.assign(new EventTarget(), { visibilityState: 'visible' })
@@ -32,7 +32,7 @@ t.test('a page asks the other devices when it becomes visible', async (t) => {
   let client: object | undefined
   const turn = signal(0)
   const rookery = async () => ({ client, name: 'alice', ...calls }) as unknown as Rookery
-  const stop = followAttention({ turn, rookery })
+  const stop = syncOnVisibilityChange({ turn, rookery })
   await settled()
   t.strictSame(done, [], 'nobody can be reached')
   client = {}

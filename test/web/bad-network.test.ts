@@ -2,8 +2,8 @@
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import t, { type Test } from 'tap'
-import { type Reach, ReachWatch } from '../../client/web/page/account/reach.js'
-import { answered, newestAnswer } from '../../client/web/page/answered.js'
+import { type ConnectionStatus, ConnectionMonitor } from '../../client/web/page/account/reach.js'
+import { fetchWithTimeout, fetchOrCached } from '../../client/web/page/answered.js'
 import { matches } from '../support/matches.js'
 
 /** Starts a server that leaves all requests open until the test answers them. */
@@ -33,19 +33,19 @@ t.test('a cached page opens without its server', async (t) => {
       onPut()
     },
   }
-  const answer = await newestAnswer(new Request(url), cache, 3_600_000)
+  const answer = await fetchOrCached(new Request(url), cache, 3_600_000)
   t.equal(await answer.text(), 'kept', 'without waiting for ever')
   waiting[0]?.end('new')
   await isPut
   t.equal(await kept.text(), 'new', 'for the next visit')
   kept = undefined
-  await t.rejects(newestAnswer(new Request(url), cache, 20), { name: 'TimeoutError' })
+  await t.rejects(fetchOrCached(new Request(url), cache, 20), { name: 'TimeoutError' })
 })
 
 t.test('only the start of a response has a timeout', async (t) => {
   const { url, waiting } = await silentServer(t)
-  await t.rejects(answered(url, 20), { name: 'TimeoutError', message: /does not answer/ })
-  const coming = answered(url, 3_600_000)
+  await t.rejects(fetchWithTimeout(url, 20), { name: 'TimeoutError', message: /does not answer/ })
+  const coming = fetchWithTimeout(url, 3_600_000)
   while (waiting.length < 2) await new Promise((resolve) => setTimeout(resolve, 5))
   waiting[1]?.write('a long ')
   const response = await coming
@@ -56,16 +56,16 @@ t.test('only the start of a response has a timeout', async (t) => {
 t.test('reports being online when nodes answer', async (t) => {
   let isDeviceOffline = false
   let pinged = () => {}
-  const watch = new ReachWatch({
+  const watch = new ConnectionMonitor({
     isDeviceOffline: () => isDeviceOffline,
     ping: () =>
       new Promise<void>((resolve) => {
         pinged = resolve
       }),
   })
-  const is = (reach: Reach, when: string) => matches(t, watch.reach.value, reach, when)
+  const is = (reach: ConnectionStatus, when: string) => matches(t, watch.reach.value, reach, when)
   watch.begin()
-  watch.heedCarrier('connected', undefined)
+  watch.handleTransportState('connected', undefined)
   is({ state: 'connecting' }, 'a gateway is not enough')
   watch.failed('No node answers.')
   is(
@@ -75,28 +75,28 @@ t.test('reports being online when nodes answer', async (t) => {
   watch.begin()
   watch.opened()
   is({ state: 'online' }, 'a node has answered')
-  watch.heedHomes([{ state: 'connecting', reason: undefined }])
+  watch.handleHomeStates([{ state: 'connecting', reason: undefined }])
   is({ state: 'connecting' }, 'the home nodes have not yet')
   const [live, silent] = [
     { state: 'live', reason: undefined },
     { state: 'unreachable', reason: 'It does not answer.' },
   ] as const
-  watch.heedHomes([silent, live])
+  watch.handleHomeStates([silent, live])
   is({ state: 'online' }, 'one home node is enough')
-  watch.heedHomes([silent, silent])
+  watch.handleHomeStates([silent, silent])
   is({ state: 'offline', reason: 'It does not answer.' }, 'none is left')
-  watch.heedHomes([live])
-  watch.heedCarrier('reconnecting', 'the gateway cannot be reached')
+  watch.handleHomeStates([live])
+  watch.handleTransportState('reconnecting', 'the gateway cannot be reached')
   is({ state: 'offline', reason: 'the gateway cannot be reached' }, 'the gateway is gone')
   t.notOk(watch.reach.value.isPausing, 'it tries already')
-  watch.heedCarrier('connected', undefined)
+  watch.handleTransportState('connected', undefined)
   is({ state: 'online' }, 'it is back')
 
   isDeviceOffline = true
-  void watch.heedDevice()
+  void watch.handleNetworkChange()
   is({ state: 'offline' }, 'in a tunnel')
   isDeviceOffline = false
-  const heeded = watch.heedDevice()
+  const heeded = watch.handleNetworkChange()
   is({ state: 'connecting' }, 'what was connected may be dead')
   pinged()
   await heeded

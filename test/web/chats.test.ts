@@ -5,7 +5,7 @@ import type { Rookery } from '../../client/library/rookery.js'
 import { openVault } from '../../client/store/vault.js'
 import type { Account } from '../../client/web/page/account/account.js'
 import { Chats } from '../../client/web/page/account/chats.js'
-import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
 import { openTogether } from '../../tools/testing/index.js'
 import { matches } from '../support/matches.js'
 import { emptyStorage } from './page-end.js'
@@ -31,7 +31,7 @@ t.test("does not mistake the first message of a new group for a stranger's", asy
     onEvent: () => () => {},
     rookery: async () => rookery,
   } as unknown as Account
-  const chats = new Chats(account, new SealedNotes(vault, emptyStorage()))
+  const chats = new Chats(account, new EncryptedLocalStorage(vault, emptyStorage()))
   while (!chats.isRead.value) await new Promise(setImmediate)
   rookery = rookeryWith(['lake', 'hill'])
   t.strictSame(await Promise.all(['#lake', '#hill'].map((key) => chats.standingOf(key))), [
@@ -65,7 +65,7 @@ t.test(
       onEvent: () => () => {},
       rookery: async () => alice,
     } as unknown as Account
-    const notes = new SealedNotes(vault, emptyStorage())
+    const notes = new EncryptedLocalStorage(vault, emptyStorage())
     notes.write('muted chats', '["@bob", "@gone"]')
     notes.write('pinned chats', '["@carol"]')
     const chats = new Chats(account, notes)

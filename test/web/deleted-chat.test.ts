@@ -3,8 +3,8 @@ import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery } from '../../client/library/index.js'
 import { openVault } from '../../client/store/vault.js'
-import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
-import { UnsentTexts } from '../../client/web/page/account/unsent-texts.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
+import { UnsentMessages } from '../../client/web/page/account/unsent-texts.js'
 import { emptyStorage } from './page-end.js'
 import { replaceGlobal } from './replace-global.js'
 
@@ -30,8 +30,8 @@ t.test('never sends the queued messages of a deleted chat, but sends later ones'
     come = resolve
   })
   const account = { speaking: () => coming, onEvent: () => () => {} }
-  const notes = new SealedNotes(vault, emptyStorage())
-  const texts = new UnsentTexts(account, notes)
+  const notes = new EncryptedLocalStorage(vault, emptyStorage())
+  const texts = new UnsentMessages(account, notes)
   t.teardown(() => texts.close())
 
   texts.add('@carol', 'before anybody can be asked', undefined)
@@ -47,7 +47,7 @@ t.test('never sends the queued messages of a deleted chat, but sends later ones'
   await settled()
   t.strictSame(sent, ['dora: hello'])
   t.strictSame(texts.all.value, [])
-  t.strictSame(new UnsentTexts(account, notes).all.value, [], 'nor by the next page')
+  t.strictSame(new UnsentMessages(account, notes).all.value, [], 'nor by the next page')
 
   texts.add('@bob', 'a new chat', undefined)
   await settled()

@@ -4,7 +4,7 @@ import { ClientError } from '../../client/core/errors.js'
 import type { Message, Rookery } from '../../client/library/index.js'
 import { openVault } from '../../client/store/vault.js'
 import { Drafts } from '../../client/web/page/account/drafts.js'
-import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
 import { UnsavedEdits } from '../../client/web/page/account/unsaved-edits.js'
 import { matches } from '../support/matches.js'
 import { emptyStorage } from './page-end.js'
@@ -14,25 +14,25 @@ const message = { id: '01', key: '@bob/ann/01', text: 'Hello', conversation: '@b
 
 t.test('drafts and edits in progress survive the page, encrypted', async (t) => {
   const storage = emptyStorage()
-  const first = new Drafts(new SealedNotes(vault, storage)).of('@bob')
+  const first = new Drafts(new EncryptedLocalStorage(vault, storage)).of('@bob')
   first.text.value = 'a secret'
   first.words.value = 'Hello you'
   first.edited.value = { key: message.key, text: 'Hello', isLeft: false }
   t.notMatch(JSON.stringify(storage), /secret|Hello|bob/)
-  const next = new Drafts(new SealedNotes(vault, storage)).of('@bob')
+  const next = new Drafts(new EncryptedLocalStorage(vault, storage)).of('@bob')
   t.equal(next.text.value, 'a secret')
   t.equal(next.words.value, 'Hello you')
   matches(t, next.edited.value, { key: message.key, text: 'Hello' })
 })
 
 t.test('keeps the typed text if the message being edited is deleted', async (t) => {
-  const drafts = new Drafts(new SealedNotes(vault, emptyStorage()))
+  const drafts = new Drafts(new EncryptedLocalStorage(vault, emptyStorage()))
   const draft = drafts.of('@bob')
   draft.text.value = 'Tomorrow?'
   draft.answered.value = { id: '01', direction: 'in', sender: 'bob', text: 'Hello' }
   draft.edited.value = { key: message.key, text: 'Hello', isLeft: false }
   draft.words.value = 'Hello you'
-  drafts.heed({
+  drafts.handleEvent({
     kind: 'message-changed',
     conversation: '@bob',
     message: { ...message, kind: 'note', note: 'deleted' },
@@ -60,7 +60,7 @@ function emptied({ all }: UnsavedEdits): Promise<void> {
 
 t.test('the next page saves an edit that the previous one could not', async (t) => {
   const storage = emptyStorage()
-  const notes = new SealedNotes(vault, storage)
+  const notes = new EncryptedLocalStorage(vault, storage)
   const hanging = accountThat(() => new Promise(() => {}))
   const first = new UnsavedEdits(hanging, notes, () => {})
   first.add('@bob', message.key, 'Hello yo')
@@ -69,9 +69,9 @@ t.test('the next page saves an edit that the previous one could not', async (t) 
   first.close()
   const saved: string[] = []
   const account = accountThat(async (_key, text) => saved.push(text))
-  await emptied(new UnsavedEdits(account, new SealedNotes(vault, storage), () => {}))
+  await emptied(new UnsavedEdits(account, new EncryptedLocalStorage(vault, storage), () => {}))
   t.strictSame(saved, ['Hello you'])
-  const last = new UnsavedEdits(account, new SealedNotes(vault, storage), () => {})
+  const last = new UnsavedEdits(account, new EncryptedLocalStorage(vault, storage), () => {})
   t.strictSame(last.all.value, [], 'once')
 })
 
@@ -80,7 +80,7 @@ t.test('an edit waits for free space, and reports the problem', async (t) => {
   const account = accountThat(async () => {
     if (isFull) throw new ClientError('memory', 'The disk is full.')
   })
-  const edits = new UnsavedEdits(account, new SealedNotes(vault, emptyStorage()), () => {})
+  const edits = new UnsavedEdits(account, new EncryptedLocalStorage(vault, emptyStorage()), () => {})
   edits.add('@bob', message.key, 'Hello you')
   while (edits.of(message.key)?.problem === undefined) await new Promise(setImmediate)
   isFull = false
@@ -93,7 +93,7 @@ t.test('returns the text of an edit to the user if its message was deleted', asy
     throw new ClientError('unknown-name', 'There is no such text.')
   })
   const back: string[] = []
-  const notes = new SealedNotes(vault, emptyStorage())
+  const notes = new EncryptedLocalStorage(vault, emptyStorage())
   const edits = new UnsavedEdits(account, notes, (...words) => back.push(words.join(' ')))
   edits.add('@bob', message.key, 'Hello you')
   await emptied(edits)

@@ -9,57 +9,57 @@ import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import '../library/page-locks.js'
 import { listHomes } from '../../client/library/browser.js'
-import type { Place } from '../../client/library/homes/storage-location.js'
+import type { HomeStorage } from '../../client/library/homes/storage-location.js'
 import {
-  makePageHomeWhole,
+  createPageHomeAtomically,
   openPageHome,
-  pageHomeDatabase,
+  homeDatabaseName,
 } from '../../client/library/page/home.js'
 import { tables } from '../../client/library/page/messages.js'
 import { currentHome } from '../../client/web/page/account/current-home.js'
-import { lockHome, type OpenedHome } from '../../client/web/page/account/home-lock.js'
-import { replaceHomeBy } from '../../client/web/page/account/home-restore.js'
+import { lockWithPassphrase, type HomeCredentials } from '../../client/web/page/account/home-lock.js'
+import { replaceCurrentHome } from '../../client/web/page/account/home-restore.js'
 import {
   isLocked,
-  plainSecret,
+  loadOrCreateSecret,
   savePlainSecret,
-  sealedSecret,
+  sealSecret,
   secretScryptCost,
-  unlockedSecret,
-  wasPlain,
+  unlockSecret,
+  wasSecretStoredPlain,
 } from '../../client/web/page/account/home-secret.js'
-import { factsNamed, loadFact, saveFact } from '../../client/web/page/account/page-facts.js'
-import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
-import { removeSuperfluous } from '../../client/web/page/account/superfluous-homes.js'
-import { liveIn } from '../client/lived-in.js'
+import { pageValuesWithPrefix, loadPageValue, savePageValue } from '../../client/web/page/account/page-facts.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
+import { cleanUpHomes } from '../../client/web/page/account/superfluous-homes.js'
+import { populateHome } from '../client/lived-in.js'
 import { readPageStorage, writeDatabases } from '../support/page-storage.js'
 import { repositoryFile } from '../support/vectors.js'
 import { emptyStorage, interruptAfter } from './page-end.js'
 
 const federation = '0123456789abcdef'
 const passphrase = 'otter lantern mosaic'
-const seal = (secret: string) => sealedSecret(secret, passphrase, secretScryptCost)
+const seal = (secret: string) => sealSecret(secret, passphrase, secretScryptCost)
 
 function newBrowser(): void {
   globalThis.indexedDB = new BrowserDatabases()
   Object.defineProperty(globalThis, 'localStorage', { value: emptyStorage(), configurable: true })
 }
 
-async function open({ home, secret }: OpenedHome): Promise<Place> {
+async function open({ home, secret }: HomeCredentials): Promise<HomeStorage> {
   return openPageHome({ name: home, passphrase: secret, scryptCost: secretScryptCost })
 }
 
 /** Finds the current storage and its secret, as the page does when it starts. */
-async function openedHere(id = federation, typed = passphrase): Promise<OpenedHome> {
+async function openedHere(id = federation, typed = passphrase): Promise<HomeCredentials> {
   const home = await currentHome(id)
   const secret = (await isLocked(home))
-    ? await unlockedSecret(home, typed)
-    : await plainSecret(home)
+    ? await unlockSecret(home, typed)
+    : await loadOrCreateSecret(home)
   return { home, secret }
 }
 
 /** Returns the decrypted content of a storage, which is the same whichever secret it is sealed with. */
-async function contentOf(place: Place): Promise<unknown> {
+async function contentOf(place: HomeStorage): Promise<unknown> {
   const entries = await place.keys.list()
   const rows: unknown[] = []
   for (const { name, publicKey } of entries) {
@@ -97,11 +97,11 @@ const noted = [
 ] as const
 
 /** Creates a used storage, with messages, unsent input and the record of a backup. */
-async function livedIn(): Promise<OpenedHome> {
+async function livedIn(): Promise<HomeCredentials> {
   newBrowser()
   const opened = await openedHere()
   const place = await open(opened)
-  await liveIn(place)
+  await populateHome(place)
   const nymchat = { server: 'a.b@c', name: 'al' }
   await place.nymchatArchive.putAccount({
     ...nymchat,
@@ -110,25 +110,25 @@ async function livedIn(): Promise<OpenedHome> {
     contacts: [],
   } as never)
   await place.nymchatArchive.addTexts(nymchat, [{ text: 'hi' } as never, { text: 'ho' } as never])
-  const notes = new SealedNotes(await place.keys.vault())
+  const notes = new EncryptedLocalStorage(await place.keys.vault())
   for (const [name, number, text] of noted) notes.write(name, text, number)
   await place.close()
-  await saveFact(`backup ${opened.home}`, 5)
+  await savePageValue(`backup ${opened.home}`, 5)
   return opened
 }
 
-async function isWhole(t: Test, content: unknown, when: string): Promise<OpenedHome> {
+async function isWhole(t: Test, content: unknown, when: string): Promise<HomeCredentials> {
   const opened = await openedHere()
   const place = await open(opened)
   t.strictSame(await contentOf(place), content, `all is there ${when}`)
-  const notes = new SealedNotes(await place.keys.vault())
+  const notes = new EncryptedLocalStorage(await place.keys.vault())
   for (const [name, number, text] of noted) t.equal(notes.read(name, number), text)
   await place.close()
-  t.equal(await loadFact(`backup ${opened.home}`), 5)
-  await removeSuperfluous()
+  t.equal(await loadPageValue(`backup ${opened.home}`), 5)
+  await cleanUpHomes()
   const names = (await indexedDB.databases()).map(({ name = '' }) => name)
   const homes = names.filter((name) => name.startsWith('rookery-home-'))
-  t.strictSame(homes, [pageHomeDatabase(opened.home)], `no other home is left ${when}`)
+  t.strictSame(homes, [homeDatabaseName(opened.home)], `no other home is left ${when}`)
   // One extra item holds the list of names.
   t.equal(Object.keys(localStorage).length, noted.length + 1, `nor anything noted ${when}`)
   return opened
@@ -144,7 +144,7 @@ for (const kind of ['closed', 'full'] as const) {
       const content = await contentOf(place)
       await place.close()
       const interruption = interruptAfter(steps, kind)
-      const locked = await lockHome(federation, former, seal).catch((error: Error) => error)
+      const locked = await lockWithPassphrase(federation, former, seal).catch((error: Error) => error)
       interruption.end()
       const opened = await isWhole(t, content, `after ${steps} steps`)
       const isNew = opened.home !== former.home
@@ -164,19 +164,19 @@ for (const kind of ['closed', 'full'] as const) {
 }
 
 /** Creates a second storage, as restoring a backup does. */
-async function makeOther({ home: name, secret: passphrase }: OpenedHome): Promise<void> {
+async function makeOther({ home: name, secret: passphrase }: HomeCredentials): Promise<void> {
   const options = { name, passphrase, scryptCost: secretScryptCost }
-  await makePageHomeWhole(options, async (place) => place.saveSettings({ from: 'backup' }))
+  await createPageHomeAtomically(options, async (place) => place.saveSettings({ from: 'backup' }))
 }
 
 const storedSecrets = async () =>
-  (await factsNamed('secret ')).map(({ name }) => name.slice('secret '.length))
+  (await pageValuesWithPrefix('secret ')).map(({ name }) => name.slice('secret '.length))
 
 t.test('a restore survives a page that is closed at any step, and locking works afterwards', async (t) => {
   for (let steps = 0; ; steps++) {
     const former = await livedIn()
     const interruption = interruptAfter(steps, 'closed')
-    const restoring = replaceHomeBy(federation, { make: makeOther, leave: async () => {} })
+    const restoring = replaceCurrentHome(federation, { make: makeOther, leave: async () => {} })
     await restoring.catch(() => {})
     interruption.end()
     const now = await openedHere()
@@ -184,10 +184,10 @@ t.test('a restore survives a page that is closed at any step, and locking works 
     const isNew = now.home !== former.home
     t.equal(place.setting('from'), isNew ? 'backup' : undefined, `after ${steps} steps`)
     await place.close()
-    await removeSuperfluous()
+    await cleanUpHomes()
     t.strictSame(await listHomes(), [now.home], 'one home is left')
     t.strictSame(await storedSecrets(), [now.home], 'and what opens it')
-    const locked = await lockHome(federation, now, seal)
+    const locked = await lockWithPassphrase(federation, now, seal)
     t.strictSame(await listHomes(), [locked.home])
     t.strictSame(await storedSecrets(), [locked.home])
     if (!interruption.hasCome) {
@@ -201,15 +201,15 @@ t.test('locking removes the leftovers of a restore by an older version', async (
   const former = await livedIn()
   const stray = {
     home: `chat-${federation}-abc`,
-    secret: await plainSecret(`chat-${federation}-abc`),
+    secret: await loadOrCreateSecret(`chat-${federation}-abc`),
   }
   await makeOther(stray)
   const other = {
     home: 'chat-fedcba9876543210',
-    secret: await plainSecret('chat-fedcba9876543210'),
+    secret: await loadOrCreateSecret('chat-fedcba9876543210'),
   }
   await makeOther(other)
-  const locked = await lockHome(federation, former, seal)
+  const locked = await lockWithPassphrase(federation, former, seal)
   const left = [other.home, locked.home].sort()
   t.strictSame([...(await listHomes())].sort(), left, 'that of another federation stays')
   t.strictSame((await storedSecrets()).sort(), left)
@@ -219,17 +219,17 @@ t.test('locking changes nothing while another tab has the storage open', async (
   const former = await livedIn()
   const other = await open(former)
   const content = await contentOf(other)
-  await t.rejects(lockHome(federation, former, seal), { code: 'locked' })
+  await t.rejects(lockWithPassphrase(federation, former, seal), { code: 'locked' })
   await other.close()
   t.strictSame(await isWhole(t, content, 'afterwards'), former)
 })
 
 t.test('removing and setting the lock again creates a new secret', async (t) => {
-  const first = await lockHome(federation, await livedIn(), seal)
-  t.equal(await wasPlain(first.home), false)
+  const first = await lockWithPassphrase(federation, await livedIn(), seal)
+  t.equal(await wasSecretStoredPlain(first.home), false)
   await savePlainSecret(first.home, first.secret)
   t.strictSame(await openedHere(), first)
-  const second = await lockHome(federation, first, seal)
+  const second = await lockWithPassphrase(federation, first, seal)
   t.not(second.secret, first.secret)
   t.strictSame(await openedHere(), second)
   await t.rejects(openedHere(federation, 'another'), { code: 'passphrase' })
@@ -251,11 +251,11 @@ t.test('locks the data that the page of 2cf1d87 stored', async (t) => {
     const home = databases.find((one) => one.name.startsWith('rookery-home-chat-'))?.name ?? ''
     const id = home.slice('rookery-home-chat-'.length)
     const former = await openedHere(id, typed)
-    t.equal(await wasPlain(former.home), name === 'karl')
+    t.equal(await wasSecretStoredPlain(former.home), name === 'karl')
     const before = await open(former)
     const content = await contentOf(before)
     await before.close()
-    await lockHome(id, former, seal)
+    await lockWithPassphrase(id, former, seal)
     const locked = await openedHere(id)
     t.not(locked.home, former.home)
     const after = await open(locked)

@@ -1,10 +1,10 @@
 /** Tests detecting links inside the sentences of a message. */
 import t from 'tap'
-import { linked } from '../../client/web/page/views/message-text.js'
+import { linkify } from '../../client/web/page/views/message-text.js'
 
 /** Returns the targets of the clickable links in `text`. */
 function linksIn(text: string): string[] {
-  const parts = linked(text)
+  const parts = linkify(text)
   const shown = parts.map((part) => (typeof part === 'string' ? part : part.props.children))
   t.equal(shown.join(''), text, 'nothing of the text is lost')
   return parts.flatMap((part) => (typeof part === 'string' ? [] : [part.props.href]))

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import png from 'pngjs'
 import t from 'tap'
-import { pixelsOf } from '../../client/library/chats/pixels.js'
+import { decodePixels } from '../../client/library/chats/pixels.js'
 import { decodePicture } from '../../client/library/page/decode-picture.js'
 import { pictureSizeOf } from '../../client/messaging/files/picture-size.js'
 import { pictureOf, previewOf } from '../../client/web/page/picture-types.js'
@@ -131,7 +131,7 @@ t.test('a format that cannot be measured never reaches the browser', async (t) =
 
 t.test('a picture that the user has chosen is measured before it is scaled down', async (t) => {
   const doubled = pngOf(pngHeader(8, 8), pngHeader(10_000, 10_000))
-  await t.rejects(pixelsOf(doubled), { code: 'invalid-input', message: /60 megapixels/ })
+  await t.rejects(decodePixels(doubled), { code: 'invalid-input', message: /60 megapixels/ })
   const huge = new Blob([webp(lossless(16_384, 16_384))])
   await t.rejects(decodePicture(huge), { message: /too many pixels/ })
 })

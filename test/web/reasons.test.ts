@@ -1,10 +1,10 @@
 /** The page translates the library's errors and reasons by their codes. */
 import t from 'tap'
 import { ClientError, describeReason, reasonOf } from '../../client/library/browser.js'
-import { english, type Words } from '../../client/web/page/i18n/english.js'
+import { english, type Translations } from '../../client/web/page/i18n/english.js'
 import { german } from '../../client/web/page/i18n/german.js'
 
-function translate(source: unknown, { reasons }: Words): string | undefined {
+function translate(source: unknown, { reasons }: Translations): string | undefined {
   const reason = reasonOf(source)
   return reason && describeReason(reason, reasons)
 }

@@ -1,6 +1,6 @@
 /** Tests how the service worker handles a push notification while pages are open. */
 import t from 'tap'
-import { havePagesFetch, type RungPage } from '../../client/web/page/account/rung-pages.js'
+import { askPagesToFetch, type PushTargetPage } from '../../client/web/page/account/rung-pages.js'
 
 /**
  * Creates a fake page.
@@ -8,7 +8,7 @@ import { havePagesFetch, type RungPage } from '../../client/web/page/account/run
  */
 function page(visibilityState: DocumentVisibilityState, answers: boolean) {
   const told: unknown[] = []
-  const one: RungPage = {
+  const one: PushTargetPage = {
     visibilityState,
     postMessage(message, [port]) {
       told.push(message)
@@ -23,13 +23,13 @@ t.test(
   'shows no notification if a page is visible, or if a hidden page fetches and notifies by itself',
   async (t) => {
     const seen = page('visible', false)
-    t.equal(await havePagesFetch([seen.one], 10), true)
+    t.equal(await askPagesToFetch([seen.one], 10), true)
     t.strictSame(seen.told, [{ kind: 'ring' }], 'it fetches all the same')
-    t.equal(await havePagesFetch([page('hidden', true).one], 60_000), true)
+    t.equal(await askPagesToFetch([page('hidden', true).one], 60_000), true)
   },
 )
 
 t.test('shows a notification if no page can fetch', async (t) => {
-  t.equal(await havePagesFetch([], 60_000), false)
-  t.equal(await havePagesFetch([page('hidden', false).one], 10), false, 'the browser has frozen it')
+  t.equal(await askPagesToFetch([], 60_000), false)
+  t.equal(await askPagesToFetch([page('hidden', false).one], 10), false, 'the browser has frozen it')
 })

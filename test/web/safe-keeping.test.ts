@@ -8,8 +8,8 @@ import 'fake-indexeddb/auto'
 import '../library/page-locks.js'
 import { systemRandom } from '../../client/core/ports.js'
 import type { Rookery } from '../../client/library/rookery.js'
-import { saveFact } from '../../client/web/page/account/page-facts.js'
-import { type Reminder, SafeKeeping } from '../../client/web/page/account/safe-keeping.js'
+import { savePageValue } from '../../client/web/page/account/page-facts.js'
+import { type Reminder, BackupReminders } from '../../client/web/page/account/safe-keeping.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import { replaceGlobal } from './replace-global.js'
 
@@ -33,15 +33,15 @@ function browser(home: string) {
     },
     /** Loads the state as a newly opened page would, and asserts what it shows. */
     async shows(t: Test, isSafe: boolean, reminder: Reminder | undefined, why: string) {
-      const keeping = new SafeKeeping(account, home)
+      const keeping = new BackupReminders(account, home)
       const isAsExpected = () => {
-        return keeping.isSafe.value === isSafe && keeping.reminder.value === reminder
+        return keeping.isRecoverable.value === isSafe && keeping.reminder.value === reminder
       }
       // The class under test first reads stored records, and gives no signal when it has finished, so poll.
       for (let rounds = 0; rounds < 100 && (rounds < 30 || !isAsExpected()); rounds++) {
         await new Promise((resolve) => setTimeout(resolve, 5))
       }
-      t.equal(keeping.isSafe.value, isSafe, why)
+      t.equal(keeping.isRecoverable.value, isSafe, why)
       t.equal(keeping.reminder.value, reminder, why)
       return keeping
     },
@@ -52,7 +52,7 @@ type Test = Pick<typeof t, 'equal'>
 t.test('a backup counts only while its owner key is the current one', async (t) => {
   const { shows, replaceKey } = browser('one')
   const keeping = await shows(t, false, 'words', 'nothing is there yet')
-  await keeping.backupMade(await keeping.keyHere())
+  await keeping.backupMade(await keeping.ownerKeyFingerprint())
   await shows(t, true, undefined, 'a backup')
   // The page closes before it has recorded the key change.
   replaceKey()
@@ -67,7 +67,7 @@ t.test('a backup counts only while its owner key is the current one', async (t) 
 
 t.test('a backup recorded by an older version counts until the key is replaced', async (t) => {
   const { shows, replaceKey } = browser('two')
-  await saveFact('backup two', 1_700_000_000_000)
+  await savePageValue('backup two', 1_700_000_000_000)
   await shows(t, true, undefined, 'it counts')
   replaceKey()
   await shows(t, false, 'new-words', 'until the key is replaced')

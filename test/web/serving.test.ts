@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import t, { type Test } from 'tap'
-import { createRunning } from '../../client/cli/running.js'
+import { createCommandContext } from '../../client/cli/running.js'
 import { shareHome } from '../../client/cli/share-home.js'
 import { openHome } from '../../client/store/home.js'
 import type { Configuration } from '../../client/web/page/configuration.js'
@@ -174,7 +174,7 @@ t.test('the command takes invite and mixnet from the data directory, even while 
   const wanted = { event: 'ready', exitCode: 0, configuration: { invite, mixnet: local } }
   const options = { json: false, verbose: false, timeoutMs: 1_000 }
   const { signal } = new AbortController()
-  const running = createRunning(options, { signal, terminal: silentTerminal, version: 'another' })
+  const running = createCommandContext(options, { signal, terminal: silentTerminal, version: 'another' })
   const activeName = () => Promise.reject(new Error('Nobody speaks here'))
   const opened = { home, client: undefined, connectMs: 0, activeName, close: async () => {} }
   const shared = await shareHome(running, { opened, holder: 'rookery serve' })

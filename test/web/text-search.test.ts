@@ -3,8 +3,8 @@ import t from 'tap'
 import { ClientError } from '../../client/core/errors.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import type { Message } from '../../client/messaging/events.js'
-import { resultsAfter } from '../../client/web/page/account/search.js'
-import { TextSearch } from '../../client/web/page/account/text-search.js'
+import { applyEventToResults } from '../../client/web/page/account/search.js'
+import { MessageSearch } from '../../client/web/page/account/text-search.js'
 
 /** Returns a stub account with the given chats, which counts how many messages are read. */
 function accountOf(chats: Record<string, readonly (readonly [place: number, text: string])[]>) {
@@ -55,7 +55,7 @@ t.test('reads messages once, and follows later changes through events', async (t
     '@jon': talk(1_000, 2, 'Bridge'),
     '#club': talk(300, 1, 'boat'),
   })
-  const search = new TextSearch(account)
+  const search = new MessageSearch(account)
   t.strictSame(textsOf(await search.find('bridge  999', options())), ['Bridge 999'])
   t.equal(counts.read, 1_300)
 
@@ -93,7 +93,7 @@ t.test('finds the newest matches across all chats without reading older messages
     '@jon': talk(10_000, 2, 'word'),
     '#club': talk(10_000, 1, 'word'),
   })
-  const search = new TextSearch(account)
+  const search = new MessageSearch(account)
   const found = await search.find('word', options(20))
   t.strictSame(
     found.map(({ place }) => place),
@@ -107,7 +107,7 @@ t.test('reports results while the search is still running', async (t) => {
   const { account } = accountOf({
     '@jon': [[1, 'an old boat'], ...talk(600, 10, 'word'), [9_000, 'a new boat']],
   })
-  const search = new TextSearch(account)
+  const search = new MessageSearch(account)
   const shown: (readonly string[])[] = []
   const onFound = (messages: readonly Message[]) => shown.push(textsOf(messages))
   const found = await search.find('boat', { ...options(), onFound })
@@ -126,7 +126,7 @@ t.test('a message that changes while it is being read is found in its new form',
       return read
     },
   }
-  const search = new TextSearch({ ...account, rookery: async () => changing })
+  const search = new MessageSearch({ ...account, rookery: async () => changing })
   await search.find('boat', options())
   t.strictSame(textsOf(await search.find('boat', options())), [])
   t.strictSame(textsOf(await search.find('bridge', options())), ['a bridge'])
@@ -140,10 +140,10 @@ t.test('a search continues when another Rookery instance takes over', async (t) 
     throw new ClientError('closed', sentence)
   }
   let current: Rookery = { ...next, texts: closed('This Rookery is closed.') }
-  const search = new TextSearch({ ...account, rookery: async () => current })
+  const search = new MessageSearch({ ...account, rookery: async () => current })
   t.strictSame(textsOf(await search.find('boat', options())), ['a boat'])
   const broken = { ...next, texts: () => Promise.reject(new ClientError('closed', 'For good.')) }
-  const other = new TextSearch({ ...account, rookery: async () => broken })
+  const other = new MessageSearch({ ...account, rookery: async () => broken })
   await t.rejects(other.find('boat', options()), /For good/)
   search.close()
   other.close()
@@ -153,7 +153,7 @@ t.test('results that are on the screen follow deletions, expiry and edits', (t) 
   const { put } = accountOf({})
   const first = put('@jon', 1, 'Bridge one')
   const results = [first, put('@jon', 2, 'Bridge two'), put('#club', 3, 'Bridge three')]
-  const after = (event: unknown) => textsOf(resultsAfter(results, event as RookeryEvent, 'bridge'))
+  const after = (event: unknown) => textsOf(applyEventToResults(results, event as RookeryEvent, 'bridge'))
   const { conversation, key } = first
   const changed = (fields: Partial<Message>) =>
     after({ kind: 'message-changed', conversation, message: { ...first, ...fields } })

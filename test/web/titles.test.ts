@@ -5,22 +5,22 @@ import type { Message } from '../../client/messaging/events.js'
 import { settings } from '../../client/web/page/account/settings.js'
 import { english } from '../../client/web/page/i18n/english.js'
 import { german } from '../../client/web/page/i18n/german.js'
-import { showLanguage } from '../../client/web/page/i18n/words.js'
-import { lookAtClock } from '../../client/web/page/today.js'
-import { noteText, shortTimeText } from '../../client/web/page/views/titles.js'
+import { loadPreferredLanguage } from '../../client/web/page/i18n/words.js'
+import { updateToday } from '../../client/web/page/today.js'
+import { systemMessageText, shortTimeText } from '../../client/web/page/views/titles.js'
 
 const dayMs = 86_400_000
 
 t.test('a time of today turns into a date on the next day', async (t) => {
   const writtenMs = Date.now()
-  lookAtClock(writtenMs)
+  updateToday(writtenMs)
   const shown: string[] = []
   const stop = effect(() => {
     shown.push(shortTimeText(writtenMs))
   })
-  lookAtClock(writtenMs)
-  lookAtClock(writtenMs + dayMs)
-  lookAtClock(writtenMs + dayMs)
+  updateToday(writtenMs)
+  updateToday(writtenMs + dayMs)
+  updateToday(writtenMs + dayMs)
   stop()
   t.equal(shown.length, 2, 'only a new day changes it')
   t.match(shown[0], /:/)
@@ -30,15 +30,15 @@ t.test('a time of today turns into a date on the next day', async (t) => {
 
 t.test('system messages are full sentences, also when they are about the reader', async (t) => {
   const told = (note: Message['note'], sender: string, names: readonly string[] = [], text = '') =>
-    noteText({ kind: 'note', note, sender, names, text } as Message, 'ann')
+    systemMessageText({ kind: 'note', note, sender, names, text } as Message, 'ann')
   const original = settings.value
   t.teardown(async () => {
     settings.value = { ...original, language: 'en' }
-    await showLanguage()
+    await loadPreferredLanguage()
     settings.value = original
   })
   settings.value = { ...settings.value, language: 'en' }
-  await showLanguage()
+  await loadPreferredLanguage()
   t.equal(told('joined', 'carla', ['ann']), 'carla added you.')
   t.equal(told('added', 'ann', ['bob', 'carla']), 'You added bob and carla.')
   t.equal(told('removed', 'carla', ['ann']), 'carla removed you.')
@@ -65,7 +65,7 @@ t.test('system messages are full sentences, also when they are about the reader'
   t.equal(told('deleted', 'bob'), 'bob deleted this message.')
   t.equal(told('deleted', 'ann', ['bob']), 'bob deleted a message from you.')
   settings.value = { ...settings.value, language: 'de' }
-  await showLanguage()
+  await loadPreferredLanguage()
   t.equal(told('joined', 'carla', ['ann']), 'carla hat dich hinzugefügt.')
   t.equal(told('created', 'ann', ['bob'], 'See'), 'Du hast mit bob die Gruppe „See“ erstellt.')
   t.equal(told('created', 'bob', ['ann'], 'See'), 'bob hat mit dir die Gruppe „See“ erstellt.')

@@ -3,7 +3,7 @@ import { mock } from 'node:test'
 import t, { type Test } from 'tap'
 import { settings } from '../../client/web/page/account/settings.js'
 import { PageTraffic } from '../../client/web/page/account/traffic.js'
-import { lookAtClock } from '../../client/web/page/today.js'
+import { updateToday } from '../../client/web/page/today.js'
 import { emptyStorage } from './page-end.js'
 import { replaceGlobal } from './replace-global.js'
 
@@ -43,7 +43,7 @@ t.test('cover traffic starts once there is a name, and follows the setting immed
   setUpBrowser(t)
   settings.value = { ...initialSettings, trafficMode: 'maximum' }
   const traffic = new PageTraffic(publicNetwork)
-  traffic.followUser()
+  traffic.trackUserActivity()
   t.equal(traffic.control.pace, undefined)
   traffic.startCover()
   t.equal(traffic.control.mode, 'maximum')
@@ -62,7 +62,7 @@ t.test('input counts as activity, and a hidden page sends no cover traffic', asy
     return reports().length
   }
   traffic.startCover()
-  traffic.followUser()
+  traffic.trackUserActivity()
   t.equal(traffic.control.pace, undefined, 'it was opened in the background')
   document.visibilityState = 'visible'
   t.equal(reportsOf('visibilitychange'), 1)
@@ -89,7 +89,7 @@ t.test('the data used today survives a reload, and is reset at local midnight', 
   t.equal(reloaded.bytesToday.value, 1_123)
 
   mock.timers.tick(1_000)
-  lookAtClock()
+  updateToday()
   t.strictSame([reloaded.bytesToday.value, new PageTraffic(publicNetwork).bytesToday.value], [0, 0])
   reloaded.control.addBytes({ sentBytes: 0, receivedBytes: 7 })
   t.equal(new PageTraffic(publicNetwork).bytesToday.value, 7)

@@ -1,26 +1,26 @@
 /** Tests how the page interprets typed input. */
 import t from 'tap'
-import { folded, isSearchable } from '../../client/web/page/account/search.js'
-import { linkIn } from '../../client/web/page/links.js'
+import { foldForSearch, isSearchable } from '../../client/web/page/account/search.js'
+import { findChatLink } from '../../client/web/page/links.js'
 import { isGuessable } from '../../client/web/page/passphrase-strength.js'
 import {
-  expectPerson,
-  faultOf,
-  faultSoFar,
-  isElsewhere,
-  nameIn,
-  namesIn,
+  requirePossibleName,
+  nameErrorText,
+  partialNameErrorText,
+  isLinkToOtherFederation,
+  parseTypedName,
+  parseTypedNames,
 } from '../../client/web/page/typed-names.js'
-import { isSendingKey } from '../../client/web/page/views/sending-key.js'
+import { isSendKey } from '../../client/web/page/views/sending-key.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 
 t.test('Enter sends, unless it ends an IME composition', async (t) => {
   const enter = { key: 'Enter', keyCode: 13, isComposing: false, shiftKey: false }
-  t.ok(isSendingKey(enter))
-  t.notOk(isSendingKey({ ...enter, shiftKey: true }), 'a new line')
-  t.notOk(isSendingKey({ ...enter, isComposing: true }), 'Chromium and Firefox')
-  t.notOk(isSendingKey({ ...enter, keyCode: 229 }), 'Safari')
-  t.notOk(isSendingKey({ ...enter, key: 'a', keyCode: 65 }))
+  t.ok(isSendKey(enter))
+  t.notOk(isSendKey({ ...enter, shiftKey: true }), 'a new line')
+  t.notOk(isSendKey({ ...enter, isComposing: true }), 'Chromium and Firefox')
+  t.notOk(isSendKey({ ...enter, keyCode: 229 }), 'Safari')
+  t.notOk(isSendKey({ ...enter, key: 'a', keyCode: 65 }))
 })
 
 t.test('search ignores case, accents and character width', async (t) => {
@@ -34,7 +34,7 @@ t.test('search ignores case, accents and character width', async (t) => {
     ['שלום', 'שָׁלוֹם'],
     ['ﬁnd', 'find'],
   ] as const
-  for (const [typed, said] of same) t.equal(folded(typed), folded(said), typed)
+  for (const [typed, said] of same) t.equal(foldForSearch(typed), foldForSearch(said), typed)
   const other = [
     ['は', 'ぱ'],
     ['か', 'が'],
@@ -42,7 +42,7 @@ t.test('search ignores case, accents and character width', async (t) => {
     ['가', '각'],
     ['कि', 'का'],
   ] as const
-  for (const [typed, said] of other) t.notOk(folded(said).includes(folded(typed)), typed)
+  for (const [typed, said] of other) t.notOk(foldForSearch(said).includes(foldForSearch(typed)), typed)
   for (const typed of ['猫', 'あ', '봄', '🎉', '☕', 'ab', ' ab ']) t.ok(isSearchable(typed), typed)
   for (const typed of ['', ' ', 'a', ' a ', 'é', 'я', '7']) t.notOk(isSearchable(typed), typed)
 })
@@ -54,22 +54,22 @@ t.test('extracts a name from typed or pasted input', async (t) => {
     'https://chat.example/#/bob',
     'Write to me: http://127.0.0.1:7480/#/bob?rookery:00ff@a.b@c',
   ]
-  for (const typed of bob) t.equal(nameIn(typed), 'bob', typed)
-  t.strictSame(namesIn('@Ann, bob;carol  https://chat.example/#/dave'), [
+  for (const typed of bob) t.equal(parseTypedName(typed), 'bob', typed)
+  t.strictSame(parseTypedNames('@Ann, bob;carol  https://chat.example/#/dave'), [
     'ann',
     'bob',
     'carol',
     'dave',
   ])
-  t.strictSame(namesIn('张三、bob'), ['张三', 'bob'])
+  t.strictSame(parseTypedNames('张三、bob'), ['张三', 'bob'])
   const ours = `https://chat.example/#/bob?rookery:${'00'.repeat(32)}@a`
-  t.notOk(isElsewhere('bob', new Uint8Array(32)))
-  t.notOk(isElsewhere('https://chat.example/#/bob?rookery:00', new Uint8Array(32)), 'cut off')
-  t.equal(linkIn(ours)?.conversation, '@bob')
+  t.notOk(isLinkToOtherFederation('bob', new Uint8Array(32)))
+  t.notOk(isLinkToOtherFederation('https://chat.example/#/bob?rookery:00', new Uint8Array(32)), 'cut off')
+  t.equal(findChatLink(ours)?.conversation, '@bob')
 })
 
 t.test('reports an invalid name as soon as further typing cannot fix it', async (t) => {
-  const soFar = (name: string) => faultSoFar(name, defaultNameGrammar)
+  const soFar = (name: string) => partialNameErrorText(name, defaultNameGrammar)
   for (const name of ['', 'a', 'bob', 'bob-', 'a'.repeat(32)]) t.equal(soFar(name), undefined, name)
   t.match(soFar('a'.repeat(33)), /at most 32 characters. This name has 33/)
   t.match(soFar('bob miller'), /cannot contain spaces/)
@@ -79,9 +79,9 @@ t.test('reports an invalid name as soon as further typing cannot fix it', async 
   )
   t.match(soFar('-bob'), /not start with “-”/)
   t.match(soFar('bob..'), /only one - \. or _/)
-  t.match(faultOf('bob-', defaultNameGrammar), /not end with “-”/)
-  t.throws(() => expectPerson('jörg'), /cannot contain “ö”/)
-  t.equal(expectPerson('a'.repeat(40)), 'a'.repeat(40), 'a name of before the limit')
+  t.match(nameErrorText('bob-', defaultNameGrammar), /not end with “-”/)
+  t.throws(() => requirePossibleName('jörg'), /cannot contain “ö”/)
+  t.equal(requirePossibleName('a'.repeat(40)), 'a'.repeat(40), 'a name of before the limit')
 })
 
 t.test('rejects a guessable passphrase, in any language', async (t) => {

@@ -9,14 +9,14 @@ import '../library/page-locks.js'
 import type { Message, Rookery } from '../../client/library/index.js'
 import { openPageHome } from '../../client/library/page/home.js'
 import { currentHome } from '../../client/web/page/account/current-home.js'
-import { lockHome, type OpenedHome } from '../../client/web/page/account/home-lock.js'
+import { lockWithPassphrase, type HomeCredentials } from '../../client/web/page/account/home-lock.js'
 import {
-  plainSecret,
-  sealedSecret,
+  loadOrCreateSecret,
+  sealSecret,
   secretScryptCost,
 } from '../../client/web/page/account/home-secret.js'
-import { factsNamed } from '../../client/web/page/account/page-facts.js'
-import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
+import { pageValuesWithPrefix } from '../../client/web/page/account/page-facts.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
 import { UnsentFiles } from '../../client/web/page/account/unsent-files.js'
 import { matches } from '../support/matches.js'
 import { emptyStorage } from './page-end.js'
@@ -31,7 +31,7 @@ const facts = { name: '', text: 'Look', preview: new Uint8Array([1, 2, 3]) }
 
 /** Opens the unsent files as a page does when it opens its storage. */
 async function openFiles(
-  { home, secret }: OpenedHome,
+  { home, secret }: HomeCredentials,
   rookery: Promise<Partial<Rookery>>,
 ): Promise<UnsentFiles> {
   const place = await openPageHome({
@@ -39,7 +39,7 @@ async function openFiles(
     passphrase: secret,
     scryptCost: secretScryptCost,
   })
-  const notes = new SealedNotes(await place.keys.vault())
+  const notes = new EncryptedLocalStorage(await place.keys.vault())
   await place.close()
   const speaking = () => rookery as Promise<Rookery>
   return new UnsentFiles({ speaking }, notes, home, () => {})
@@ -53,14 +53,14 @@ async function settled(files: UnsentFiles): Promise<void> {
 
 t.test('a queued file survives locking the storage, and is sent once', async (t) => {
   const home = await currentHome(federation)
-  const former: OpenedHome = { home, secret: await plainSecret(home) }
+  const former: HomeCredentials = { home, secret: await loadOrCreateSecret(home) }
   const first = await openFiles(former, nobody)
   await first.add('@bob', picture, facts)
   const number = await first.hold('@bob', picture.subarray(9), { name: '', text: '' })
   await first.hold('@bob', picture.subarray(1), { name: '', text: '' }, number)
   first.close()
-  const seal = (secret: string) => sealedSecret(secret, 'otter lantern mosaic', secretScryptCost)
-  const locked = await lockHome(federation, former, seal)
+  const seal = (secret: string) => sealSecret(secret, 'otter lantern mosaic', secretScryptCost)
+  const locked = await lockWithPassphrase(federation, former, seal)
 
   const saved: Message[] = []
   const sent: unknown[] = []
@@ -85,13 +85,13 @@ t.test('a queued file survives locking the storage, and is sent once', async (t)
   matches(t, held, { number, isHeld: true })
   t.strictSame(await third.contentOf({ number }), picture.subarray(1), 'with all that was said')
   await third.discard({ number })
-  t.strictSame(await factsNamed('unsent file '), [], 'nothing is left of them')
+  t.strictSame(await pageValuesWithPrefix('unsent file '), [], 'nothing is left of them')
   third.close()
 })
 
 t.test('without free space nothing is sent, and nothing is left behind', async (t) => {
   const home = await currentHome(federation)
-  const opened: OpenedHome = { home: `${home}-2`, secret: await plainSecret(`${home}-2`) }
+  const opened: HomeCredentials = { home: `${home}-2`, secret: await loadOrCreateSecret(`${home}-2`) }
   const files = await openFiles(opened, nobody)
   const { setItem } = Object.getPrototypeOf(localStorage)
   Object.getPrototypeOf(localStorage).setItem = () => {
@@ -100,6 +100,6 @@ t.test('without free space nothing is sent, and nothing is left behind', async (
   await t.rejects(files.add('@bob', picture, facts), { name: 'QuotaExceededError' })
   Object.getPrototypeOf(localStorage).setItem = setItem
   t.strictSame(files.all.value, [])
-  t.strictSame(await factsNamed('unsent file '), [])
+  t.strictSame(await pageValuesWithPrefix('unsent file '), [])
   files.close()
 })

@@ -5,8 +5,8 @@
 import t from 'tap'
 import type { Rookery } from '../../client/library/index.js'
 import { openVault } from '../../client/store/vault.js'
-import { SealedNotes } from '../../client/web/page/account/sealed-notes.js'
-import { UnsentTexts } from '../../client/web/page/account/unsent-texts.js'
+import { EncryptedLocalStorage } from '../../client/web/page/account/sealed-notes.js'
+import { UnsentMessages } from '../../client/web/page/account/unsent-texts.js'
 import { until } from '../support/until.js'
 import { emptyStorage } from './page-end.js'
 import { replaceGlobal } from './replace-global.js'
@@ -14,7 +14,7 @@ import { replaceGlobal } from './replace-global.js'
 for (const name of ['addEventListener', 'removeEventListener']) replaceGlobal(t, name, () => {})
 
 t.test('110 messages in a burst are sent once each, in order', async (t) => {
-  const notes = new SealedNotes(openVault(new Uint8Array(32).fill(7)), emptyStorage())
+  const notes = new EncryptedLocalStorage(openVault(new Uint8Array(32).fill(7)), emptyStorage())
   const sent: string[] = []
   /** Opens a page whose disk hangs when `limit` messages have been sent. */
   const openPage = (limit: number) => {
@@ -23,7 +23,7 @@ t.test('110 messages in a burst are sent once each, in order', async (t) => {
       sent.push(text)
     }
     const rookery = Promise.resolve({ send } as unknown as Rookery)
-    return new UnsentTexts({ speaking: () => rookery, onEvent: () => () => {} }, notes)
+    return new UnsentMessages({ speaking: () => rookery, onEvent: () => () => {} }, notes)
   }
   const texts = Array.from({ length: 110 }, (_, i) => `${i}`)
 

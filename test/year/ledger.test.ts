@@ -2,24 +2,24 @@
 
 import t from 'tap'
 import type { Conversation } from '../../client/messaging/events.js'
-import type { Change, HistoryRow } from '../../client/messaging/store/message-store.js'
+import type { RowChange, HistoryRow } from '../../client/messaging/store/message-store.js'
 import { describeReason } from '../../proto/reasons.js'
-import { changeMsMax, GroupChanges, type Progress } from '../../tools/year/group-changes.js'
-import { needlessRows, workGrowth } from '../../tools/year/growth.js'
+import { changeMsMax, GroupChanges, type ChangeProgress } from '../../tools/year/group-changes.js'
+import { describeExcessRows, findWorkGrowth } from '../../tools/year/growth.js'
 import {
-  differenceOf,
+  describeDifference,
   type Fault,
-  faultOf,
+  findDeliveryFault,
   Ledger,
-  mayFollow,
-  type Told,
+  isValidTransition,
+  type ReportedState,
 } from '../../tools/year/ledger.js'
-import { deviceSubject, lossNoticeMs, noticeMs, type Witness } from '../../tools/year/rights.js'
+import { deviceSubject, lossNoticeMs, noticeMs, type DeviceMoment } from '../../tools/year/rights.js'
 import { dayMs, minuteMs } from '../../tools/year/simulated-time.js'
 import { observeChanges, trace } from '../../tools/year/traces.js'
 import { matches } from '../support/matches.js'
 
-const told = (state: Told['state'], reason?: string, atMs = 20 * dayMs): Told => ({
+const told = (state: ReportedState['state'], reason?: string, atMs = 20 * dayMs): ReportedState => ({
   state,
   reason,
   atMs,
@@ -37,7 +37,7 @@ const at = (days: number, ...devices: readonly string[]) => ({
 })
 
 t.test('detects lost messages and false delivery states', (t) => {
-  type Case = [string, Parameters<typeof faultOf>, RegExp | undefined]
+  type Case = [string, Parameters<typeof findDeliveryFault>, RegExp | undefined]
   const cases: readonly Case[] = [
     ['all is well', [{ shown: shownOn('a'), told: told('delivered') }, at(2, 'a'), 0], undefined],
     ['it is on its way', [{ shown: shownOn(), told: told('stored') }, at(1), 0], undefined],
@@ -145,7 +145,7 @@ t.test('detects lost messages and false delivery states', (t) => {
     ],
   ]
   for (const [name, given, expected] of cases) {
-    const fault = faultOf(...given)
+    const fault = findDeliveryFault(...given)
     if (expected === undefined) t.equal(fault, undefined, name)
     else matches(t, fault, expected, name)
   }
@@ -153,33 +153,33 @@ t.test('detects lost messages and false delivery states', (t) => {
 })
 
 t.test('delivery states never go back, unless only the home node reported them', (t) => {
-  t.ok(mayFollow(told('waiting'), told('stored')))
-  t.ok(mayFollow(told('delivered', 'its home node says so'), told('held')))
-  t.ok(mayFollow(told('held'), told('delivered')))
-  t.notOk(mayFollow(told('delivered'), told('expired')))
-  t.notOk(mayFollow(told('stored'), told('sent')))
-  t.notOk(mayFollow(told('expired'), told('waiting')))
+  t.ok(isValidTransition(told('waiting'), told('stored')))
+  t.ok(isValidTransition(told('delivered', 'its home node says so'), told('held')))
+  t.ok(isValidTransition(told('held'), told('delivered')))
+  t.notOk(isValidTransition(told('delivered'), told('expired')))
+  t.notOk(isValidTransition(told('stored'), told('sent')))
+  t.notOk(isValidTransition(told('expired'), told('waiting')))
   t.end()
 })
 
 t.test('detects unnecessary growth of rows, timers and work', (t) => {
   const rows = { conversations: 5, states: 20, outbox: 20, history: 90_000 }
-  t.equal(needlessRows(rows), undefined)
-  t.equal(needlessRows({ ...rows, outbox: 21, states: 21 }), '21 rows in outbox, 21 rows in states')
-  t.equal(needlessRows({ ...rows, outbox: 26 }, 1), undefined, 'a text is on its way')
-  t.equal(needlessRows({ doubts: 21, homes: 9 }), '21 rows in doubts, 9 rows in homes')
+  t.equal(describeExcessRows(rows), undefined)
+  t.equal(describeExcessRows({ ...rows, outbox: 21, states: 21 }), '21 rows in outbox, 21 rows in states')
+  t.equal(describeExcessRows({ ...rows, outbox: 26 }, 1), undefined, 'a text is on its way')
+  t.equal(describeExcessRows({ doubts: 21, homes: 9 }), '21 rows in doubts, 9 rows in homes')
   const quiet = { timers: 100, steps: 10, rows: 50 }
   const busy = { timers: 350, steps: 100, rows: 2_000 }
   const days = Array.from({ length: 60 }, (_, day) => (day < 50 ? quiet : busy))
   t.strictSame(
-    [...workGrowth(days)],
+    [...findWorkGrowth(days)],
     [
       ['timers of a device on a day', 3.5],
       ['rows for each transaction', 4],
     ],
   )
-  t.equal(workGrowth(days.slice(0, 51)).size, 0)
-  t.equal(workGrowth([quiet, busy]).size, 0, 'too short to say')
+  t.equal(findWorkGrowth(days.slice(0, 51)).size, 0)
+  t.equal(findWorkGrowth([quiet, busy]).size, 0, 'too short to say')
   t.end()
 })
 
@@ -232,15 +232,15 @@ t.test('the ledger reports each fault once, even for messages that were settled 
   ledger.show('four', 'bob', 'bob-2')
   matches(t, faults.at(-1), { kind: 'shown twice', sentence: /'four' of day 1 for bob/ })
   ledger.write({ ...written, text: 'five' }, ['bob'])
-  t.equal(ledger.openOf('alice-1'), 2)
+  t.equal(ledger.countInFlight('alice-1'), 2)
   ledger.forget('alice', 'bob')
-  t.equal(ledger.openOf('alice-1'), 0, 'bob has deleted what she wrote')
+  t.equal(ledger.countInFlight('alice-1'), 0, 'bob has deleted what she wrote')
   t.end()
 })
 
 t.test('devices that show a message differently are named', async (t) => {
   t.equal(
-    differenceOf(
+    describeDifference(
       new Map([
         ['a', 'hi'],
         ['b', 'hi'],
@@ -249,7 +249,7 @@ t.test('devices that show a message differently are named', async (t) => {
     undefined,
   )
   t.equal(
-    differenceOf(
+    describeDifference(
       new Map([
         ['a', 'hi'],
         ['b', 'ho'],
@@ -271,13 +271,13 @@ function afterRemoval() {
   return { ledger, rights: ledger.rights, kinds }
 }
 
-const witness = (device: string, laterMs = 0): Witness => ({
+const witness = (device: string, laterMs = 0): DeviceMoment => ({
   device,
   nowMs: removedAtMs + laterMs,
   onlineSinceMs: 0,
 })
 
-function saved(fields: Partial<HistoryRow>): Change {
+function saved(fields: Partial<HistoryRow>): RowChange {
   const row = {
     key: '',
     conversation: 'walks',
@@ -292,7 +292,7 @@ function saved(fields: Partial<HistoryRow>): Change {
   }
 }
 
-function savedGroup(fields: object): Change {
+function savedGroup(fields: object): RowChange {
   const row = {
     key: 'walks',
     kind: 'group',
@@ -308,7 +308,7 @@ const removalNote = saved({ kind: 'note', note: 'removed', sender: 'alice', name
 t.test('a message must not be shown to a non-member', async (t) => {
   const { ledger, rights, kinds } = afterRemoval()
   let count = 0
-  const show = (conversation: string, reader: string, writer: Witness) => {
+  const show = (conversation: string, reader: string, writer: DeviceMoment) => {
     const text = `text ${++count}`
     const facts = { text, from: 'alice', device: writer.device, conversation, atMs: 0 }
     ledger.write({ ...facts, revoked: rights.knownTo(writer) }, ['bob'])
@@ -360,7 +360,7 @@ t.test('a former member may only send marked messages, for 15 minutes', async (t
 
 t.test('every unauthorised change is a fault, once on each device', async (t) => {
   const door = { id: Uint8Array.of(7), setAtMs: 0, former: [], knocks: [] }
-  const cases: readonly [string, Change][] = [
+  const cases: readonly [string, RowChange][] = [
     [
       trace.text('carol', 'Edited'),
       saved({ versions: [{ id: Uint8Array.of(2), text: 'Edited', atMs: 1 }] }),
@@ -398,7 +398,7 @@ t.test('an unconfirmed change must eventually be applied or refused', async (t) 
       atMs: 0,
       isMade,
     })
-  const faultsAfter = async (members: string[], progress: Partial<Progress> = {}) => {
+  const faultsAfter = async (members: string[], progress: Partial<ChangeProgress> = {}) => {
     const group = { members } as unknown as Conversation
     await changes.check(async () => ({
       group,

@@ -2,11 +2,11 @@
 import t from 'tap'
 import { messageOf } from '../../client/messaging/conversations/history.js'
 import type { HistoryRow } from '../../client/messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../client/messaging/store/store-in-memory.js'
-import type { Surroundings } from '../../tools/year/decisions.js'
+import { createInMemoryMessageStore } from '../../client/messaging/store/store-in-memory.js'
+import type { SimulationContext } from '../../tools/year/decisions.js'
 import type { Device } from '../../tools/year/device.js'
 import { Ledger } from '../../tools/year/ledger.js'
-import { Lifetimes } from '../../tools/year/lifetimes.js'
+import { LifetimeChecker } from '../../tools/year/lifetimes.js'
 
 const dayMs = 86_400_000
 const facts = { conversation: '@bob', kind: 'text', direction: 'out', sender: 'alice' } as const
@@ -25,7 +25,7 @@ const removed = { kind: 'message-removed', conversation: '@bob', key: row.key, i
 async function written(lifetimeMs = dayMs) {
   const faults: string[] = []
   const time = { elapsedMs: 0 }
-  const memory = forgetfulMessageMemory()
+  const memory = createInMemoryMessageStore()
   await memory.commit([{ table: 'history', put: row }])
   const device = { id: 'alice-1', name: 'alice', memory, openedAtMs: 0 } as unknown as Device
   const life = {
@@ -33,9 +33,9 @@ async function written(lifetimeMs = dayMs) {
     ledger: new Ledger(() => {}),
     fault: ({ kind }: { readonly kind: string }) => faults.push(kind),
   }
-  const lifetimes = new Lifetimes(life as unknown as Surroundings)
+  const lifetimes = new LifetimeChecker(life as unknown as SimulationContext)
   lifetimes.set(device, '@bob', lifetimeMs)
-  lifetimes.wrote(device, messageOf(row), lifetimeMs)
+  lifetimes.recordSend(device, messageOf(row), lifetimeMs)
   lifetimes.told(device, messageOf({ ...row, deliveries: { bob: { state: 'stored' } } }))
   return { faults, time, device, lifetimes }
 }
@@ -81,7 +81,7 @@ t.test(
     const answer = { ...text, key: '@alice/bob/2', sender: 'bob', text: 'bob 2' }
     lifetimes.show(laptop, text)
     time.elapsedMs = dayMs
-    lifetimes.wrote(laptop, answer, dayMs)
+    lifetimes.recordSend(laptop, answer, dayMs)
     time.elapsedMs = 5 * dayMs
     lifetimes.show(drawer, text)
     for (const one of [drawer, laptop]) lifetimes.remove(one, { ...removed, ...of })

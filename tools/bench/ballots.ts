@@ -5,44 +5,44 @@
 
 import process from 'node:process'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
-import { loadSignerCheck } from '../../client/platform/native/signer-check.js'
+import { loadBlsVerifier } from '../../client/platform/native/signer-check.js'
 import { nodeEd25519Signer, nodeSignatures } from '../../node/keys/signatures.js'
 import { encodeBallot, makeBallot, ticketMessage } from '../../proto/polls/ballot.js'
 import {
   blind,
-  isAnswerOf,
+  isValidBlindSignature,
   isSignedBy,
   signBlinded,
   unblind,
 } from '../../proto/polls/blind-signatures.js'
-import { isBallotOf } from '../../proto/polls/poll-checks.js'
+import { isValidBallot } from '../../proto/polls/poll-checks.js'
 import { writePollResult } from '../../proto/polls/result-file.js'
 import { type Row, row } from './measure.js'
 import { pollMembers, pollQuorum, samplePoll, seedBytes } from './sample-poll.js'
 
 const ballots = 10_000
-const countedSecondsMax = 60
+const recountSecondsMax = 60
 /** The number of measured calls of each step. Each call takes a few milliseconds. */
 const calls = 30
 const warmUpCalls = 10
 
 export async function benchBallots(): Promise<Row[]> {
-  const { check, fault } = loadSignerCheck()
+  const { check, fault } = loadBlsVerifier()
   if (fault !== undefined) throw fault
   const poll = samplePoll()
-  const steps = stepsOf(poll, check)
+  const steps = votingSteps(poll, check)
   const figures = steps.map(({ run }) => {
     for (let i = 0; i < warmUpCalls; i++) run()
-    const passed = processorTime()
+    const elapsedMs = startProcessorTimer()
     for (let i = 0; i < calls; i++) run()
-    return passed() / calls
+    return elapsedMs() / calls
   })
   const result = poll.result(ballots)
   const text = writePollResult(result)
   const checks = { check, signatures: nodeSignatures }
-  const passed = processorTime()
+  const elapsedMs = startProcessorTimer()
   const counted = await countResultFiles([text], checks)
-  const countedMs = passed()
+  const countedMs = elapsedMs()
   if (counted.count.counted.size !== ballots) throw new Error('A ballot is missing.')
   const [ballot] = result.ballots
   return [
@@ -55,7 +55,7 @@ export async function benchBallots(): Promise<Row[]> {
       'MB',
     ),
     row('  to check and count it', countedMs / 1_000, 's', {
-      target: { of: 'value', atMost: countedSecondsMax },
+      target: { of: 'value', atMost: recountSecondsMax },
     }),
   ]
 }
@@ -64,7 +64,7 @@ export async function benchBallots(): Promise<Row[]> {
  * Starts measuring the processor time of this process, which other programs hardly affect.
  * @returns a function that gives the milliseconds used since the start
  */
-function processorTime(): () => number {
+function startProcessorTimer(): () => number {
   const before = process.cpuUsage()
   return () => {
     const { user, system } = process.cpuUsage(before)
@@ -77,7 +77,7 @@ interface Step {
   readonly run: () => void
 }
 
-function stepsOf(
+function votingSteps(
   { file, signers }: ReturnType<typeof samplePoll>,
   check: typeof isSignedBy,
 ): readonly Step[] {
@@ -88,23 +88,23 @@ function stepsOf(
   const blinded = blind(message, seedBytes(48))
   const answers = signers.slice(0, pollQuorum).map((one) => signBlinded(one, blinded.point))
   const [answer = new Uint8Array()] = answers
-  const places = answers.map((_, member) => member)
+  const signerIndexes = answers.map((_, member) => member)
   const signature = unblind(answers, blinded)
-  const ticket = { key: own.publicKey, day: 0, signers: places, signature }
+  const ticket = { key: own.publicKey, day: 0, signers: signerIndexes, signature }
   const ballot = makeBallot(file, ticket, 0, own)
-  const holds = (by: typeof isSignedBy) => {
-    if (!isBallotOf(file, ballot, pollQuorum, nodeSignatures, by)) throw new Error('It holds')
+  const assertValidBallot = (by: typeof isSignedBy) => {
+    if (!isValidBallot(file, ballot, pollQuorum, nodeSignatures, by)) throw new Error('It holds')
   }
   return [
     { what: 'Voter blinds a ticket', run: () => void blind(message, seedBytes(48)) },
     { what: 'Member signs it', run: () => void signBlinded(first, blinded.point) },
     {
       what: 'Voter checks one answer',
-      run: () => void isAnswerOf(first.publicKey, blinded.point, answer),
+      run: () => void isValidBlindSignature(first.publicKey, blinded.point, answer),
     },
     { what: `Voter adds up ${pollQuorum} answers`, run: () => void unblind(answers, blinded) },
     { what: 'Voter signs the ballot', run: () => void makeBallot(file, ticket, 0, own) },
-    { what: 'Ballot is checked by a node', run: () => holds(check) },
-    { what: 'Ballot is checked by a page', run: () => holds(isSignedBy) },
+    { what: 'Ballot is checked by a node', run: () => assertValidBallot(check) },
+    { what: 'Ballot is checked by a page', run: () => assertValidBallot(isSignedBy) },
   ]
 }

@@ -1,23 +1,23 @@
 /** Benchmarks the Nym WASM transport over the local mixnet without mix delay: connecting, round trips and sending. */
-import type { Answerer, CarrierEvents, Frame } from '../../client/mixnet/carrier.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import type { ServerTransport, TransportEvents, Frame } from '../../client/mixnet/carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { quantile, type Row, row, throughput, timed } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 
-export async function benchCarrier(): Promise<Row[]> {
+export async function benchTransport(): Promise<Row[]> {
   const mixnet = await startMixnetProcess('--mean-delay-ms', '0')
-  const open = (events: CarrierEvents): Promise<Answerer> =>
-    openNymWasmCarrier({ apiUrl: mixnet.apiUrl, coverTraffic: false, averageHopDelayMs: 0 }, events)
+  const open = (events: TransportEvents): Promise<ServerTransport> =>
+    openNymWasmTransport({ apiUrl: mixnet.apiUrl, coverTraffic: false, averageHopDelayMs: 0 }, events)
   try {
-    const connects = await connectTimes(open)
-    const asked = await askTimes(open, 100)
+    const connects = await measureConnectTimes(open)
+    const roundTrips = await measureRoundTripTimes(open, 100)
     const perSecond = await messagesPerSecond(open, 400)
     return [
       row('Carrier, connect, p50', quantile(connects, 0.5), 'ms', {
         target: { of: 'value', atMost: 1000 },
       }),
-      row('Carrier, question and SURB reply, p50', quantile(asked, 0.5), 'ms'),
-      row('Carrier, question and SURB reply, p90', quantile(asked, 0.9), 'ms'),
+      row('Carrier, question and SURB reply, p50', quantile(roundTrips, 0.5), 'ms'),
+      row('Carrier, question and SURB reply, p90', quantile(roundTrips, 0.9), 'ms'),
       row('Carrier, 200-byte messages, one sender', perSecond, 'messages/s'),
     ]
   } finally {
@@ -29,11 +29,11 @@ export async function benchCarrier(): Promise<Row[]> {
  * Returns the round trips per second with no node involved, which is the most that the SDK and the mixnet allow on
  * these cores. Requests have the size of a lookup, and responses that of a certificate.
  */
-export async function bareExchanges(apiUrl: string, count: number, width: number) {
+export async function measureBareRoundTrips(apiUrl: string, count: number, concurrency: number) {
   const open: Open = (events) =>
-    openNymWasmCarrier({ apiUrl, coverTraffic: false, averageHopDelayMs: 0 }, events)
+    openNymWasmTransport({ apiUrl, coverTraffic: false, averageHopDelayMs: 0 }, events)
   const answer = new Uint8Array(600)
-  const answerer: Answerer = await open({
+  const answerer: ServerTransport = await open({
     onFrame: ({ senderTag, bytes }) => {
       if (senderTag === undefined) return
       answer.set(bytes.subarray(0, 4))
@@ -44,11 +44,11 @@ export async function bareExchanges(apiUrl: string, count: number, width: number
   const onFrame = ({ bytes }: Frame): void => waiting.get(indexOf(bytes))?.()
   const askers = await Promise.all([open({ onFrame }), open({ onFrame })])
   const exchange = (size: number, first: number) =>
-    throughput(size, width, async (i) => {
-      const question = new Uint8Array(40)
-      new DataView(question.buffer).setUint32(0, first + i)
+    throughput(size, concurrency, async (i) => {
+      const request = new Uint8Array(40)
+      new DataView(request.buffer).setUint32(0, first + i)
       const answered = new Promise<void>((resolve) => waiting.set(first + i, resolve))
-      await askers[i % 2]?.send(answerer.address, question, 2)
+      await askers[i % 2]?.send(answerer.address, request, 2)
       await answered
       waiting.delete(first + i)
     })
@@ -62,9 +62,9 @@ function indexOf(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(0)
 }
 
-type Open = (events: CarrierEvents) => Promise<Answerer>
+type Open = (events: TransportEvents) => Promise<ServerTransport>
 
-async function connectTimes(open: Open): Promise<number[]> {
+async function measureConnectTimes(open: Open): Promise<number[]> {
   const times: number[] = []
   for (let i = 0; i < 7; i++) {
     const { value, ms } = await timed(open({ onFrame() {} }))
@@ -75,9 +75,9 @@ async function connectTimes(open: Open): Promise<number[]> {
 }
 
 /** Returns the times of `count` sequential round trips in ms, after ten round trips of warm-up. */
-async function askTimes(open: Open, count: number): Promise<number[]> {
+async function measureRoundTripTimes(open: Open, count: number): Promise<number[]> {
   let arrived: (frame: Frame) => void = () => {}
-  const answerer: Answerer = await open({
+  const answerer: ServerTransport = await open({
     onFrame: ({ senderTag, bytes }) => {
       if (senderTag !== undefined) void answerer.reply(senderTag, bytes)
     },
@@ -88,8 +88,8 @@ async function askTimes(open: Open, count: number): Promise<number[]> {
     const reply = new Promise<Frame>((resolve) => {
       arrived = resolve
     })
-    const question = asker.send(answerer.address, new Uint8Array(200).fill(i), 2)
-    const { ms } = await timed(Promise.all([question, reply]))
+    const request = asker.send(answerer.address, new Uint8Array(200).fill(i), 2)
+    const { ms } = await timed(Promise.all([request, reply]))
     if (i >= 10) times.push(ms)
   }
   await Promise.all([asker.close(), answerer.close()])

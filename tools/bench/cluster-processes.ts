@@ -9,16 +9,16 @@ import { initialiseFollower } from '../../node/membership/new-data-directory.js'
 import { v8Options } from '../../node/v8-options.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import { freePorts } from '../cluster/free-ports.js'
-import type { MemberAsk, MemberAsks } from './member-process.js'
+import type { MemberRequestName, MemberRequests } from './member-process.js'
 import { temporaryFolder } from './temporary-folder.js'
 
 const program = fileURLToPath(new URL('member-process.js', import.meta.url))
 
 export interface MemberProcess {
-  ask<Ask extends MemberAsk>(
+  ask<Ask extends MemberRequestName>(
     ask: Ask,
-    content: MemberAsks[Ask]['ask'],
-  ): Promise<MemberAsks[Ask]['answer']>
+    content: MemberRequests[Ask]['ask'],
+  ): Promise<MemberRequests[Ask]['answer']>
   stop(): Promise<void>
 }
 
@@ -34,7 +34,7 @@ export interface ClusterProcesses {
   close(): Promise<void>
 }
 
-export async function foundProcesses(members: number): Promise<ClusterProcesses> {
+export async function createProcessCluster(members: number): Promise<ClusterProcesses> {
   const folder = temporaryFolder()
   const directories = Array.from({ length: members }, (_, i) => join(folder.path, `node-${i + 1}`))
   const ports = await freePorts(members)
@@ -80,11 +80,11 @@ export async function foundProcesses(members: number): Promise<ClusterProcesses>
  * @throws Error if that takes longer than `msMax`
  */
 export async function until(
-  isSo: () => Promise<boolean>,
+  condition: () => Promise<boolean>,
   { everyMs = 50, msMax = 300_000 } = {},
 ): Promise<void> {
   const started = performance.now()
-  while (!(await isSo())) {
+  while (!(await condition())) {
     if (performance.now() - started > msMax) throw new Error(`Not so after ${msMax} ms`)
     await new Promise((resolve) => setTimeout(resolve, everyMs))
   }
@@ -102,11 +102,11 @@ async function startMember(directory: string, listen: string): Promise<MemberPro
   })
   children.add(child)
   const ended = once(child, 'exit').then(() => children.delete(child))
-  const early = ended.then(() => Promise.reject(new Error('A member ended by itself')))
-  early.catch(() => undefined)
-  await Promise.race([once(child, 'message'), early])
+  const unexpectedExit = ended.then(() => Promise.reject(new Error('A member ended by itself')))
+  unexpectedExit.catch(() => undefined)
+  await Promise.race([once(child, 'message'), unexpectedExit])
   let isStopping = false
-  const ask = asker(child, early)
+  const ask = createRequester(child, unexpectedExit)
   return {
     ask,
     async stop() {
@@ -118,20 +118,20 @@ async function startMember(directory: string, listen: string): Promise<MemberPro
   }
 }
 
-function asker(child: ChildProcess, early: Promise<never>): MemberProcess['ask'] {
-  let asked = 0
+function createRequester(child: ChildProcess, unexpectedExit: Promise<never>): MemberProcess['ask'] {
+  let lastRequestId = 0
   const waiting = new Map<number, (answer: { answer?: unknown; error?: string }) => void>()
   child.on('message', ({ id, ...answer }: { id: number; answer?: unknown; error?: string }) => {
     waiting.get(id)?.(answer)
     waiting.delete(id)
   })
   return async (ask, content) => {
-    const id = ++asked
+    const id = ++lastRequestId
     const answered = new Promise<{ answer?: unknown; error?: string }>((resolve) => {
       waiting.set(id, resolve)
     })
     child.send({ id, ask, content })
-    const { answer, error } = await Promise.race([answered, early])
+    const { answer, error } = await Promise.race([answered, unexpectedExit])
     if (error !== undefined) throw new Error(error)
     return answer as never
   }

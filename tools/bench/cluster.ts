@@ -1,28 +1,28 @@
 /** Benchmarks a federation without a mixnet: four members as four processes that share this machine's cores. */
-import { foundProcesses, type MemberProcess, until } from './cluster-processes.js'
+import { createProcessCluster, type MemberProcess, until } from './cluster-processes.js'
 import { quantile, type Row, row } from './measure.js'
 
 const members = 4
-const sustained = 6_000
-const widthEach = 256
+const sustainedRegistrations = 6_000
+const inFlightPerMember = 256
 const idleCount = 200
 /**
  * The number of warm-up registrations before idle latency is measured. The median still falls during these, because the
  * preceding load makes V8 compile little of the code that a single registration needs.
  */
-const idleWarm = 1_500
+const idleWarmUpCount = 1_500
 const racedNames = 100
-const racersEach = 25
+const racersPerMember = 25
 
 export async function benchCluster(): Promise<Row[]> {
-  const cluster = await foundProcesses(members)
+  const cluster = await createProcessCluster(members)
   try {
-    const all = await cluster.startAll()
-    const load = await sustainedLoad(all)
+    const processes = await cluster.startAll()
+    const load = await sustainedLoad(processes)
     // Idle latency is measured after the load, because compilation takes much of the time of the first few thousand
     // registrations.
-    const idle = await idleLatencies(all)
-    const race = await raceForNames(all)
+    const idle = await idleLatencies(processes)
+    const race = await raceForNames(processes)
     return [
       row('Cluster of 4, certified registrations', load.perSecond, 'per s', {
         beside: {
@@ -52,49 +52,49 @@ export async function benchCluster(): Promise<Row[]> {
   }
 }
 
-async function verificationsOnTwoCores(all: readonly MemberProcess[]): Promise<number> {
+async function verificationsOnTwoCores(processes: readonly MemberProcess[]): Promise<number> {
   const rates = await Promise.all(
-    all.slice(0, 2).map((one) => one.ask('verifications', { ms: 2_000 })),
+    processes.slice(0, 2).map((one) => one.ask('verifications', { ms: 2_000 })),
   )
   return rates.reduce((sum, one) => sum + one, 0)
 }
 
 /** Measures the latency of sequential registrations at one member. */
-async function idleLatencies(all: readonly MemberProcess[]) {
-  const [first] = all
+async function idleLatencies(processes: readonly MemberProcess[]) {
+  const [first] = processes
   if (first === undefined) throw new RangeError('No members')
-  await first.ask('prepare', { prefix: 'idle', count: idleWarm + idleCount, owners: 1 })
+  await first.ask('prepare', { prefix: 'idle', count: idleWarmUpCount + idleCount, owners: 1 })
   const submit = (from: number, count: number) =>
     first.ask('submit', { prefix: 'idle', from, count, width: 1 })
-  await submit(0, idleWarm)
-  const cpuBefore = await cpuMs(all)
-  const { latenciesMs } = await submit(idleWarm, idleCount)
-  return { latenciesMs, cpuMs: ((await cpuMs(all)) - cpuBefore) / idleCount }
+  await submit(0, idleWarmUpCount)
+  const cpuBefore = await cpuMs(processes)
+  const { latenciesMs } = await submit(idleWarmUpCount, idleCount)
+  return { latenciesMs, cpuMs: ((await cpuMs(processes)) - cpuBefore) / idleCount }
 }
 
-async function sustainedLoad(all: readonly MemberProcess[]) {
-  const each = sustained / all.length
+async function sustainedLoad(processes: readonly MemberProcess[]) {
+  const each = sustainedRegistrations / processes.length
   const warm = each / 4
-  await together(all, (one, i) =>
+  await askAll(processes, (one, i) =>
     one.ask('prepare', { prefix: `load${i}-`, count: each + warm, owners: 1 }),
   )
   const submit = (from: number, count: number) =>
-    together(all, (one, i) =>
-      one.ask('submit', { prefix: `load${i}-`, from, count, width: widthEach }),
+    askAll(processes, (one, i) =>
+      one.ask('submit', { prefix: `load${i}-`, from, count, width: inFlightPerMember }),
     )
   await submit(0, warm)
-  const verificationsBefore = await verificationsOnTwoCores(all)
-  const cpuBefore = await cpuMs(all)
+  const verificationsBefore = await verificationsOnTwoCores(processes)
+  const cpuBefore = await cpuMs(processes)
   const started = performance.now()
   const results = await submit(warm, each)
   const seconds = (performance.now() - started) / 1_000
-  const cpuUs = (((await cpuMs(all)) - cpuBefore) * 1_000) / sustained / all.length
-  const verificationsAfter = await verificationsOnTwoCores(all)
+  const cpuUs = (((await cpuMs(processes)) - cpuBefore) * 1_000) / sustainedRegistrations / processes.length
+  const verificationsAfter = await verificationsOnTwoCores(processes)
   for (const { outcomes } of results) {
     if (outcomes.certified !== each) throw new Error(`Not certified: ${JSON.stringify(outcomes)}`)
   }
   return {
-    perSecond: sustained / seconds,
+    perSecond: sustainedRegistrations / seconds,
     // Averages the rates before and after the load, because the speed of a shared machine varies.
     verifications: (verificationsBefore + verificationsAfter) / 2,
     cpuUs,
@@ -103,36 +103,36 @@ async function sustainedLoad(all: readonly MemberProcess[]) {
 }
 
 /** Lets 25 clients at every member claim each name, all at the same time. */
-async function raceForNames(all: readonly MemberProcess[]) {
+async function raceForNames(processes: readonly MemberProcess[]) {
   const prefix = 'race'
-  const claims = racedNames * racersEach
-  await together(all, (one) =>
-    one.ask('prepare', { prefix, count: racedNames, owners: racersEach }),
+  const claims = racedNames * racersPerMember
+  await askAll(processes, (one) =>
+    one.ask('prepare', { prefix, count: racedNames, owners: racersPerMember }),
   )
-  const results = await together(all, (one) =>
+  const results = await askAll(processes, (one) =>
     one.ask('submit', { prefix, from: 0, count: claims, width: claims }),
   )
-  await untilEqual(all)
+  await waitForEqualRoots(processes)
   const winners = results.reduce((sum, { outcomes }) => sum + (outcomes.certified ?? 0), 0)
   return { latenciesMs: results.flatMap(({ latenciesMs }) => latenciesMs), winners }
 }
 
 /** Waits until all members have the same names root, and so the same names with the same owners. */
-async function untilEqual(all: readonly MemberProcess[]): Promise<void> {
+async function waitForEqualRoots(processes: readonly MemberProcess[]): Promise<void> {
   await until(async () => {
-    const roots = await together(all, (one) => one.ask('root', {}))
+    const roots = await askAll(processes, (one) => one.ask('root', {}))
     return new Set(roots).size === 1
   })
 }
 
-async function cpuMs(all: readonly MemberProcess[]): Promise<number> {
-  const each = await together(all, (one) => one.ask('cpuMs', {}))
+async function cpuMs(processes: readonly MemberProcess[]): Promise<number> {
+  const each = await askAll(processes, (one) => one.ask('cpuMs', {}))
   return each.reduce((sum, one) => sum + one, 0)
 }
 
-function together<Result>(
-  all: readonly MemberProcess[],
+function askAll<Result>(
+  processes: readonly MemberProcess[],
   ask: (one: MemberProcess, index: number) => Promise<Result>,
 ): Promise<Result[]> {
-  return Promise.all(all.map(ask))
+  return Promise.all(processes.map(ask))
 }

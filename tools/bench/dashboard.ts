@@ -29,9 +29,9 @@ export async function benchDashboard(): Promise<Row[]> {
   const url = String(node.child.ready.dashboard)
   const browser = await chromium.launch(browserOptions())
   try {
-    const wish = { count: names, seconds: names / namesPerSecond }
+    const loadOptions = { count: names, seconds: names / namesPerSecond }
     const { signal } = new AbortController()
-    const { certified } = await loadNode(dataDirectory, wish, () => undefined, signal)
+    const { certified } = await loadNode(dataDirectory, loadOptions, () => undefined, signal)
     const scraping: number[] = []
     for (let i = 0; i < scrapes; i++) {
       const metrics = await timed(fetch(`${url}metrics`).then((response) => response.text()))

@@ -7,16 +7,16 @@ import { createDriver } from '../../cluster/driver.js'
 import type { Driver } from '../../cluster/ports.js'
 import { PackedPairs } from '../../cluster/wire/packed-pairs.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { LateOverlay } from '../../node/peers/peering.js'
+import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
 import { openStore } from '../../node/store/store.js'
 import { realTimers } from '../../node/timers.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { signClosing } from '../../proto/decisions/closing.js'
+import { signEpochClose } from '../../proto/decisions/closing.js'
 import {
   memberIndexes,
-  mixed,
-  nameOf,
+  scatterIndex,
+  syntheticName,
   nextManifest,
   nodeSignerOf,
   votingSignerOf,
@@ -59,11 +59,11 @@ function allCertified(): PackedPairs {
  * Starts the driver and simulates the other members' batch-number answers, which it needs before it trusts its stored
  * votes.
  */
-function start(): Driver {
+function startDriver(): Driver {
   const driver = createDriver({
     store,
     nodeKey,
-    overlay: new LateOverlay(),
+    overlay: new DeferredOverlay(),
     timers: realTimers(Date.now),
     signatures: nodeSignatures,
     settings: defaultSettings.deciding,
@@ -81,18 +81,18 @@ function start(): Driver {
 }
 
 let longestMs = 0
-let looks = 0
+let lookups = 0
 
 /**
  * Looks up names one after another until `condition` is true.
  * @returns how long that took, in ms
  */
-async function lookUpUntil(driver: Driver, isSo: () => boolean): Promise<number> {
+async function lookUpUntil(driver: Driver, condition: () => boolean): Promise<number> {
   const started = performance.now()
-  for (let last = started; !isSo(); ) {
+  for (let last = started; !condition(); ) {
     await new Promise((resolve) => setImmediate(resolve))
-    looks += 1
-    const known = driver.look(nameOf(mixed(looks % names, names)))
+    lookups += 1
+    const known = driver.look(syntheticName(scatterIndex(lookups % names, names)))
     if (known.kind !== 'certificate') throw new Error(`A name is ${known.kind}`)
     const now = performance.now()
     longestMs = Math.max(longestMs, now - last)
@@ -101,7 +101,7 @@ async function lookUpUntil(driver: Driver, isSo: () => boolean): Promise<number>
   return performance.now() - started
 }
 
-const first = start()
+const first = startDriver()
 await lookUpUntil(first, () => first.status.voting === true)
 longestMs = 0
 first.receive(idOf(1), { kind: 'manifest', manifest: nextManifest(genesis) })
@@ -111,13 +111,13 @@ await new Promise<void>((idle) => first.close(idle))
 const stopMs = performance.now() - stopping
 
 const starting = performance.now()
-const driver = start()
+const driver = startDriver()
 const startMs = performance.now() - starting
 changeMs += await lookUpUntil(driver, () => store.closings(0).length > 0)
 const [own] = store.closings(0)
 if (own === undefined) throw new Error('It has closed')
 for (const member of others.slice(0, 2)) {
-  const closing = signClosing({ ...own.closing, member }, votingSignerOf(member, 0))
+  const closing = signEpochClose({ ...own.closing, member }, votingSignerOf(member, 0))
   driver.receive(idOf(member), { kind: 'closing', closing, cover: { certified, locks: [] } })
 }
 changeMs += await lookUpUntil(driver, () => driver.status.voting === true)

@@ -13,14 +13,14 @@ import type { AttachedFile } from '../../client/messaging/content/attached-file.
 import { startLocalNode } from '../cluster/local-node.js'
 import { quantile, type Row, row, timed } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
-import type { ReadersAsk } from './readers-process.js'
+import type { ReadersRequest } from './readers-process.js'
 import { temporaryFolder } from './temporary-folder.js'
 
 const averageHopDelayMs = 15
 const pictureBytes = 300_000
 const largeBytes = 10 * 1_024 * 1_024
 const readers = 30
-const betweenTextsMs = 2_000
+const messageIntervalMs = 2_000
 const readersProgram = fileURLToPath(new URL('readers-process.js', import.meta.url))
 
 export async function benchFiles(): Promise<Row[]> {
@@ -38,7 +38,7 @@ export async function benchFiles(): Promise<Row[]> {
       logFile: join(folder.path, 'node.log'),
     })
     closers.push(() => node.child.stop())
-    const enter = async (name: string) => {
+    const registerUser = async (name: string) => {
       const rookery = await openRookery({
         memory: true,
         invite: node.invite,
@@ -48,12 +48,12 @@ export async function benchFiles(): Promise<Row[]> {
       await rookery.register(name)
       return rookery
     }
-    const [ann, bob] = [await enter('ann'), await enter('bob')]
+    const [ann, bob] = [await registerUser('ann'), await registerUser('bob')]
     await ann.send('bob', 'They have met.')
-    const picture = await fromTo(ann, bob, pictureBytes)
-    const large = await withTexts(ann, fromTo(ann, bob, largeBytes))
+    const picture = await timeFileTransfer(ann, bob, pictureBytes)
+    const large = await sendMessagesDuring(ann, timeFileTransfer(ann, bob, largeBytes))
     const { invite } = node
-    const crowd = await withReaders(ann, {
+    const crowd = await timeConcurrentDownloads(ann, {
       invite,
       apiUrl,
       averageHopDelayMs,
@@ -79,19 +79,19 @@ export async function benchFiles(): Promise<Row[]> {
 }
 
 /** Times a file transfer in which the recipient starts the download as soon as the file's message arrives. */
-async function fromTo(
+async function timeFileTransfer(
   from: Rookery,
   to: Rookery,
   size: number,
 ): Promise<{ file: AttachedFile; ms: number }> {
   const content = randomBytes(size)
-  const { value, ms } = await timed(Promise.all([take(to, content), from.sendFile('bob', content)]))
+  const { value, ms } = await timed(Promise.all([receiveFile(to, content), from.sendFile('bob', content)]))
   const [file, { upload }] = value
   if (upload !== undefined) throw new Error(upload.reason ?? 'It has not arrived.')
   return { file, ms }
 }
 
-async function take(rookery: Rookery, content: Buffer): Promise<AttachedFile> {
+async function receiveFile(rookery: Rookery, content: Buffer): Promise<AttachedFile> {
   for await (const { key, file } of rookery.messages()) {
     if (file?.size !== content.length) continue
     const parts: Uint8Array[] = []
@@ -106,13 +106,13 @@ async function take(rookery: Rookery, content: Buffer): Promise<AttachedFile> {
  * Sends messages at intervals until `work` is done. Returns the result and duration of the work, and the latency of
  * each message.
  */
-async function withTexts<Value>(writer: Rookery, work: Promise<Value>) {
+async function sendMessagesDuring<Value>(sender: Rookery, work: Promise<Value>) {
   const textsMs: number[] = []
   let isOver = false
   const write = async () => {
     while (!isOver) {
-      textsMs.push((await timed(writer.send('bob', 'Meanwhile'))).ms)
-      await sleep(betweenTextsMs)
+      textsMs.push((await timed(sender.send('bob', 'Meanwhile'))).ms)
+      await sleep(messageIntervalMs)
     }
   }
   const working = timed(work).finally(() => {
@@ -122,14 +122,14 @@ async function withTexts<Value>(writer: Rookery, work: Promise<Value>) {
   return { ...done, textsMs }
 }
 
-async function withReaders(writer: Rookery, ask: ReadersAsk) {
+async function timeConcurrentDownloads(sender: Rookery, request: ReadersRequest) {
   const child = fork(readersProgram, { serialization: 'advanced' })
   const ended = once(child, 'exit').then(() => Promise.reject(new Error('The readers have ended.')))
-  const nextWord = () => Promise.race([once(child, 'message'), ended])
+  const nextMessage = () => Promise.race([once(child, 'message'), ended])
   try {
-    child.send(ask)
-    await nextWord()
-    return await withTexts(writer, nextWord())
+    child.send(request)
+    await nextMessage()
+    return await sendMessagesDuring(sender, nextMessage())
   } finally {
     child.kill()
   }

@@ -5,16 +5,16 @@ import { chromium } from 'playwright-core'
 import type { Rookery } from '../../client/library/index.js'
 import { serveSite } from '../../client/web/serve-site.js'
 import { readSite } from '../../client/web/site-files.js'
-import { freshDefault } from '../../node/store/range-digests.js'
+import { freshSlotsDefault } from '../../node/store/range-digests.js'
 import { openStore } from '../../node/store/store.js'
 import { startCluster } from '../testing/index.js'
 import { openUsers } from '../testing/open-together.js'
 import { browserOptions } from './chromium.js'
-import { foundProcesses, type MemberProcess, until } from './cluster-processes.js'
+import { createProcessCluster, type MemberProcess, until } from './cluster-processes.js'
 import { writeLongBackup } from './long-backup.js'
 import { type Row, row } from './measure.js'
-import { fill, syntheticCertificates } from './names.js'
-import { nameOf, openWithGenesis } from './synthetic-names.js'
+import { fillWithSyntheticNames, syntheticCertificates } from './names.js'
+import { syntheticName, createStoreWithGenesis } from './synthetic-names.js'
 import { temporaryFolder } from './temporary-folder.js'
 import { openRestored } from './web.js'
 
@@ -22,14 +22,14 @@ const nameCounts = [100_000, 1_000_000] as const
 /** The number of names with `--large`. It takes a quarter of an hour and 8 GB of disk. */
 const namesLarge = 5_000_000
 /** The number of names whose storing is timed: three times as many as a store accepts before it writes its digests. */
-const namesMore = 3 * freshDefault
+const timedNames = 3 * freshSlotsDefault
 /** Certificates per commit, as in a node under load. */
 const perCommit = 64
-const textCounts = [5_000, 50_000] as const
+const messageCounts = [5_000, 50_000] as const
 /** The most processor time that an idle page uses in two seconds. */
-const restingMs = 40
-const peopleCounts = [9, 99] as const
-const groupTexts = 5
+const idleProcessorMsMax = 40
+const groupSizes = [9, 99] as const
+const groupMessages = 5
 const memberCounts = [4, 16, 31] as const
 const registrationsWarm = 20
 const registrations = 20
@@ -37,23 +37,23 @@ const claimsAtOnce = 100
 
 export async function benchGrowth({ large }: { readonly large: boolean }): Promise<Row[]> {
   const counts = large ? [...nameCounts, namesLarge] : nameCounts
-  const names = await each(counts, (count) => `${count} names`, microsecondsToStore)
-  const searches = await each(textCounts, (count) => `${count} texts`, timesOfSearch)
-  const groups = await each(peopleCounts, (count) => `${count} people`, millisecondsOfText)
-  const members = await each(memberCounts, (count) => `${count} members`, costOfRegistration)
+  const names = await measureAtSizes(counts, (count) => `${count} names`, microsecondsToStore)
+  const searches = await measureAtSizes(messageCounts, (count) => `${count} texts`, measureSearch)
+  const groups = await measureAtSizes(groupSizes, (count) => `${count} people`, measureGroupMessage)
+  const members = await measureAtSizes(memberCounts, (count) => `${count} members`, measureRegistration)
   return [
-    grown('Storing a name, processor time', 'us', names),
-    grown(
+    growthRow('Storing a name, processor time', 'us', names),
+    growthRow(
       'The search that makes the index, processor time of the page',
       'ms',
-      of(searches, 'indexMs'),
+      pickFigure(searches, 'indexMs'),
     ),
-    grown('The first search after the page is opened again', 'ms', of(searches, 'firstMs')),
-    grown('A later search', 'ms', of(searches, 'laterMs')),
-    grown('A text to a group until nodes have it, processor time with the node', 'ms', groups),
-    grown('One registration, processor time of all members', 'ms', of(members, 'cpuMs')),
-    grown('One registration, messages between all members', 'messages', of(members, 'messages')),
-    grown(`${claimsAtOnce} claims at once, certified`, 'per s', of(members, 'perSecond')),
+    growthRow('The first search after the page is opened again', 'ms', pickFigure(searches, 'firstMs')),
+    growthRow('A later search', 'ms', pickFigure(searches, 'laterMs')),
+    growthRow('A text to a group until nodes have it, processor time with the node', 'ms', groups),
+    growthRow('One registration, processor time of all members', 'ms', pickFigure(members, 'cpuMs')),
+    growthRow('One registration, messages between all members', 'messages', pickFigure(members, 'messages')),
+    growthRow(`${claimsAtOnce} claims at once, certified`, 'per s', pickFigure(members, 'perSecond')),
   ]
 }
 
@@ -63,7 +63,7 @@ interface Sized<Value> {
 }
 
 /** Measures at each size, one after another, because the measurements share the machine. */
-async function each<Value>(
+async function measureAtSizes<Value>(
   counts: readonly number[],
   sizeOf: (count: string) => string,
   measure: (count: number) => Promise<Value>,
@@ -77,14 +77,14 @@ async function each<Value>(
   return sized
 }
 
-function of<Name extends string>(
+function pickFigure<Name extends string>(
   all: readonly Sized<Readonly<Record<Name, number>>>[],
   name: Name,
 ): Sized<number>[] {
   return all.map(({ size, value }) => ({ size, value: value[name] }))
 }
 
-function grown(what: string, unit: string, sizes: readonly Sized<number>[]): Row {
+function growthRow(what: string, unit: string, sizes: readonly Sized<number>[]): Row {
   return row(what, sizes[0]?.value ?? Number.NaN, unit, { sizes })
 }
 
@@ -101,23 +101,23 @@ async function microsecondsToStore(count: number): Promise<number> {
   const folder = temporaryFolder()
   try {
     const path = join(folder.path, 'names.sqlite')
-    const { federationId, nodeKey } = openWithGenesis(path)
-    await fill(path, federationId, nodeKey, count)
+    const { federationId, nodeKey } = createStoreWithGenesis(path)
+    await fillWithSyntheticNames(path, federationId, nodeKey, count)
     const make = syntheticCertificates(federationId, nodeKey)
     const store = openStore(path, { nodeKey })
     store.namesRoot()
     const nothing = { batchNumbers: [], slots: [], dropped: [], manifests: [], closings: [] }
     let ms = 0
-    for (let from = 0; from < namesMore; from += perCommit) {
+    for (let from = 0; from < timedNames; from += perCommit) {
       const certificates = Array.from({ length: perCommit }, (_, i) =>
-        make(nameOf(count + from + i)),
+        make(syntheticName(count + from + i)),
       )
       const before = cpuMs()
       store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
       ms += cpuMs() - before
     }
     store.close()
-    return (ms * 1_000) / namesMore
+    return (ms * 1_000) / timedNames
   } finally {
     folder.remove()
   }
@@ -127,7 +127,7 @@ async function microsecondsToStore(count: number): Promise<number> {
  * Searches for the oldest messages of a conversation in Chromium, and returns the page's processor time until each is
  * found.
  */
-async function timesOfSearch(
+async function measureSearch(
   count: number,
 ): Promise<Record<'indexMs' | 'firstMs' | 'laterMs', number>> {
   const folder = temporaryFolder()
@@ -156,12 +156,12 @@ async function timesOfSearch(
         const earlier = await threadMs()
         await page.waitForTimeout(2_000)
         const now = await threadMs()
-        if (now - earlier <= restingMs) return now
+        if (now - earlier <= idleProcessorMsMax) return now
       }
     }
-    const search = async (typed: string) => {
+    const search = async (query: string) => {
       const before = await threadMsAtRest()
-      await page.getByRole('searchbox').fill(typed)
+      await page.getByRole('searchbox').fill(query)
       await page.getByText('1 message found').waitFor()
       return (await threadMs()) - before
     }
@@ -183,7 +183,7 @@ async function timesOfSearch(
  * Returns the processor time of one message to a group. The other members are offline, so it covers only the sender and
  * the node, which share this process.
  */
-async function millisecondsOfText(count: number): Promise<number> {
+async function measureGroupMessage(count: number): Promise<number> {
   const names = Array.from({ length: count }, (_, i) => `person${i}`)
   const users = await openUsers(['ann', ...names], 60_000)
   const ann = users.get('ann')
@@ -195,25 +195,25 @@ async function millisecondsOfText(count: number): Promise<number> {
       const made = (await ann.conversations()).find(({ key }) => key === group)
       return made?.members.length === count && made.changesWaiting === 0
     })
-    await sayInGroup(ann, group, 'The first one finds everybody.')
+    await sendToGroup(ann, group, 'The first one finds everybody.')
     const before = cpuMs()
-    for (let i = 0; i < groupTexts; i++) await sayInGroup(ann, group, `Text ${i}`)
-    return (cpuMs() - before) / groupTexts
+    for (let i = 0; i < groupMessages; i++) await sendToGroup(ann, group, `Text ${i}`)
+    return (cpuMs() - before) / groupMessages
   } finally {
     await ann.close()
   }
 }
 
-async function sayInGroup(ann: Rookery, group: string, text: string): Promise<void> {
+async function sendToGroup(ann: Rookery, group: string, text: string): Promise<void> {
   const { key } = await ann.groups.send(group, text)
   await until(async () => (await ann.message(key))?.state === 'stored')
 }
 
 /** Measures registrations at one member: first sequential ones, then many at once. */
-async function costOfRegistration(
+async function measureRegistration(
   count: number,
 ): Promise<Record<'cpuMs' | 'messages' | 'perSecond', number>> {
-  const cluster = await foundProcesses(count)
+  const cluster = await createProcessCluster(count)
   try {
     const all = await cluster.startAll()
     const [first] = all
@@ -221,7 +221,7 @@ async function costOfRegistration(
     const prefix = 'growth'
     await first.ask('prepare', { prefix, count: registrationsWarm + registrations, owners: 1 })
     await first.ask('submit', { prefix, from: 0, count: registrationsWarm, width: 1 })
-    const before = await spent(all)
+    const before = await totalUsage(all)
     await first.ask('submit', { prefix, from: registrationsWarm, count: registrations, width: 1 })
     const certificates = registrationsWarm + registrations
     // The other members learn of the last registration a little later.
@@ -229,7 +229,7 @@ async function costOfRegistration(
       const states = await Promise.all(all.map((one) => one.ask('status', {})))
       return states.every((one) => one.certificates === certificates)
     })
-    const after = await spent(all)
+    const after = await totalUsage(all)
     const many = { prefix: 'at-once', count: claimsAtOnce }
     await first.ask('prepare', { ...many, owners: 1 })
     const { perSecond, outcomes } = await first.ask('submit', {
@@ -249,7 +249,7 @@ async function costOfRegistration(
   }
 }
 
-async function spent(all: readonly MemberProcess[]): Promise<{ cpuMs: number; messages: number }> {
+async function totalUsage(all: readonly MemberProcess[]): Promise<{ cpuMs: number; messages: number }> {
   const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0)
   return {
     cpuMs: sum(await Promise.all(all.map((one) => one.ask('cpuMs', {})))),

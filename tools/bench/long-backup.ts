@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import type { Rookery } from '../../client/library/index.js'
 import { type BackupPart, decodeBackup, encodeBackup } from '../../client/store/backup-content.js'
-import { readBackupBy, sealBackupBy } from '../../client/store/backup-format.js'
+import { readBackupWith, sealBackupWith } from '../../client/store/backup-format.js'
 import { nativeCipher } from '../../client/store/sealing.js'
 
 interface LongBackup {
@@ -24,32 +24,32 @@ export async function writeLongBackup(
   { passphrase, texts }: LongBackup,
 ): Promise<void> {
   await user.send(to, newestText)
-  const backup = await readBackupBy(nativeCipher, user.backup(passphrase), 'The backup')
+  const backup = await readBackupWith(nativeCipher, user.backup(passphrase), 'The backup')
   const parts = decodeBackup(backup.format, await backup.open(passphrase), 'The backup')
-  const pieces: Uint8Array[] = []
-  const sealed = sealBackupBy(nativeCipher, encodeBackup(withManyTexts(parts, texts)), passphrase)
-  for await (const piece of sealed) pieces.push(piece)
-  writeFileSync(file, Buffer.concat(pieces))
+  const chunks: Uint8Array[] = []
+  const sealed = sealBackupWith(nativeCipher, encodeBackup(withManyMessages(parts, texts)), passphrase)
+  for await (const chunk of sealed) chunks.push(chunk)
+  writeFileSync(file, Buffer.concat(chunks))
 }
 
-async function* withManyTexts(
+async function* withManyMessages(
   parts: AsyncIterable<BackupPart>,
   texts: number,
 ): AsyncGenerator<BackupPart, void, undefined> {
   for await (const part of parts) {
     yield part
     if (!('said' in part) || part.said.row.kind !== 'text') continue
-    const { row: one } = part.said
+    const { row: original } = part.said
     for (let i = 1; i < texts; i++) {
       const id = randomBytes(16)
-      const earlier = i * 60_000
+      const ageMs = i * 60_000
       const copy = {
-        ...one,
+        ...original,
         id,
-        key: `${one.key}-${i}`,
-        text: `${one.text}, number ${i}`,
-        place: (one.place ?? 0) - earlier * 1_000,
-        arrivedAtMs: one.arrivedAtMs - earlier,
+        key: `${original.key}-${i}`,
+        text: `${original.text}, number ${i}`,
+        place: (original.place ?? 0) - ageMs * 1_000,
+        arrivedAtMs: original.arrivedAtMs - ageMs,
       }
       yield { said: { ...part.said, row: copy } }
     }

@@ -9,12 +9,12 @@ import type { Messenger } from '../../client/messaging/messenger.js'
 import type { DeliveryState } from '../../client/messaging/store/message-store.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { startLocalNode } from '../cluster/local-node.js'
-import { claimName, openConversing, openPerson, type Person } from '../people/person.js'
+import { claimName, openPersonMessenger, openPerson, type Person } from '../people/person.js'
 import { quantile, type Row, row, throughput } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 import { temporaryFolder } from './temporary-folder.js'
 
-const texts = 60
+const messageCount = 60
 const envelopeBytes = 1_400
 const receiptDelayMs = 0
 
@@ -40,7 +40,7 @@ export async function benchMail(): Promise<Row[]> {
       meanDelayMs: 0,
       gateways: gateways.map(({ identity }) => identity),
     }
-    const joined = async (name: string, gateway: number, isCareless = false) => {
+    const registerPerson = async (name: string, gateway: number, isCareless = false) => {
       const person = await openPerson({
         surroundings,
         name,
@@ -52,15 +52,15 @@ export async function benchMail(): Promise<Row[]> {
       await claimName(person, homeNodes)
       return person
     }
-    const ann = await joined('ann', 0)
+    const ann = await registerPerson('ann', 0)
     await ann.client.register('quiet', { homeNodes })
-    const sends = await sendTimes(ann, 'quiet')
-    const bob = await joined('bob', 1)
-    const talk = await talkTimes(ann, bob, closers)
-    const carla = await joined('carla', 0, true)
-    const dan = await joined('dan', 1, true)
-    const beside = await talkTimes(carla, dan, closers)
-    const toBeat = (ms: number, atMost: number) => ({
+    const sends = await measureSendTimes(ann, 'quiet')
+    const bob = await registerPerson('bob', 1)
+    const conversation = await measureConversation(ann, bob, closers)
+    const carla = await registerPerson('carla', 0, true)
+    const dan = await registerPerson('dan', 1, true)
+    const beside = await measureConversation(carla, dan, closers)
+    const comparedWith = (ms: number, atMost: number) => ({
       beside: { what: 'ms where nodes see who writes to whom', value: ms },
       target: { of: 'ratio', atMost } as const,
     })
@@ -69,24 +69,24 @@ export async function benchMail(): Promise<Row[]> {
         target: { of: 'value', atMost: 100 },
       }),
       row('  the same, p90', quantile(sends, 0.9), 'ms'),
-      row('First text to somebody, until stored', talk.firstMs, 'ms', {
+      row('First text to somebody, until stored', conversation.firstMs, 'ms', {
         beside: { what: 'ms where nodes see who writes to whom', value: beside.firstMs },
         target: { of: 'value', atMost: beside.firstMs + 2_000 },
       }),
       row(
         'Text written until stored, p50',
-        quantile(talk.stored, 0.5),
+        quantile(conversation.stored, 0.5),
         'ms',
-        toBeat(quantile(beside.stored, 0.5), 1.5),
+        comparedWith(quantile(beside.stored, 0.5), 1.5),
       ),
-      row('  the same, p90', quantile(talk.stored, 0.9), 'ms'),
+      row('  the same, p90', quantile(conversation.stored, 0.9), 'ms'),
       row(
         'Text written until its receipt is here, p50',
-        quantile(talk.delivered, 0.5),
+        quantile(conversation.delivered, 0.5),
         'ms',
-        toBeat(quantile(beside.delivered, 0.5), 1.5),
+        comparedWith(quantile(beside.delivered, 0.5), 1.5),
       ),
-      row('  the same, p90', quantile(talk.delivered, 0.9), 'ms'),
+      row('  the same, p90', quantile(conversation.delivered, 0.9), 'ms'),
     ]
   } finally {
     for (const close of closers.reverse()) await close()
@@ -94,7 +94,7 @@ export async function benchMail(): Promise<Row[]> {
 }
 
 /** Times the send request alone, in ms. The envelopes are random bytes that no recipient reads. */
-async function sendTimes({ client }: Person, recipient: string): Promise<number[]> {
+async function measureSendTimes({ client }: Person, recipient: string): Promise<number[]> {
   const context = contextOf(client)
   const mail = createMail(context)
   const post = async () => {
@@ -110,17 +110,17 @@ async function sendTimes({ client }: Person, recipient: string): Promise<number[
     if (posted.outcome !== 'stored') throw new Error('not stored')
   }
   await throughput(10, 1, post)
-  return (await throughput(texts, 1, post)).latenciesMs
+  return (await throughput(messageCount, 1, post)).latenciesMs
 }
 
 type Closers = (() => Promise<void> | void)[]
 
-async function converse(
+async function openBenchMessenger(
   person: Person,
   closers: Closers,
   onEvent?: (event: MessengerEvent) => void,
 ): Promise<Messenger> {
-  const messenger = await openConversing(person, {
+  const messenger = await openPersonMessenger(person, {
     timings: { receiptDelayMs },
     ...(onEvent && { onEvent }),
   })
@@ -131,16 +131,16 @@ async function converse(
 /**
  * Times messages until they are stored and until they are delivered. Each is sent after the previous one was delivered.
  */
-async function talkTimes(one: Person, other: Person, closers: Closers) {
+async function measureConversation(one: Person, other: Person, closers: Closers) {
   const states = watchStates()
-  const writer = await converse(one, closers, states.take)
-  const reader = await converse(other, closers)
+  const sender = await openBenchMessenger(one, closers, states.take)
+  const reader = await openBenchMessenger(other, closers)
   await reader.fetch()
   const stored: number[] = []
   const delivered: number[] = []
-  const say = async (text: string, isCounted: boolean) => {
+  const sendAndTime = async (text: string, isCounted: boolean) => {
     const startedMs = performance.now()
-    const { key } = await writer.send(other.name, text)
+    const { key } = await sender.send(other.name, text)
     const isStored = states.reached(key, ['stored', 'delivered'])
     const isDelivered = states.reached(key, ['delivered'])
     const storedMs = (await isStored) - startedMs
@@ -151,9 +151,9 @@ async function talkTimes(one: Person, other: Person, closers: Closers) {
     delivered.push(deliveredMs)
     return storedMs
   }
-  const firstMs = await say('first', false)
-  for (let i = 0; i < 10; i++) await say(`warm ${i}`, false)
-  for (let i = 0; i < texts; i++) await say(`text ${i}`, true)
+  const firstMs = await sendAndTime('first', false)
+  for (let i = 0; i < 10; i++) await sendAndTime(`warm ${i}`, false)
+  for (let i = 0; i < messageCount; i++) await sendAndTime(`text ${i}`, true)
   return { firstMs, stored, delivered }
 }
 

@@ -8,14 +8,14 @@ import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { interruptedExitCode } from '../cluster/interruption.js'
 import { benchBallots } from './ballots.js'
-import { benchCarrier } from './carrier.js'
+import { benchTransport } from './carrier.js'
 import { benchCatchUp } from './catch-up.js'
 import { benchCluster } from './cluster.js'
 import { benchDashboard } from './dashboard.js'
 import { benchFiles } from './files.js'
 import { benchGrowth } from './growth.js'
 import { benchMail } from './mail.js'
-import { growthTableOf, machine, meets, type Row, ratioOf, tableOf } from './measure.js'
+import { formatGrowthTable, describeMachine, meetsTarget, type Row, ratioOf, formatTable } from './measure.js'
 import { benchMessages } from './messages.js'
 import { benchNames } from './names.js'
 import { benchNode } from './node.js'
@@ -31,7 +31,7 @@ import { benchWeb } from './web.js'
 const sections = {
   rules: benchRules,
   sphinx: benchSphinx,
-  carrier: benchCarrier,
+  carrier: benchTransport,
   node: benchNode,
   messages: benchMessages,
   nymchat: benchNymchat,
@@ -86,9 +86,9 @@ if (unknown.length > 0) {
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.once(signal, () => process.exit(interruptedExitCode))
 }
-const about = machine()
+const machineInfo = describeMachine()
 process.stdout.write(
-  `${Object.entries(about)
+  `${Object.entries(machineInfo)
     .map(([key, value]) => `${key}: ${value}`)
     .join(', ')}\n`,
 )
@@ -98,14 +98,14 @@ for (const name of names) {
   process.stderr.write(`measuring ${name} …\n`)
   rows.push(...(await sections[name](options)))
 }
-const ofGrowth = rows.filter(({ sizes }) => sizes !== undefined)
+const growthRows = rows.filter(({ sizes }) => sizes !== undefined)
 const others = rows.filter(({ sizes }) => sizes === undefined)
-if (others.length > 0) process.stdout.write(`\n${tableOf(others)}\n`)
-if (ofGrowth.length > 0) process.stdout.write(`\n${growthTableOf(ofGrowth)}\n`)
+if (others.length > 0) process.stdout.write(`\n${formatTable(others)}\n`)
+if (growthRows.length > 0) process.stdout.write(`\n${formatGrowthTable(growthRows)}\n`)
 if (options.json !== undefined) {
-  const figures = rows.map((one) => ({ ...one, ratio: ratioOf(one), met: meets(one) }))
+  const figures = rows.map((one) => ({ ...one, ratio: ratioOf(one), met: meetsTarget(one) }))
   writeFileSync(
     options.json,
-    `${JSON.stringify({ machine: about, rows: figures }, undefined, 2)}\n`,
+    `${JSON.stringify({ machine: machineInfo, rows: figures }, undefined, 2)}\n`,
   )
 }

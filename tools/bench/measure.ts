@@ -40,14 +40,14 @@ export function ratioOf({ value, beside }: Row): number | undefined {
 }
 
 /** Returns whether the row meets its target, or undefined if it has none. */
-export function meets(one: Row): boolean | undefined {
+export function meetsTarget(one: Row): boolean | undefined {
   const { target } = one
   if (target === undefined) return undefined
   const figure = target.of === 'ratio' ? (ratioOf(one) ?? Number.NaN) : one.value
   return figure <= (target.atMost ?? Infinity) && figure >= (target.atLeast ?? -Infinity)
 }
 
-export function machine(): Readonly<Record<string, string | number>> {
+export function describeMachine(): Readonly<Record<string, string | number>> {
   const [first] = cpus()
   return {
     processor: first?.model ?? 'unknown',
@@ -97,7 +97,7 @@ export async function timed<Value>(work: Promise<Value>): Promise<{ value: Value
  */
 export async function throughput(
   count: number,
-  width: number,
+  concurrency: number,
   job: (index: number) => Promise<void>,
 ): Promise<{ perSecond: number; latenciesMs: number[] }> {
   let next = 0
@@ -109,12 +109,12 @@ export async function throughput(
       latenciesMs.push(ms)
     }
   }
-  await Promise.all(Array.from({ length: width }, worker))
+  await Promise.all(Array.from({ length: concurrency }, worker))
   return { perSecond: count / ((performance.now() - started) / 1000), latenciesMs }
 }
 
 /** Formats the rows as a human-readable table. */
-export function tableOf(rows: readonly Row[]): string {
+export function formatTable(rows: readonly Row[]): string {
   const lines = rows.map((one) => {
     const ratio = ratioOf(one)
     return [
@@ -126,24 +126,24 @@ export function tableOf(rows: readonly Row[]): string {
       one.load.toFixed(1),
     ]
   })
-  return aligned([
+  return alignColumns([
     ['what', 'figure', 'beside, in the same run', 'ratio', 'target', 'load'],
     ...lines,
   ])
 }
 
 /** Formats rows that have `sizes` as a human-readable table. */
-export function growthTableOf(rows: readonly Row[]): string {
+export function formatGrowthTable(rows: readonly Row[]): string {
   const lines = rows.map(({ what, unit, sizes = [], load }) => {
     const [small = '', ...larger] = sizes.map(
       ({ size, value }) => `${size}: ${format(value)} ${unit}`,
     )
     return [what, small, larger.join('; '), load.toFixed(1)]
   })
-  return aligned([['what', 'small', 'ten times', 'load'], ...lines])
+  return alignColumns([['what', 'small', 'ten times', 'load'], ...lines])
 }
 
-function aligned(table: readonly (readonly string[])[]): string {
+function alignColumns(table: readonly (readonly string[])[]): string {
   const widths = table[0]?.map((_, i) => Math.max(...table.map((line) => line[i]?.length ?? 0)))
   return table
     .map((line) =>
@@ -163,7 +163,7 @@ function targetText(one: Row): string {
       ? `>= ${format(target.atLeast ?? 0)}`
       : `<= ${format(target.atMost)}`
   const unit = target.of === 'ratio' ? ' x' : ''
-  return `${bound}${unit}: ${meets(one) ? 'met' : 'MISSED'}`
+  return `${bound}${unit}: ${meetsTarget(one) ? 'met' : 'MISSED'}`
 }
 
 function format(value: number): string {

@@ -6,25 +6,25 @@ import { generateKeyPairSync, sign } from 'node:crypto'
 import process from 'node:process'
 import { createDriver } from '../../cluster/driver.js'
 import { openOverlay } from '../../cluster/overlay/open-overlay.js'
-import type { Answer } from '../../cluster/ports.js'
-import { openClaim } from '../../cluster/slots/signature-checks.js'
+import type { ClaimOutcome } from '../../cluster/ports.js'
+import { validateClaim } from '../../cluster/slots/signature-checks.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { openData } from '../../node/open-stores.js'
-import { LateOverlay } from '../../node/peers/peering.js'
-import { outcomeOf } from '../../node/requests/register.js'
+import { openStores } from '../../node/open-stores.js'
+import { DeferredOverlay } from '../../node/peers/peering.js'
+import { registerOutcomeOf } from '../../node/requests/register.js'
 import { defaultSettings } from '../../node/settings.js'
 import { Shutdown } from '../../node/shutdown.js'
 import { realTimers } from '../../node/timers.js'
 import { createVerification } from '../../node/verification/verification.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { newestOf } from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { type Claim, makeClaims } from './claims.js'
 import { throughput } from './measure.js'
 
 /** The requests that a member process accepts, each with its parameters (`ask`) and its result (`answer`). */
-export interface MemberAsks {
+export interface MemberRequests {
   /**
    * Creates and signs claims for `count` names that begin with `prefix`. Each name is claimed by `owners` different
    * owners.
@@ -46,14 +46,14 @@ export interface MemberAsks {
   verifications: { ask: { ms: number }; answer: number }
   stop: { ask: Record<string, never>; answer: number }
 }
-export type MemberAsk = keyof MemberAsks
+export type MemberRequestName = keyof MemberRequests
 
 const [directory = '', listen = ''] = process.argv.slice(2)
-const closing = new Shutdown()
-const data = openData(dataPaths(directory), defaultSettings, closing)
+const shutdown = new Shutdown()
+const data = openStores(dataPaths(directory), defaultSettings, shutdown)
 const { store, federation, votingKeys, nodeSeed } = data
 const nodeKey = federation.nodeKey.publicKey
-const late = new LateOverlay()
+const late = new DeferredOverlay()
 const verification = createVerification()
 const driver = createDriver({
   store,
@@ -68,7 +68,7 @@ const driver = createDriver({
     throw fault
   },
 })
-const members = newestOf(driver.chain).manifest.members
+const members = newestManifestOf(driver.chain).manifest.members
 const overlay = await openOverlay({
   federationId: federation.id,
   nodeSeed,
@@ -86,18 +86,18 @@ for (const peer of overlay.peers()) driver.connected(peer)
  * The number of requests read in one turn of the event loop. At about 1 ms per packet, this many have arrived by the
  * time a busy member reads again.
  */
-const requestsRead = 64
-const coming: (() => void)[] = []
+const requestsPerTurn = 64
+const pendingArrivals: (() => void)[] = []
 const prepared = new Map<string, readonly Claim[]>()
 
-const answers: {
-  [Ask in MemberAsk]: (
-    ask: MemberAsks[Ask]['ask'],
-  ) => MemberAsks[Ask]['answer'] | Promise<MemberAsks[Ask]['answer']>
+const handlers: {
+  [Ask in MemberRequestName]: (
+    ask: MemberRequests[Ask]['ask'],
+  ) => MemberRequests[Ask]['answer'] | Promise<MemberRequests[Ask]['answer']>
 } = {
   prepare({ prefix, count, owners }) {
-    const place = { federationId: federation.id, nodeKey }
-    const claims = Array.from({ length: owners }, () => makeClaims(count, prefix, place)).flat()
+    const target = { federationId: federation.id, nodeKey }
+    const claims = Array.from({ length: owners }, () => makeClaims(count, prefix, target)).flat()
     prepared.set(prefix, claims)
     return claims.length
   },
@@ -132,7 +132,7 @@ const answers: {
     await new Promise<void>((idle) => driver.close(idle))
     await verification.close()
     await late.close()
-    await closing.run()
+    await shutdown.run()
     setImmediate(() => process.disconnect())
     return 0
   },
@@ -142,12 +142,12 @@ const answers: {
  * Submits a claim as the node's request handler does: a certified name is answered at once, and any other claim is
  * verified at the member that receives it.
  */
-async function submit(registration: Registration): Promise<Answer> {
-  await arrival()
+async function submit(registration: Registration): Promise<ClaimOutcome> {
+  await waitForArrival()
   const decided = store.certificateAt(registration.name, registration.sequence)
-  if (decided !== undefined) return outcomeOf(registration, decided)
+  if (decided !== undefined) return registerOutcomeOf(registration, decided)
   const parts = { chain: driver.chain, signatures: nodeSignatures }
-  const claim = openClaim({ kind: 'registration', registration }, undefined, parts)
+  const claim = validateClaim({ kind: 'registration', registration }, undefined, parts)
   return new Promise((resolve) => driver.submit(claim, resolve))
 }
 
@@ -155,15 +155,15 @@ async function submit(registration: Registration): Promise<Answer> {
  * Waits for the turn of the event loop in which a request arrives. Real requests arrive spread over turns, because the
  * mixnet client decrypts each packet first.
  */
-function arrival(): Promise<void> {
+function waitForArrival(): Promise<void> {
   return new Promise((arrive) => {
-    if (coming.push(arrive) === 1) setImmediate(read)
+    if (pendingArrivals.push(arrive) === 1) setImmediate(releaseArrivals)
   })
 }
 
-function read(): void {
-  for (const arrive of coming.splice(0, requestsRead)) arrive()
-  if (coming.length > 0) setImmediate(read)
+function releaseArrivals(): void {
+  for (const arrive of pendingArrivals.splice(0, requestsPerTurn)) arrive()
+  if (pendingArrivals.length > 0) setImmediate(releaseArrivals)
 }
 
 function verificationsPerSecond(ms: number): number {
@@ -190,9 +190,9 @@ function verificationsPerSecond(ms: number): number {
 
 process.on(
   'message',
-  async ({ id, ask, content }: { id: number; ask: MemberAsk; content: never }) => {
+  async ({ id, ask, content }: { id: number; ask: MemberRequestName; content: never }) => {
     try {
-      process.send?.({ id, answer: await answers[ask](content) })
+      process.send?.({ id, answer: await handlers[ask](content) })
     } catch (error) {
       process.send?.({ id, error: error instanceof Error ? error.stack : String(error) })
     }

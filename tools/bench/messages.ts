@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import process from 'node:process'
 import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { ReplyRoutes } from '../../node/mixnet/reply-routes.js'
-import { createTakenChallenges } from '../../node/requests/taken-challenges.js'
+import { createUsedChallenges } from '../../node/requests/taken-challenges.js'
 import { defaultSettings } from '../../node/settings.js'
 import {
   decodeResponse,
@@ -22,7 +22,7 @@ import { quantile, type Row, row, throughput, timed } from './measure.js'
 import { benchReplyBlocks } from './reply-blocks.js'
 
 const users = 64
-const perUser = 250
+const messagesPerUser = 250
 /** An envelope of the smallest padded size, which holds a message of a few lines. */
 const envelope = randomBytes(1_400)
 const tagOf = (user: number) => `user-${user}` as SenderTag
@@ -32,7 +32,7 @@ export async function benchMessages(): Promise<Row[]> {
   try {
     const claims = makeClaims(users, 'user', bench.node)
     await registerAll(bench, claims)
-    const accepted = await acceptedPerSecond(bench, users * perUser)
+    const accepted = await acceptedPerSecond(bench, users * messagesPerUser)
     await logInAll(bench, claims)
     const delivered = await deliveredPerSecond(bench)
     const [few, many] = await fetchLatencies(bench, [10, 100_000])
@@ -58,7 +58,7 @@ export async function benchMessages(): Promise<Row[]> {
   }
 }
 
-function send(recipient: string): RequestBody {
+function sendRequest(recipient: string): RequestBody {
   const [messageId, receiptHash] = [randomBytes(16), randomBytes(32)]
   return { kind: 'send', recipient, messageId, envelope, receiptHash }
 }
@@ -69,7 +69,7 @@ function send(recipient: string): RequestBody {
  */
 async function acceptedPerSecond({ node }: InProcessNode, count: number) {
   const frames = Array.from({ length: count }, (_, i) =>
-    encodeRequest({ id: nextRequestId(), body: send(`user${i % users}`) }),
+    encodeRequest({ id: nextRequestId(), body: sendRequest(`user${i % users}`) }),
   )
   const answers: Uint8Array[] = []
   const figures = await throughput(count, 256, async (i) => {
@@ -101,7 +101,7 @@ async function deliveredPerSecond(bench: InProcessNode): Promise<number> {
     }),
   )
   const count = delivered.reduce((all, one) => all + one)
-  if (count !== users * perUser) throw new Error(`${count} messages were delivered`)
+  if (count !== users * messagesPerUser) throw new Error(`${count} messages were delivered`)
   return count / ((performance.now() - started) / 1_000)
 }
 
@@ -114,7 +114,7 @@ async function fetchLatencies(bench: InProcessNode, sizes: readonly number[]): P
   let waiting = 0
   for (const size of sizes) {
     await throughput(size - waiting, 256, async (i) => {
-      await bench.ask(send('user0'), tagOf(1_000 + (i % 500)))
+      await bench.ask(sendRequest('user0'), tagOf(1_000 + (i % 500)))
     })
     waiting = size
     const latenciesMs: number[] = []
@@ -163,7 +163,7 @@ async function logInAll({ node, ask }: InProcessNode, claims: readonly Claim[]):
     const proof = { name: `user${user}`, device: owner.publicKey, challenge }
     const signature = owner.sign(sessionSigningBytes('login', federationId, nodeKey, proof))
     const answer = await ask({ kind: 'login', ...proof, signature }, tagOf(user))
-    if (answer.kind !== 'login' || answer.waiting !== perUser) throw new Error('not logged in')
+    if (answer.kind !== 'login' || answer.waiting !== messagesPerUser) throw new Error('not logged in')
   }
 }
 
@@ -175,7 +175,7 @@ function bytesPerUser(count: number): number {
   const before = process.memoryUsage().heapUsed
   const nowMs = Date.now()
   const routes = new ReplyRoutes({ ...defaultSettings, noticeSeconds: 600 }, nowMs)
-  const challenges = createTakenChallenges(defaultSettings.challengeMs)
+  const challenges = createUsedChallenges(defaultSettings.challengeMs)
   for (let i = 0; i < count; i++) {
     const device = Buffer.alloc(33)
     device.writeUInt32BE(i, 29)

@@ -5,15 +5,15 @@
 import process from 'node:process'
 import { createDriver } from '../../cluster/driver.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { LateOverlay } from '../../node/peers/peering.js'
+import { DeferredOverlay } from '../../node/peers/peering.js'
 import { defaultSettings } from '../../node/settings.js'
 import { openStore } from '../../node/store/store.js'
 import { realTimers } from '../../node/timers.js'
 import { quantile } from './measure.js'
-import { mixed, nameOf } from './synthetic-names.js'
+import { scatterIndex, syntheticName } from './synthetic-names.js'
 
-const [path = '', counted] = process.argv.slice(2)
-const count = Number(counted)
+const [path = '', countArgument] = process.argv.slice(2)
+const count = Number(countArgument)
 const started = performance.now()
 const store = openStore(path)
 const [genesis] = store.manifests()
@@ -21,7 +21,7 @@ const nodeKey = genesis?.manifest.members[0]?.nodeKey ?? new Uint8Array()
 const driver = createDriver({
   store,
   nodeKey,
-  overlay: new LateOverlay(),
+  overlay: new DeferredOverlay(),
   timers: realTimers(Date.now),
   signatures: nodeSignatures,
   settings: defaultSettings.deciding,
@@ -40,7 +40,7 @@ if (certificates !== count) throw new Error(`${certificates} names`)
 const lookups: number[] = []
 for (let i = 0; i < 50_000; i++) {
   // The order is scattered, so that most names are not cached in memory.
-  const name = nameOf(mixed(i, count))
+  const name = syntheticName(scatterIndex(i, count))
   const before = performance.now()
   const known = driver.look(name)
   lookups.push(performance.now() - before)

@@ -20,10 +20,10 @@ import { nameSlot, signRegistration } from '../../proto/names/registration.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { EpochFigures } from './epoch-process.js'
 import { type Row, row } from './measure.js'
-import { mixed, nameOf, openWithGenesis } from './synthetic-names.js'
+import { scatterIndex, syntheticName, createStoreWithGenesis } from './synthetic-names.js'
 import { temporaryFolder } from './temporary-folder.js'
 
-const namesMost = 1_000_000
+const nameCount = 1_000_000
 /**
  * Certificates per commit. This is more than a node commits at once, but few enough to keep the write-ahead log small.
  */
@@ -33,16 +33,16 @@ export async function benchNames(): Promise<Row[]> {
   const folder = temporaryFolder()
   try {
     const path = join(folder.path, 'names.sqlite')
-    const { federationId, nodeKey } = openWithGenesis(path)
-    const written = await fill(path, federationId, nodeKey)
+    const { federationId, nodeKey } = createStoreWithGenesis(path)
+    const written = await fillWithSyntheticNames(path, federationId, nodeKey)
     const bytes = statSync(path).size
-    const figures = await inProcess<Figures>('names-process.js', path, String(namesMost))
-    const change = await inProcess<EpochFigures>('epoch-process.js', path)
+    const figures = await runInChildProcess<Figures>('names-process.js', path, String(nameCount))
+    const change = await runInChildProcess<EpochFigures>('epoch-process.js', path)
     const target = (of: { atMost?: number; atLeast?: number }) =>
       ({ target: { of: 'value', ...of } }) as const
     return [
       row('Node with 1,000,000 names, stored per second', written, 'per s'),
-      row('  store, a name', bytes / namesMost, 'bytes', target({ atMost: 1_536 })),
+      row('  store, a name', bytes / nameCount, 'bytes', target({ atMost: 1_536 })),
       row('  start', figures.startMs, 'ms'),
       row('  lookup, p50', figures.lookupP50Ms, 'ms', target({ atMost: 0.1 })),
       row('  lookup, p99', figures.lookupP99Ms, 'ms'),
@@ -68,25 +68,25 @@ interface Figures {
 }
 
 /** Runs a measurement in a child process, so that its memory is only the node's, and parses the JSON that it prints. */
-async function inProcess<Result>(file: string, ...given: readonly string[]): Promise<Result> {
+async function runInChildProcess<Result>(file: string, ...args: readonly string[]): Promise<Result> {
   const program = fileURLToPath(new URL(file, import.meta.url))
-  const child = spawn(process.execPath, [...v8Options, program, ...given], {
+  const child = spawn(process.execPath, [...v8Options, program, ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
-  let said = ''
-  for await (const chunk of child.stdout) said += String(chunk)
-  return JSON.parse(said) as Result
+  let output = ''
+  for await (const chunk of child.stdout) output += String(chunk)
+  return JSON.parse(output) as Result
 }
 
 /**
  * Fills a store with synthetic names in scattered order, as real ones arrive.
  * @returns the certificates stored per second, in large commits
  */
-export async function fill(
+export async function fillWithSyntheticNames(
   path: string,
   federationId: Uint8Array,
   nodeKey: Uint8Array,
-  count = namesMost,
+  count = nameCount,
 ): Promise<number> {
   const store = openStore(path, { nodeKey })
   const make = syntheticCertificates(federationId, nodeKey)
@@ -96,7 +96,7 @@ export async function fill(
     for (let from = 0; from < count; from += perCommit) {
       const size = Math.min(perCommit, count - from)
       const certificates = Array.from({ length: size }, (_, i) =>
-        make(nameOf(mixed(from + i, count))),
+        make(syntheticName(scatterIndex(from + i, count))),
       )
       const started = performance.now()
       store.commit({ ...nothing, evidence: [], certificates }, () => undefined)
@@ -119,7 +119,7 @@ export function syntheticCertificates(
   federationId: Uint8Array,
   nodeKey: Uint8Array,
 ): (name: string) => WrittenCertificate {
-  const nobody: Signer = {
+  const fakeSigner: Signer = {
     publicKey: new Uint8Array(33).fill(0xa1).fill(2, 0, 1),
     sign: () => new Uint8Array(signatureBytes).fill(0xa2),
   }
@@ -127,17 +127,17 @@ export function syntheticCertificates(
     {
       federationId,
       epoch: 0,
-      name: nameOf(0),
+      name: syntheticName(0),
       sequence: 0,
       action: 'claim',
       scheme: 'native',
-      ownerKey: nobody.publicKey,
+      ownerKey: fakeSigner.publicKey,
       devices: [],
       homeNodes: [nodeKey],
       issuedAtMs: 1_795_228_759_123,
       nonce: new Uint8Array(16).fill(0xa3),
     },
-    nobody,
+    fakeSigner,
     0,
   )
   const bare: Certificate = { registration, epoch: 0, round: 0, precommits: [] }
@@ -146,14 +146,14 @@ export function syntheticCertificates(
     slot: new Uint8Array(hashBytes).fill(i),
   }))
   const precommits = [0, 1, 2].flatMap((member) => {
-    return signBatch(votes, member, 1_000_000, nobody).proofs.slice(0, 1)
+    return signBatch(votes, member, 1_000_000, fakeSigner).proofs.slice(0, 1)
   })
   const certificate: Certificate = { ...bare, precommits }
   const template = Buffer.from(encodeCertificate(certificate))
-  const nameAt = template.indexOf(nameOf(0))
-  const randoms = [
-    template.indexOf(nobody.publicKey) + 1,
-    template.indexOf(nobody.sign(new Uint8Array())),
+  const nameAt = template.indexOf(syntheticName(0))
+  const randomOffsets = [
+    template.indexOf(fakeSigner.publicKey) + 1,
+    template.indexOf(fakeSigner.sign(new Uint8Array())),
     ...precommits.flatMap(({ path, signature }) => {
       return [...path, signature].map((bytes) => template.indexOf(bytes))
     }),
@@ -161,9 +161,9 @@ export function syntheticCertificates(
   return (name) => {
     const encoded = Buffer.from(template)
     encoded.write(name, nameAt)
-    for (const at of randoms) randomFillSync(encoded, at, hashBytes)
+    for (const at of randomOffsets) randomFillSync(encoded, at, hashBytes)
     const slot = nameSlot(federationId, name, 0)
-    const id = Uint8Array.from(encoded.subarray(randoms[1], (randoms[1] ?? 0) + hashBytes))
+    const id = Uint8Array.from(encoded.subarray(randomOffsets[1], (randomOffsets[1] ?? 0) + hashBytes))
     return {
       certificate: { ...certificate, registration: { ...registration, name, slot, id } },
       storedAtMs: 1_795_228_759_123,

@@ -90,7 +90,7 @@ async function registrationsPerSecond({ node, ask }: InProcessNode, count: numbe
 
 /** Measures lookups. Encoding requests and decoding responses is not timed, because both are the client's work. */
 async function lookupsPerSecond({ node }: InProcessNode, count: number): Promise<number> {
-  const look = async (size: number): Promise<number> => {
+  const runLookups = async (size: number): Promise<number> => {
     const requests = Array.from({ length: size }, (_, i) =>
       encodeRequest({ id: nextRequestId(), body: { kind: 'lookup', name: `name${i % 4_000}` } }),
     )
@@ -105,8 +105,8 @@ async function lookupsPerSecond({ node }: InProcessNode, count: number): Promise
     }
     return perSecond
   }
-  await look(4_000)
-  return look(count)
+  await runLookups(4_000)
+  return runLookups(count)
 }
 
 function bytesPerRoute(count: number): number {

@@ -1,6 +1,6 @@
 /** Minimal clients of a nymCHAT server, which measure its rates of lookups and registrations. */
 import { randomBytes } from 'node:crypto'
-import type { Asker, CarrierEvents } from '../../client/mixnet/carrier.js'
+import type { ClientTransport, TransportEvents } from '../../client/mixnet/carrier.js'
 import { nodeP256Signer } from '../../node/keys/signatures.js'
 import { clientFrames, parseNonce, parseReply } from '../../proto/nymchat/frames.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
@@ -18,14 +18,14 @@ export interface NymchatRates {
 /**
  * A client connection. nymCHAT responses carry no request id, so each response is matched with the oldest open request.
  */
-export interface NymchatAsker {
+export interface NymchatBenchClient {
   ask(frame: string): Promise<string>
 }
 
-export async function openNymchatAsker(
+export async function openNymchatBenchClient(
   server: string,
-  open: (events: CarrierEvents) => Promise<Asker>,
-): Promise<NymchatAsker> {
+  open: (events: TransportEvents) => Promise<ClientTransport>,
+): Promise<NymchatBenchClient> {
   const waiting: ((content: string) => void)[] = []
   const carrier = await open({
     onFrame: ({ bytes }) => waiting.shift()?.(parseReply(Buffer.from(bytes).toString()).content),
@@ -51,7 +51,7 @@ function newOwner(): Owner {
   return { signer, pem: pemOfKey(signer.publicKey) }
 }
 
-async function register(client: NymchatAsker, name: string, owner: Owner): Promise<void> {
+async function register(client: NymchatBenchClient, name: string, owner: Owner): Promise<void> {
   const nonce = parseNonce(await client.ask(clientFrames.register(name, owner.pem)))
   const response = clientFrames.registrationResponse(name, signText(owner.signer, nonce))
   const outcome = await client.ask(response)
@@ -63,35 +63,35 @@ async function register(client: NymchatAsker, name: string, owner: Owner): Promi
  * Each client has one registration in flight at a time, because a server keeps only one per sender.
  * @param lookupsAtOnce the number of lookups in flight per client
  */
-export async function nymchatRates(
-  clients: readonly NymchatAsker[],
+export async function measureNymchatRates(
+  clients: readonly NymchatBenchClient[],
   counts: NymchatRates,
   lookupsAtOnce: number,
 ): Promise<NymchatRates> {
   const idle = [...clients]
-  const using = async (work: (client: NymchatAsker) => Promise<void>) => {
+  const withIdleClient = async (work: (client: NymchatBenchClient) => Promise<void>) => {
     const client = idle.pop()
     if (client === undefined) throw new Error('no client is idle')
     await work(client)
     idle.push(client)
   }
-  const registering = (prefix: string, count: number) => {
+  const runRegistrations = (prefix: string, count: number) => {
     const owners = Array.from({ length: count }, newOwner)
     return throughput(count, clients.length, (i) =>
-      using((client) => register(client, `${prefix}${i}`, owners[i] ?? newOwner())),
+      withIdleClient((client) => register(client, `${prefix}${i}`, owners[i] ?? newOwner())),
     )
   }
-  const looking = (count: number) =>
+  const runLookups = (count: number) =>
     throughput(count, clients.length * lookupsAtOnce, (i) =>
-      using(async (client) => {
+      withIdleClient(async (client) => {
         const content = await client.ask(clientFrames.query(`name${i % counts.registrations}`))
         if (!content.includes('PUBLIC KEY')) throw new Error(content)
       }),
     )
-  await registering('warm', Math.ceil(counts.registrations / 10))
-  const registrations = await registering('name', counts.registrations)
+  await runRegistrations('warm', Math.ceil(counts.registrations / 10))
+  const registrations = await runRegistrations('name', counts.registrations)
   for (let i = 1; i < lookupsAtOnce; i++) idle.push(...clients)
-  await looking(Math.ceil(counts.lookups / 10))
-  const lookups = await looking(counts.lookups)
+  await runLookups(Math.ceil(counts.lookups / 10))
+  const lookups = await runLookups(counts.lookups)
   return { lookups: lookups.perSecond, registrations: registrations.perSecond }
 }

@@ -8,41 +8,41 @@ import process from 'node:process'
 import { WebSocketServer } from 'ws'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { createApplication } from '../nym-client/application.js'
-import { Postbox } from '../nym-client/postbox.js'
-import { type NymchatRates, nymchatRates, openNymchatAsker } from './nymchat-clients.js'
+import { IncomingQueue } from '../nym-client/postbox.js'
+import { type NymchatRates, measureNymchatRates, openNymchatBenchClient } from './nymchat-clients.js'
 
-export interface MeasureAsk {
+export interface MeasureRequest {
   readonly server: string
   readonly clients: number
   readonly counts: NymchatRates
 }
 
-export type StandInTold =
+export type StandInMessage =
   | { readonly url: string }
   | { readonly rates: NymchatRates }
   | { readonly error: string }
 
 const network = createMemoryNetwork()
-const postbox = new Postbox()
-const behind = await network.open({ onFrame: (frame) => postbox.put(frame) })
+const postbox = new IncomingQueue()
+const transport = await network.open({ onFrame: (frame) => postbox.put(frame) })
 const websockets = new WebSocketServer({ host: '127.0.0.1', port: 0 })
-websockets.on('connection', (websocket) => createApplication(websocket, behind, postbox))
+websockets.on('connection', (websocket) => createApplication(websocket, transport, postbox))
 await once(websockets, 'listening')
 
-async function measure({ server, clients: count, counts }: MeasureAsk): Promise<NymchatRates> {
-  const open = () => openNymchatAsker(server, (events) => network.open(events))
+async function measure({ server, clients: count, counts }: MeasureRequest): Promise<NymchatRates> {
+  const open = () => openNymchatBenchClient(server, (events) => network.open(events))
   const clients = await Promise.all(Array.from({ length: count }, open))
-  return nymchatRates(clients, counts, 1)
+  return measureNymchatRates(clients, counts, 1)
 }
 
-function tell(told: StandInTold): void {
-  process.send?.(told)
+function sendToParent(message: StandInMessage): void {
+  process.send?.(message)
 }
 
-process.on('message', (ask: MeasureAsk) => {
-  measure(ask).then(
-    (rates) => tell({ rates }),
-    (error: unknown) => tell({ error: String(error) }),
+process.on('message', (request: MeasureRequest) => {
+  measure(request).then(
+    (rates) => sendToParent({ rates }),
+    (error: unknown) => sendToParent({ error: String(error) }),
   )
 })
-tell({ url: `ws://127.0.0.1:${(websockets.address() as AddressInfo).port}` })
+sendToParent({ url: `ws://127.0.0.1:${(websockets.address() as AddressInfo).port}` })

@@ -11,15 +11,15 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { openNymClientCarrier } from '../../client/mixnet/nym-client-carrier.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymClientTransport } from '../../client/mixnet/nym-client-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startLocalNode } from '../cluster/local-node.js'
 import { startInProcessNode } from './in-process-node.js'
 import { type Row, row } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
-import { type NymchatRates, nymchatRates, openNymchatAsker } from './nymchat-clients.js'
-import type { MeasureAsk, StandInTold } from './nymchat-process.js'
+import { type NymchatRates, measureNymchatRates, openNymchatBenchClient } from './nymchat-clients.js'
+import type { MeasureRequest, StandInMessage } from './nymchat-process.js'
 import { temporaryFolder } from './temporary-folder.js'
 
 const program = fileURLToPath(new URL('nymchat-process.js', import.meta.url))
@@ -29,8 +29,8 @@ const realServer = { lookups: 50, registrations: 23 }
 const target = { of: 'ratio', atLeast: 20 } as const
 
 export async function benchNymchat(): Promise<Row[]> {
-  const standIn = await throughMemory()
-  const mixnet = await throughMixnet()
+  const standIn = await measureThroughMemory()
+  const mixnet = await measureThroughMixnet()
   const beside = (what: keyof NymchatRates) => ({
     beside: { what: 'per s, the real server at its best', value: realServer[what] },
   })
@@ -58,17 +58,17 @@ export async function benchNymchat(): Promise<Row[]> {
   ]
 }
 
-async function throughMemory(): Promise<NymchatRates> {
+async function measureThroughMemory(): Promise<NymchatRates> {
   const standIn = fork(program)
   const killAtExit = () => standIn.kill('SIGKILL')
   process.once('exit', killAtExit)
   try {
-    const { url } = await told(standIn, 'url')
-    const bench = await startInProcessNode((events) => openNymClientCarrier({ url }, events))
+    const { url } = await expectMessage(standIn, 'url')
+    const bench = await startInProcessNode((events) => openNymClientTransport({ url }, events))
     try {
       const counts = { lookups: 10_000, registrations: 2_000 }
-      standIn.send({ server: bench.node.address, clients: 256, counts } satisfies MeasureAsk)
-      return (await told(standIn, 'rates')).rates
+      standIn.send({ server: bench.node.address, clients: 256, counts } satisfies MeasureRequest)
+      return (await expectMessage(standIn, 'rates')).rates
     } finally {
       await bench.close()
     }
@@ -78,23 +78,23 @@ async function throughMemory(): Promise<NymchatRates> {
   }
 }
 
-type Told<What extends string> = Extract<StandInTold, Readonly<Record<What, unknown>>>
+type MessageWith<What extends string> = Extract<StandInMessage, Readonly<Record<What, unknown>>>
 
 /**
  * Waits for the stand-in's next message, which must have the field `what`.
  * @throws Error if a different message arrives, or the process ends
  */
-async function told<What extends 'url' | 'rates'>(
+async function expectMessage<What extends 'url' | 'rates'>(
   standIn: ChildProcess,
   what: What,
-): Promise<Told<What>> {
+): Promise<MessageWith<What>> {
   const ended = once(standIn, 'exit').then(() => [{ error: 'The stand-in has ended' }])
-  const [word] = (await Promise.race([once(standIn, 'message'), ended])) as [StandInTold]
-  if (what in word) return word as Told<What>
-  throw new Error('error' in word ? word.error : 'The stand-in tells something else')
+  const [message] = (await Promise.race([once(standIn, 'message'), ended])) as [StandInMessage]
+  if (what in message) return message as MessageWith<What>
+  throw new Error('error' in message ? message.error : 'The stand-in tells something else')
 }
 
-async function throughMixnet(): Promise<NymchatRates> {
+async function measureThroughMixnet(): Promise<NymchatRates> {
   const closers: (() => Promise<void> | void)[] = []
   try {
     const folder = temporaryFolder()
@@ -110,13 +110,13 @@ async function throughMixnet(): Promise<NymchatRates> {
     closers.push(() => node.child.stop())
     const [address = ''] = parseInvite(node.invite).addresses
     const open = () =>
-      openNymchatAsker(address, async (events) => {
+      openNymchatBenchClient(address, async (events) => {
         const settings = { apiUrl, coverTraffic: false, averageHopDelayMs: 0 }
-        const carrier = await openNymWasmCarrier(settings, events)
+        const carrier = await openNymWasmTransport(settings, events)
         closers.push(() => carrier.close())
         return carrier
       })
-    return await nymchatRates([await open(), await open()], { lookups: 200, registrations: 40 }, 8)
+    return await measureNymchatRates([await open(), await open()], { lookups: 200, registrations: 40 }, 8)
   } finally {
     for (const close of closers.reverse()) await close()
   }

@@ -8,9 +8,9 @@ import { cpSync } from 'node:fs'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { foundProcesses, until } from './cluster-processes.js'
+import { createProcessCluster, until } from './cluster-processes.js'
 import { type Row, row } from './measure.js'
-import { createVotes } from './signed-names.js'
+import { createSignedNames } from './signed-names.js'
 import { temporaryFolder } from './temporary-folder.js'
 
 /**
@@ -60,10 +60,10 @@ function orbitDbPerSecond(): number | undefined {
 
 /** Returns the names per second that a new mirror fetches from a member, verifies and stores. */
 async function mirrorPerSecond(): Promise<number> {
-  const cluster = await foundProcesses(1)
+  const cluster = await createProcessCluster(1)
   try {
     const [directory = ''] = cluster.directories
-    const names = await createVotes([directory])
+    const names = await createSignedNames([directory])
     names.fill(dataPaths(directory).store, records)
     names.own(0, dataPaths(directory).store)
     await cluster.startAll()

@@ -1,7 +1,7 @@
 /** Times a user's commands while one home node is down. A command that needs no home node must not wait for one. */
 import { join } from 'node:path'
 import { Cluster } from '../cluster/cluster.js'
-import { homesOf, type Newcomer, openNewcomer } from '../people/newcomer.js'
+import { registeredHomeNodesOf, type Newcomer, openNewcomer } from '../people/newcomer.js'
 import { type Row, row } from './measure.js'
 import { temporaryFolder } from './temporary-folder.js'
 
@@ -21,11 +21,11 @@ export async function benchOutage(): Promise<Row[]> {
   try {
     await cluster.startAll()
     const { invite = '', apiUrls: apiUrl } = cluster
-    const enter = async (name: string) => {
+    const registerUser = async (name: string) => {
       const newcomer = await openNewcomer({ name, invite, apiUrl, folder: join(folder.path, name) })
-      return { newcomer, homes: homesOf(await newcomer.expect(0, 'register', name)) }
+      return { newcomer, homes: registeredHomeNodesOf(await newcomer.expect(0, 'register', name)) }
     }
-    const [ann, jon, eve] = [await enter('ann'), await enter('jon'), await enter('eve')]
+    const [ann, jon, eve] = [await registerUser('ann'), await registerUser('jon'), await registerUser('eve')]
     const commands = [
       { what: '`send` to a contact', words: ['send', 'jon', 'hello'] },
       { what: '`send` to somebody new', words: ['send', 'eve', 'hello'] },
@@ -33,7 +33,7 @@ export async function benchOutage(): Promise<Row[]> {
       { what: '`lookup`', words: ['lookup', 'jon'] },
     ]
     await ann.newcomer.expect(0, 'send', 'jon', 'We have met.')
-    const alive = await timesOf(jon.newcomer, [
+    const alive = await timeCommands(jon.newcomer, [
       { words: ['send', 'ann', 'hello'] },
       { words: ['send', 'eve', 'hello'] },
       { words: ['inbox'] },
@@ -43,7 +43,7 @@ export async function benchOutage(): Promise<Row[]> {
     // so this is likely to be one of ann's too.
     const dead = cluster.nodes.find(({ ready }) => ready?.nodeKey === eve.homes[0])
     await dead?.kill()
-    const times = await timesOf(ann.newcomer, commands)
+    const times = await timeCommands(ann.newcomer, commands)
     return commands.map(({ what }, i) =>
       row(`${what}, one home node dead`, times[i] ?? Number.NaN, 's', {
         beside: { what: 's while all are alive', value: alive[i] ?? Number.NaN },
@@ -60,13 +60,13 @@ export async function benchOutage(): Promise<Row[]> {
  * Runs the commands one after another.
  * @returns the duration of each in seconds, including the start and exit of its process
  */
-async function timesOf(
+async function timeCommands(
   newcomer: Newcomer,
   commands: readonly { readonly words: readonly string[] }[],
 ): Promise<number[]> {
   const seconds: number[] = []
-  for (const { words } of commands) {
-    seconds.push((await newcomer.expect(0, ...words)).ms / 1_000)
+  for (const { words: argv } of commands) {
+    seconds.push((await newcomer.expect(0, ...argv)).ms / 1_000)
   }
   return seconds
 }

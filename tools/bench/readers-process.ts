@@ -7,12 +7,12 @@ import { constants, setPriority } from 'node:os'
 import process from 'node:process'
 import { type Client, connect, contextOf } from '../../client/core/connect.js'
 import type { AttachedFile } from '../../client/messaging/content/attached-file.js'
-import { PieceTaker } from '../../client/messaging/files/piece-taker.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { ChunkFetcher } from '../../client/messaging/files/piece-taker.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { throughput } from './measure.js'
 
-export interface ReadersAsk {
+export interface ReadersRequest {
   readonly invite: string
   readonly apiUrl: string
   readonly averageHopDelayMs: number
@@ -21,37 +21,37 @@ export interface ReadersAsk {
 }
 
 /** The number of chunks downloaded in parallel, as in `FileTransfers`. */
-const piecesAtOnce = 2
-const patienceMs = 300_000
+const chunksAtOnce = 2
+const timeoutMs = 300_000
 
-async function read(client: Client, file: AttachedFile): Promise<void> {
+async function download(client: Client, file: AttachedFile): Promise<void> {
   const { federation, clock, closed: signal } = contextOf(client)
-  const taker = new PieceTaker({
+  const downloader = new ChunkFetcher({
     clock,
     signal,
     file,
-    patienceMs,
+    patienceMs: timeoutMs,
     open: async () => ({ federation, close: async () => {} }),
     others: async () => [],
     onWaiting: () => {},
   })
-  await throughput(file.pieces, piecesAtOnce, async (number) => void (await taker.take(number)))
+  await throughput(file.pieces, chunksAtOnce, async (number) => void (await downloader.take(number)))
 }
 
 // Threads that start later inherit this priority.
 setPriority(constants.priority.PRIORITY_LOW)
 process.once('disconnect', () => process.exit())
-process.once('message', async ({ invite, readers, file, ...mixnet }: ReadersAsk) => {
+process.once('message', async ({ invite, readers, file, ...mixnet }: ReadersRequest) => {
   const clients: Client[] = []
   while (clients.length < readers) {
     const client = await connect({
       invite,
       signatures: nodeSignatures,
-      openCarrier: (events) => openNymWasmCarrier({ ...mixnet, coverTraffic: false }, events),
+      openCarrier: (events) => openNymWasmTransport({ ...mixnet, coverTraffic: false }, events),
     })
     clients.push(client)
   }
   process.send?.('connected')
-  await Promise.all(clients.map((client) => read(client, file)))
+  await Promise.all(clients.map((client) => download(client, file)))
   process.send?.('read')
 })

@@ -4,24 +4,24 @@
  */
 import { BroadcastChannel, Worker } from 'node:worker_threads'
 import { clientOverride } from '../../client/mixnet/client-override.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import type { FromWorker, WorkerStart } from '../../client/mixnet/nym-wasm-messages.js'
-import { ackPatienceLocalMs } from '../../client/mixnet/settings.js'
+import { localAckWaitMs } from '../../client/mixnet/settings.js'
 import { replyBlocksKept } from '../../proto/limits.js'
 import { type Row, row } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 
 /** The number of users who log in before the measurement, so that the client's one-time allocations are not counted. */
-const earlier = 16
+const warmUpUsers = 16
 /** The most users to measure. WASM memory grows in steps of 64 KiB, so this many give a figure accurate to a tenth. */
-const measuredMax = 96
+const measuredUsersMax = 96
 const measuringMs = 45_000
 /**
  * The number of users who log in at once. Each is a separate Nym client, and more of them cause more retransmissions.
  */
-const width = 4
+const concurrentLogins = 4
 const memoryChannel = 'memory of the Nym client'
-const tuning = { coverTraffic: false, averageHopDelayMs: 0, ackPatienceMs: ackPatienceLocalMs }
+const tuning = { coverTraffic: false, averageHopDelayMs: 0, ackPatienceMs: localAckWaitMs }
 
 export async function benchReplyBlocks(): Promise<Row[]> {
   const mixnet = await startMixnetProcess('--mean-delay-ms', '0')
@@ -43,27 +43,27 @@ type MeasuredClient = Awaited<ReturnType<typeof openMeasuredClient>>
 
 async function bytesPerUser(apiUrl: string, answerer: MeasuredClient) {
   /** Logs in up to `usersMax` more users, and returns the size of the WASM memory afterwards. */
-  const comeAndGo = async (usersMax: number, untilMs: number) => {
+  const logInUsers = async (usersMax: number, untilMs: number) => {
     const last = answerer.tags.size + usersMax
     let next = answerer.tags.size
-    const one = async () => {
+    const logInLoop = async () => {
       while (next < last && performance.now() < untilMs) await logIn(apiUrl, answerer, next++)
     }
-    await Promise.all(Array.from({ length: width }, one))
+    await Promise.all(Array.from({ length: concurrentLogins }, logInLoop))
     return answerer.memoryBytes()
   }
-  const before = await comeAndGo(earlier, Number.POSITIVE_INFINITY)
-  const after = await comeAndGo(measuredMax, performance.now() + measuringMs)
-  const users = answerer.tags.size - earlier
+  const before = await logInUsers(warmUpUsers, Number.POSITIVE_INFINITY)
+  const after = await logInUsers(measuredUsersMax, performance.now() + measuringMs)
+  const users = answerer.tags.size - warmUpUsers
   return { bytes: (after - before) / users, users }
 }
 
 /** Sends as many reply blocks as a login would, and disconnects. The node's Nym client keeps the reply blocks. */
 async function logIn(apiUrl: string, answerer: MeasuredClient, user: number): Promise<void> {
-  const asker = await openNymWasmCarrier({ apiUrl, ...tuning }, { onFrame() {} })
-  const heard = answerer.hears(user)
+  const asker = await openNymWasmTransport({ apiUrl, ...tuning }, { onFrame() {} })
+  const received = answerer.hears(user)
   await asker.send(answerer.address, new Uint8Array(200).fill(user), replyBlocksKept)
-  await heard
+  await received
   await asker.close()
 }
 
@@ -94,12 +94,12 @@ async function openMeasuredClient(apiUrl: string) {
   const waiting = new Map<number, () => void>()
   const address = await new Promise<string>((resolve, reject) => {
     worker.once('error', reject)
-    worker.on('message', (said: FromWorker) => {
-      if (said.kind === 'ready') resolve(said.address)
-      else if (said.kind === 'unready') reject(new Error(said.reason))
-      else if (said.kind === 'frame' && said.senderTag !== undefined) {
-        tags.add(said.senderTag)
-        waiting.get(said.bytes[0] ?? 0)?.()
+    worker.on('message', (message: FromWorker) => {
+      if (message.kind === 'ready') resolve(message.address)
+      else if (message.kind === 'unready') reject(new Error(message.reason))
+      else if (message.kind === 'frame' && message.senderTag !== undefined) {
+        tags.add(message.senderTag)
+        waiting.get(message.bytes[0] ?? 0)?.()
       }
     })
   })

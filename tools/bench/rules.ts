@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import process from 'node:process'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
 import { openSlot } from '../../cluster/rules/opening.js'
-import { type Context, type KnownVote, type Slot, valueOfClaim } from '../../cluster/rules/slot.js'
+import { type StepContext, type KnownVote, type Slot, valueOfClaim } from '../../cluster/rules/slot.js'
 import { step } from '../../cluster/rules/step.js'
 import { faultsTolerated, quorumOf } from '../../proto/decisions/quorum.js'
 import type { VoteProof } from '../../proto/decisions/votes.js'
@@ -16,12 +16,12 @@ const slots = 2_000
 const rounds = 15
 
 /** The inputs that a member receives for one slot: the claim, and then each vote separately. */
-interface Heard {
+interface SlotScript {
   readonly claim: Parameters<typeof openSlot>[0]
   readonly inputs: readonly SlotInput[]
 }
 
-const context: Context = {
+const context: StepContext = {
   epoch: {
     number: 0,
     members,
@@ -39,14 +39,14 @@ export async function benchRules(): Promise<Row[]> {
     federationId: randomBytes(32),
     nodeKey: randomBytes(32),
   })
-  const heard = claims.map(({ registration }): Heard => {
+  const scripts = claims.map(({ registration }): SlotScript => {
     const claim = verified({ kind: 'registration', registration } as const)
     return { claim, inputs: [...votesFor(claim, 'prevote'), ...votesFor(claim, 'precommit')] }
   })
   const perSecond: number[] = []
   for (let round = -2; round < rounds; round++) {
     const started = process.hrtime.bigint()
-    for (const one of heard) decide(one)
+    for (const script of scripts) decide(script)
     const elapsedNs = Number(process.hrtime.bigint() - started)
     if (round >= 0) perSecond.push((slots / elapsedNs) * 1e9)
   }
@@ -57,7 +57,7 @@ export async function benchRules(): Promise<Row[]> {
   ]
 }
 
-function votesFor(claim: Heard['claim'], phase: KnownVote['phase']): SlotInput[] {
+function votesFor(claim: SlotScript['claim'], phase: KnownVote['phase']): SlotInput[] {
   return Array.from({ length: members }, (_, member) => {
     const proof: VoteProof = {
       member,
@@ -76,7 +76,7 @@ function votesFor(claim: Heard['claim'], phase: KnownVote['phase']): SlotInput[]
  * Feeds the inputs to a new slot until it is decided.
  * @throws Error if the slot is not decided, because the measurement would then be meaningless
  */
-function decide({ claim, inputs }: Heard): void {
+function decide({ claim, inputs }: SlotScript): void {
   let slot: Slot = step(openSlot(claim, 0), { kind: 'wake' }, context).slot
   for (const input of inputs) {
     const output = step(slot, input, context)

@@ -14,7 +14,7 @@ import { defaultNameGrammar } from '../../proto/names/names.js'
 import {
   type Ballot,
   ballotId,
-  heldSigningBytes,
+  ballotListSigningBytes,
   makeBallot,
   ticketMessage,
 } from '../../proto/polls/ballot.js'
@@ -79,7 +79,7 @@ export function samplePoll(): SamplePoll {
       const ballots = ballotsFor(file, signers, count)
       const ids = ballots.map(ballotId)
       const lists = nodes.map((node, member) => {
-        return { member, ids, signature: node.sign(heldSigningBytes(file, ids)) }
+        return { member, ids, signature: node.sign(ballotListSigningBytes(file, ids)) }
       })
       return { manifests: [genesis], file, ballots, lists }
     },
@@ -107,14 +107,14 @@ function genesisOf(nodes: readonly Signer[]): CertifiedManifest {
  * so it is signed directly here, without the cost of blinding.
  */
 function ballotsFor(file: PollFile, signers: readonly BlindSigner[], count: number): Ballot[] {
-  const few = signers.slice(0, pollQuorum)
-  const sum = few.reduce((before, { secret }) => (before + secret) % groupOrder, 0n)
+  const quorum = signers.slice(0, pollQuorum)
+  const sum = quorum.reduce((before, { secret }) => (before + secret) % groupOrder, 0n)
   const secret = SecretKey.fromHex(sum.toString(16).padStart(64, '0'))
   const ballots = Array.from({ length: count }, (_, i) => {
     const own = nodeEd25519Signer(seedBytes(32))
     const message = ticketMessage(file, { key: own.publicKey, day: 0 })
     const signature = secret.sign(message).toBytes()
-    const ticket = { key: own.publicKey, day: 0, signers: few.map((_, member) => member) }
+    const ticket = { key: own.publicKey, day: 0, signers: quorum.map((_, member) => member) }
     return makeBallot(file, { ...ticket, signature }, i % 2, own)
   })
   const byId = new Map(ballots.map((one) => [bytesToHex(ballotId(one)), one]))

@@ -4,10 +4,10 @@
  */
 import { join } from 'node:path'
 import { type Client, connect } from '../../client/core/connect.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { startLocalNode } from '../cluster/local-node.js'
-import { bareExchanges } from './carrier.js'
+import { measureBareRoundTrips } from './carrier.js'
 import { quantile, type Row, row, throughput } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
 import { benchShaping } from './shaping.js'
@@ -16,15 +16,15 @@ import { temporaryFolder } from './temporary-folder.js'
 /**
  * The names to look up. There are more of them than concurrent lookups, so that no two lookups of one name are merged.
  */
-const held = Array.from({ length: 16 }, (_, i) => `held-${i}`)
+const registeredNames = Array.from({ length: 16 }, (_, i) => `held-${i}`)
 
 export async function benchService(): Promise<Row[]> {
-  const atOnce = await withService(0, async (open, apiUrl) => {
-    const bare = await bareExchanges(apiUrl, 400, 8)
+  const undelayed = await withService(0, async (open, apiUrl) => {
+    const bare = await measureBareRoundTrips(apiUrl, 400, 8)
     const clients = await Promise.all([open(), open()])
-    for (const name of held) await clients[0]?.register(name)
-    const alone = await lookupTimes(clients.slice(0, 1), 60, 1)
-    const crowd = await lookupTimes(clients, 400, 8)
+    for (const name of registeredNames) await clients[0]?.register(name)
+    const alone = await measureLookups(clients.slice(0, 1), 60, 1)
+    const crowd = await measureLookups(clients, 400, 8)
     const registrations = await throughput(60, 8, async (i) => {
       await clients[i % clients.length]?.register(`bench-${i}`)
     })
@@ -32,22 +32,22 @@ export async function benchService(): Promise<Row[]> {
   })
   const delayed = await withService(15, async (open) => {
     const client = await open()
-    for (const name of held) await client.register(name)
-    return lookupTimes([client], 40, 1)
+    for (const name of registeredNames) await client.register(name)
+    return measureLookups([client], 40, 1)
   })
   const shaping = await benchShaping()
   return [
-    row('Lookup through the mixnet, no mix delay, p50', atOnce.alone.p50, 'ms', {
+    row('Lookup through the mixnet, no mix delay, p50', undelayed.alone.p50, 'ms', {
       target: { of: 'value', atMost: 25 },
     }),
     row('Lookup through the mixnet, 15 ms a hop, p50', delayed.p50, 'ms', {
       target: { of: 'value', atMost: 200 },
     }),
-    row('Lookups through one node, 2 clients', atOnce.crowd.perSecond, 'per s', {
-      beside: { what: 'bare exchanges per s of the SDK on this mixnet', value: atOnce.bare },
+    row('Lookups through one node, 2 clients', undelayed.crowd.perSecond, 'per s', {
+      beside: { what: 'bare exchanges per s of the SDK on this mixnet', value: undelayed.bare },
       target: { of: 'value', atLeast: 100 },
     }),
-    row('Registrations through one node, 2 clients', atOnce.registrations.perSecond, 'per s'),
+    row('Registrations through one node, 2 clients', undelayed.registrations.perSecond, 'per s'),
     shaping,
   ]
 }
@@ -79,7 +79,7 @@ async function withService<Figures>(
         invite: node.invite,
         signatures: nodeSignatures,
         openCarrier: (events) =>
-          openNymWasmCarrier(
+          openNymWasmTransport(
             { apiUrl: mixnet.apiUrl, coverTraffic: false, averageHopDelayMs: hopDelayMs },
             events,
           ),
@@ -93,13 +93,13 @@ async function withService<Figures>(
 }
 
 /** Times lookups, each verified by its client, after a warm-up of a tenth of `count`. */
-async function lookupTimes(clients: readonly Client[], count: number, width: number) {
-  const look = (size: number) =>
-    throughput(size, width, async (i) => {
-      const found = await clients[i % clients.length]?.lookup(held[i % held.length] ?? '')
+async function measureLookups(clients: readonly Client[], count: number, concurrency: number) {
+  const runLookups = (size: number) =>
+    throughput(size, concurrency, async (i) => {
+      const found = await clients[i % clients.length]?.lookup(registeredNames[i % registeredNames.length] ?? '')
       if (found?.status !== 'held') throw new Error('not found')
     })
-  await look(Math.ceil(count / 10))
-  const { perSecond, latenciesMs } = await look(count)
+  await runLookups(Math.ceil(count / 10))
+  const { perSecond, latenciesMs } = await runLookups(count)
   return { perSecond, p50: quantile(latenciesMs, 0.5) }
 }

@@ -3,7 +3,7 @@
  * network. The node is measured once with its own settings, and once with the default shaping of the Nym SDK.
  */
 import { type Client, connect } from '../../client/core/connect.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { startInProcessNode } from './in-process-node.js'
 import { type Row, row } from './measure.js'
@@ -20,12 +20,12 @@ const slowMotion = 10
 const averageHopDelayMs = 0
 const measuringMs = 20_000
 /** The warm-up time. A client that has just connected has sent a burst of packets. */
-const warmingMs = 10_000
+const warmUpMs = 10_000
 
 export async function benchShaping(): Promise<Row> {
-  const asItRuns = await lookupsPerSecond(false)
+  const unshaped = await lookupsPerSecond(false)
   const shaped = await lookupsPerSecond(true)
-  return row('Lookups of 6 clients with an even flow, a tenth as fast', asItRuns, 'per s', {
+  return row('Lookups of 6 clients with an even flow, a tenth as fast', unshaped, 'per s', {
     beside: { what: 'per s by a node with the SDK’s default shaping', value: shaped },
     target: { of: 'ratio', atLeast: 3 },
   })
@@ -35,7 +35,7 @@ async function lookupsPerSecond(coverTraffic: boolean): Promise<number> {
   const mixnet = await startMixnetProcess('--mean-delay-ms', String(averageHopDelayMs))
   const { apiUrl } = mixnet
   const node = await startInProcessNode((events) =>
-    openNymWasmCarrier({ apiUrl, coverTraffic, averageHopDelayMs, slowMotion }, events),
+    openNymWasmTransport({ apiUrl, coverTraffic, averageHopDelayMs, slowMotion }, events),
   )
   const clients: Client[] = []
   try {
@@ -44,13 +44,13 @@ async function lookupsPerSecond(coverTraffic: boolean): Promise<number> {
         invite: node.node.invite,
         signatures: nodeSignatures,
         openCarrier: (events) =>
-          openNymWasmCarrier({ apiUrl, averageHopDelayMs, slowMotion }, events),
+          openNymWasmTransport({ apiUrl, averageHopDelayMs, slowMotion }, events),
       })
       clients.push(client)
       await client.register(`client-${i}`)
     }
-    await lookups(clients, warmingMs)
-    return (await lookups(clients, measuringMs)) / (measuringMs / 1_000)
+    await countLookups(clients, warmUpMs)
+    return (await countLookups(clients, measuringMs)) / (measuringMs / 1_000)
   } finally {
     await Promise.all(clients.map((client) => client.close()))
     await node.close()
@@ -62,7 +62,7 @@ async function lookupsPerSecond(coverTraffic: boolean): Promise<number> {
  * Counts the lookups answered within `ms`. A lookup still in flight at the end counts by the fraction that fell within
  * that time.
  */
-async function lookups(clients: readonly Client[], ms: number): Promise<number> {
+async function countLookups(clients: readonly Client[], ms: number): Promise<number> {
   const untilMs = performance.now() + ms
   const counts = clients.map(async (client, i) => {
     let count = 0

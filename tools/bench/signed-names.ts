@@ -1,7 +1,7 @@
 /** Creates certified names as members decide them under load: in batches of 48 votes, with real signatures. */
 
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { openData } from '../../node/open-stores.js'
+import { openStores } from '../../node/open-stores.js'
 import { defaultSettings } from '../../node/settings.js'
 import { Shutdown } from '../../node/shutdown.js'
 import { openStore } from '../../node/store/store.js'
@@ -10,7 +10,7 @@ import { certifiedVote, encodeCertificate } from '../../proto/names/certificate.
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { makeClaims } from './claims.js'
 
-const batch = 48
+const batchSize = 48
 const noWrites = {
   batchNumbers: [],
   slots: [],
@@ -35,29 +35,29 @@ export interface SignedNames {
  * it returns: closing the last connection moves all data into the main file, which can then be copied.
  * @param directories the data directories of a quorum, which must be the first members of the genesis
  */
-export async function createVotes(directories: readonly string[]): Promise<SignedNames> {
+export async function createSignedNames(directories: readonly string[]): Promise<SignedNames> {
   const signers: Signer[] = []
-  const closing = new Shutdown()
+  const shutdown = new Shutdown()
   const [first] = directories.map((directory) => {
-    const data = openData(dataPaths(directory), defaultSettings, closing)
+    const data = openStores(dataPaths(directory), defaultSettings, shutdown)
     const signer = data.votingKeys.signer(0)
     if (signer !== undefined) signers.push(signer)
     return data.federation
   })
   if (first === undefined) throw new RangeError('No members')
-  const place = { federationId: first.id, nodeKey: first.nodeKey.publicKey }
-  await closing.run()
-  let number = 0
+  const target = { federationId: first.id, nodeKey: first.nodeKey.publicKey }
+  await shutdown.run()
+  let batchNumber = 0
   let certificateBytes = 0
 
   function nextBatch(count: number) {
-    number += 1
-    const claims = makeClaims(count, `name${number}x`, place)
+    batchNumber += 1
+    const claims = makeClaims(count, `name${batchNumber}x`, target)
     const bare = claims.map(({ registration }) => {
       return { registration, epoch: 0, round: 0, precommits: [] }
     })
     const proofs = signers.map((signer, member) => {
-      return signBatch(bare.map(certifiedVote), member, number, signer).proofs
+      return signBatch(bare.map(certifiedVote), member, batchNumber, signer).proofs
     })
     return bare.map((one, i) => {
       const certificate = { ...one, precommits: proofs.flatMap((ofMember) => ofMember[i] ?? []) }
@@ -68,8 +68,8 @@ export async function createVotes(directories: readonly string[]): Promise<Signe
   return {
     fill(path, count) {
       const store = openStore(path)
-      for (let left = count; left > 0; left -= batch) {
-        const certificates = nextBatch(Math.min(left, batch))
+      for (let left = count; left > 0; left -= batchSize) {
+        const certificates = nextBatch(Math.min(left, batchSize))
         const [one] = certificates
         if (one !== undefined) certificateBytes = encodeCertificate(one.certificate).length
         store.commit({ ...noWrites, certificates }, () => undefined)
@@ -78,7 +78,7 @@ export async function createVotes(directories: readonly string[]): Promise<Signe
     },
     own(member, path) {
       const store = openStore(path)
-      const batchNumbers = [{ epoch: 0, member, number, vote: undefined }]
+      const batchNumbers = [{ epoch: 0, member, number: batchNumber, vote: undefined }]
       store.commit({ ...noWrites, batchNumbers }, () => undefined)
       store.close()
     },

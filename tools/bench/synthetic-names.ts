@@ -17,20 +17,20 @@ import type { Signer } from '../../proto/signatures/signatures.js'
  * Returns the name for an index. All names have the same length, so that one can overwrite another in an encoded
  * certificate.
  */
-export function nameOf(index: number): string {
+export function syntheticName(index: number): string {
   return `name-${index.toString().padStart(7, '0')}`
 }
 
 /** Maps an index to a scattered one. If `count` is a round number, each index below it occurs exactly once. */
-export function mixed(index: number, count: number): number {
+export function scatterIndex(index: number, count: number): number {
   return (index * 618_033) % count
 }
 
 export const memberIndexes = [0, 1, 2, 3] as const
 
 /** Derives a key from a label, so that every process gets the same one. These keys are not secret. */
-function signerOf(what: string): Signer {
-  return nodeEd25519Signer(createHash('sha256').update(what).digest())
+function signerOf(label: string): Signer {
+  return nodeEd25519Signer(createHash('sha256').update(label).digest())
 }
 
 export const nodeSignerOf = (member: number) => signerOf(`node ${member}`)
@@ -48,7 +48,7 @@ function membersIn(epoch: number) {
 const policy = { names: defaultNameGrammar, admissionBits: 0, quarantineMs: 0, retentionMs: 0 }
 
 /** Creates a store with a genesis of four members. Returns the federation id and the node key of the first member. */
-export function openWithGenesis(path: string): {
+export function createStoreWithGenesis(path: string): {
   readonly federationId: Uint8Array
   readonly nodeKey: Uint8Array
 } {

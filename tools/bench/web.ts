@@ -10,10 +10,10 @@ import { writeLongBackup } from './long-backup.js'
 import { quantile, type Row, row, timed } from './measure.js'
 import { temporaryFolder } from './temporary-folder.js'
 
-const texts = 30
+const timedMessages = 30
 const visits = 5
 const messages = 10_000
-const scrolledTexts = 1_000
+const scrolledMessages = 1_000
 const passphrase = 'bench'
 
 export async function benchWeb(): Promise<Row[]> {
@@ -25,14 +25,14 @@ export async function benchWeb(): Promise<Row[]> {
   try {
     const eve = await register(browser, site.url, 'eve')
     const bob = await register(browser, site.url, 'bob')
-    const arrivals = await timesFromTo(eve, bob)
-    const ownTexts = await timesToOwnText(eve)
-    const again = await reopened(eve)
-    const beginning = await timesToBegin(browser, site.url)
+    const arrivals = await timeDeliveries(eve, bob)
+    const localEchoes = await timeLocalEchoes(eve)
+    const again = await measureReloads(eve)
+    const firstVisits = await timeFirstVisits(browser, site.url)
     const backup = join(folder.path, 'ann.backup')
     await writeLongBackup(users.ann, 'jon', backup, { passphrase, texts: messages })
     const long = await openLongChat(browser, site.url, backup)
-    const pauses = await scrolled(long.page)
+    const pauses = await measureScrolling(long.page)
     return [
       row(
         'Scripts until the chat page is connected, as Brotli',
@@ -46,10 +46,10 @@ export async function benchWeb(): Promise<Row[]> {
       row('From opening to connected, p50', again.onlineMs, 'ms', {
         target: { of: 'value', atMost: 3_000 },
       }),
-      row('From opening to typing a name, p50', quantile(beginning, 0.5), 'ms', {
+      row('From opening to typing a name, p50', quantile(firstVisits, 0.5), 'ms', {
         target: { of: 'value', atMost: 2_000 },
       }),
-      row('From Enter to the own text on the screen, p50', quantile(ownTexts, 0.5), 'ms', {
+      row('From Enter to the own text on the screen, p50', quantile(localEchoes, 0.5), 'ms', {
         target: { of: 'value', atMost: 50 },
       }),
       row('Text from browser to browser, p50', quantile(arrivals, 0.5), 'ms', {
@@ -58,7 +58,7 @@ export async function benchWeb(): Promise<Row[]> {
       row(`A conversation of ${messages} messages opens`, long.ms, 'ms', {
         target: { of: 'value', atMost: 1_000 },
       }),
-      row(`Longest pause while ${scrolledTexts} texts scroll by`, Math.max(...pauses), 'ms', {
+      row(`Longest pause while ${scrolledMessages} texts scroll by`, Math.max(...pauses), 'ms', {
         target: { of: 'value', atMost: 100 },
       }),
     ]
@@ -89,7 +89,7 @@ declare const frames: number[]
 declare const seen: Set<string>
 
 /** Times first visits, each in a fresh browser context, until the user can type a name. */
-async function timesToBegin(browser: Browser, url: string): Promise<number[]> {
+async function timeFirstVisits(browser: Browser, url: string): Promise<number[]> {
   const times: number[] = []
   for (let i = 0; i < visits; i++) {
     const context = await browser.newContext()
@@ -102,19 +102,19 @@ async function timesToBegin(browser: Browser, url: string): Promise<number[]> {
 }
 
 /** Times the delay from pressing Enter to the frame that shows the sent message, in ms. */
-async function timesToOwnText(page: Page): Promise<number[]> {
+async function timeLocalEchoes(page: Page): Promise<number[]> {
   const times: number[] = []
   const field = page.getByRole('textbox', { name: /^Message to/ })
-  for (let i = 0; i < texts; i++) {
+  for (let i = 0; i < timedMessages; i++) {
     await field.fill(`own text ${i}`)
     const shown = page.evaluate(
       (text) =>
         new Promise<number>((resolve) => {
           let pressed = Number.NaN
-          const note = () => {
+          const record = () => {
             pressed = performance.now()
           }
-          addEventListener('keydown', note, { capture: true, once: true })
+          addEventListener('keydown', record, { capture: true, once: true })
           const look = () => {
             const newest = [...document.querySelectorAll('.message .text')].at(-1)?.textContent
             if (newest === text) resolve(performance.now() - pressed)
@@ -131,7 +131,7 @@ async function timesToOwnText(page: Page): Promise<number[]> {
 }
 
 /** Times messages from being sent on one page until they appear on the other, in ms. */
-async function timesFromTo(from: Page, to: Page): Promise<number[]> {
+async function timeDeliveries(from: Page, to: Page): Promise<number[]> {
   const send = async (text: string) => {
     await from.getByRole('textbox', { name: /^Message to/ }).fill(text)
     await from.getByRole('button', { name: 'Send', exact: true }).click()
@@ -141,8 +141,8 @@ async function timesFromTo(from: Page, to: Page): Promise<number[]> {
     location.hash = '#/bob'
     const times = new Map<string, number>()
     Object.assign(globalThis, { noted: times })
-    const note = () => times.set(document.querySelector('textarea')?.value ?? '', Date.now())
-    addEventListener('submit', note, { capture: true })
+    const record = () => times.set(document.querySelector('textarea')?.value ?? '', Date.now())
+    addEventListener('submit', record, { capture: true })
   })
   await from.getByRole('textbox', { name: 'Message to bob' }).fill('hello')
   await from.getByRole('button', { name: 'Send', exact: true }).click()
@@ -151,21 +151,21 @@ async function timesFromTo(from: Page, to: Page): Promise<number[]> {
   await to.evaluate(() => {
     const times = new Map<string, number>()
     Object.assign(globalThis, { noted: times })
-    const note = () => {
+    const record = () => {
       const newest = [...document.querySelectorAll('.message .text')].at(-1)?.textContent ?? ''
       if (!times.has(newest)) times.set(newest, Date.now())
     }
-    new MutationObserver(note).observe(document.body, { childList: true, subtree: true })
+    new MutationObserver(record).observe(document.body, { childList: true, subtree: true })
   })
-  const said = Array.from({ length: texts }, (_, i) => `text ${i}`)
-  for (const text of said) await send(text)
+  const messageTexts = Array.from({ length: timedMessages }, (_, i) => `text ${i}`)
+  for (const text of messageTexts) await send(text)
   const timesOf = (page: Page) =>
-    page.evaluate((all) => all.map((text) => noted.get(text) ?? Number.NaN), said)
+    page.evaluate((all) => all.map((text) => noted.get(text) ?? Number.NaN), messageTexts)
   const [sent, arrived] = await Promise.all([timesOf(from), timesOf(to)])
   return arrived.map((ms, i) => ms - (sent[i] ?? Number.NaN))
 }
 
-interface Reopened {
+interface ReloadFigures {
   readonly paintMs: number
   readonly onlineMs: number
   /** The Brotli size of all scripts that the page needed to connect, without the Nym SDK's own worker. */
@@ -173,14 +173,14 @@ interface Reopened {
 }
 
 /** Measures reloads of the page, as for a returning user whose browser has cached none of its files. */
-async function reopened(page: Page): Promise<Reopened> {
+async function measureReloads(page: Page): Promise<ReloadFigures> {
   const scripts = new Map<string, Promise<Buffer>>()
-  const note = (response: Response) => {
+  const record = (response: Response) => {
     const { pathname } = new URL(response.url())
     if (!pathname.endsWith('.js') || pathname.endsWith('nym-sdk-worker.js')) return
     if (!scripts.has(pathname)) scripts.set(pathname, response.body())
   }
-  page.context().on('response', note)
+  page.context().on('response', record)
   const times: number[] = []
   for (let i = 0; i < visits; i++) {
     const online = page.reload().then(() => page.locator('.reach.online').waitFor())
@@ -232,17 +232,17 @@ async function openLongChat(
  * Scrolls up with the mouse wheel until `scrolledMessages` messages have been in view.
  * @returns the intervals between frames, in ms
  */
-async function scrolled(page: Page): Promise<readonly number[]> {
+async function measureScrolling(page: Page): Promise<readonly number[]> {
   await page.locator('.reach.online').waitFor()
   await page.locator('.log').hover()
   await page.evaluate(() => {
     const frames: number[] = []
     Object.assign(globalThis, { frames, seen: new Set() })
-    const note = (ms: number) => {
+    const record = (ms: number) => {
       frames.push(ms)
-      requestAnimationFrame(note)
+      requestAnimationFrame(record)
     }
-    requestAnimationFrame(note)
+    requestAnimationFrame(record)
   })
   // Counts inside the page, because a Playwright locator would block the page for longer than the scrolling does. The
   // ids are collected in a set, because the page removes rows that are far below the view.
@@ -251,7 +251,7 @@ async function scrolled(page: Page): Promise<readonly number[]> {
       for (const { id } of document.getElementsByClassName('message')) seen.add(id)
       return seen.size
     })
-  while ((await count()) < scrolledTexts) await page.mouse.wheel(0, -300)
+  while ((await count()) < scrolledMessages) await page.mouse.wheel(0, -300)
   const drawnMs = await page.evaluate(() => frames)
   return drawnMs.slice(1).map((ms, i) => ms - (drawnMs[i] ?? ms))
 }

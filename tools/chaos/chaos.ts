@@ -7,8 +7,8 @@ import { openRookery, type Rookery } from '../../client/library/index.js'
 import { Cluster } from '../cluster/cluster.js'
 import { clusterPaths } from '../cluster/cluster-plan.js'
 import { loadNode } from '../cluster/node-asks.js'
-import { isWell } from '../cluster/node-facts.js'
-import { decidedAt } from './decided.js'
+import { isNodeHealthy } from '../cluster/node-facts.js'
+import { readDecidedRegistrations } from './decided.js'
 import { type Disturbance, disturbances, mountSmallDisk } from './disturbances.js'
 import { type Decided, Ledger } from './ledger.js'
 
@@ -38,22 +38,22 @@ const smallDiskNode = 'node-4'
 const smallDiskMegabytes = 64
 const registrationsPerSecond = 2
 const loadSeconds = 5
-const textEachMs = 700
-const lookEachMs = 15_000
+const messageIntervalMs = 700
+const sampleIntervalMs = 15_000
 /** The ranges of the pause between two faults and of a fault's duration: `least` plus a random part of `more`. */
-const restMs = { least: 1_000, more: 5_000 }
-const lastsMs = { least: 3_000, more: 15_000 }
-const atOnceMax = 2
+const faultGapMs = { least: 1_000, more: 5_000 }
+const faultDurationMs = { least: 3_000, more: 15_000 }
+const concurrentFaultsMax = 2
 const healMsMax = 300_000
 /** How long to wait for the last messages. Clients retry a home node that was down for long only every six minutes. */
-const hearMsMax = 600_000
+const deliveryMsMax = 600_000
 
-export async function chaos(options: ChaosOptions): Promise<ChaosResult> {
-  const { directory, signal, tell } = options
+export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
+  const { directory, signal, tell: report } = options
   const folder = clusterPaths(directory).node(smallDiskNode)
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   const unmount = mountSmallDisk(folder, smallDiskMegabytes)
-  if (unmount === undefined) tell('disks are not filled: that needs Linux and root')
+  if (unmount === undefined) report('disks are not filled: that needs Linux and root')
   try {
     const cluster = await Cluster.open({
       directory,
@@ -65,7 +65,7 @@ export async function chaos(options: ChaosOptions): Promise<ChaosResult> {
     })
     try {
       await cluster.startAll()
-      return await new Run(cluster, options, unmount && smallDiskNode).whole()
+      return await new ChaosRun(cluster, options, unmount && smallDiskNode).whole()
     } finally {
       await cluster.close()
     }
@@ -74,11 +74,11 @@ export async function chaos(options: ChaosOptions): Promise<ChaosResult> {
   }
 }
 
-class Run {
+class ChaosRun {
   readonly #ledger = new Ledger()
   readonly #done = new AbortController()
   readonly #counts: Record<string, number> = {}
-  readonly #underway = new Set<Disturbance>()
+  readonly #activeFaults = new Set<Disturbance>()
   readonly #users = new Map<string, Rookery>()
 
   constructor(
@@ -89,33 +89,33 @@ class Run {
 
   async whole(): Promise<ChaosResult> {
     const { options, cluster } = this
-    const { tell, signal, minutes } = options
+    const { tell: report, signal, minutes } = options
     await Promise.all(people.map((name) => this.#openUser(name)))
-    tell(
+    report(
       `${people.length} people write, and ${registrationsPerSecond} names a second come at each node`,
     )
     const untilMs = performance.now() + minutes * 60_000
-    const working = Promise.all([
-      ...people.map((name) => this.#write(name)),
-      ...cluster.names.map((name) => this.#load(name)),
-      this.#keepLooking(),
+    const workload = Promise.all([
+      ...people.map((name) => this.#keepSending(name)),
+      ...cluster.names.map((name) => this.#keepRegistering(name)),
+      this.#keepSampling(),
     ])
     // Avoids an unhandled rejection. The error is thrown below, where `workload` is awaited.
-    working.catch(() => undefined)
+    workload.catch(() => undefined)
     try {
       // If any task of the workload fails, the race rejects and ends the run.
       while (performance.now() < untilMs) {
         await this.#disturb()
-        await Promise.race([pause(this.#between(restMs), undefined, { signal }), working])
+        await Promise.race([pause(this.#randomDuration(faultGapMs), undefined, { signal }), workload])
       }
     } finally {
       this.#done.abort()
     }
-    await Promise.all([...this.#underway].map((one) => this.#heal(one)))
-    await working
-    const healedMs = await this.#untilWell()
-    await this.#untilHeard()
-    const stores = new Map(cluster.names.map((name) => [name, this.#read(name)]))
+    await Promise.all([...this.#activeFaults].map((one) => this.#heal(one)))
+    await workload
+    const healedMs = await this.#waitUntilHealthy()
+    await this.#waitForDeliveries()
+    const stores = new Map(cluster.names.map((name) => [name, this.#readDecided(name)]))
     const { passed, faults } = this.#ledger.judge(stores)
     await Promise.all([...this.#users.values()].map((user) => user.close()))
     const { decided: names, said: texts } = this.#ledger
@@ -136,19 +136,19 @@ class Run {
 
   async #listen(name: string, user: Rookery): Promise<void> {
     for await (const { sender, text } of user.messages()) {
-      this.#ledger.noteHeard({ from: sender, to: name, text })
+      this.#ledger.recordReceived({ from: sender, to: name, text })
     }
   }
 
-  async #write(name: string): Promise<void> {
+  async #keepSending(name: string): Promise<void> {
     const user = this.#users.get(name)
     const others = people.filter((one) => one !== name)
-    for (let number = 1; this.#isOn && user !== undefined; number++) {
+    for (let number = 1; this.#isRunning && user !== undefined; number++) {
       const to = others[Math.floor(this.options.random() * others.length)] ?? ''
-      const said = { from: name, to, text: `${name} ${number}` }
-      await user.send(to, said.text, { wait: 'written' })
-      this.#ledger.noteSaid(said)
-      await pause(textEachMs)
+      const message = { from: name, to, text: `${name} ${number}` }
+      await user.send(to, message.text, { wait: 'written' })
+      this.#ledger.recordSent(message)
+      await pause(messageIntervalMs)
     }
   }
 
@@ -156,54 +156,54 @@ class Run {
    * Keeps registering names at one node. Errors are ignored: a name that a failing node has not certified does not
    * count as lost.
    */
-  async #load(name: string): Promise<void> {
+  async #keepRegistering(name: string): Promise<void> {
     const directory = this.cluster.paths.node(name)
-    const wish = { count: registrationsPerSecond * loadSeconds, seconds: loadSeconds }
-    while (this.#isOn) {
-      const working = loadNode(directory, wish, () => undefined, this.#done.signal)
-      await Promise.race([working.catch(() => undefined), this.#over])
+    const loadOptions = { count: registrationsPerSecond * loadSeconds, seconds: loadSeconds }
+    while (this.#isRunning) {
+      const workload = loadNode(directory, loadOptions, () => undefined, this.#done.signal)
+      await Promise.race([workload.catch(() => undefined), this.#finished])
       await pause(1_000)
     }
   }
 
-  get #isOn(): boolean {
+  get #isRunning(): boolean {
     return !this.#done.signal.aborted
   }
 
-  get #over(): Promise<void> {
+  get #finished(): Promise<void> {
     const { signal } = this.#done
     return new Promise((resolve) => signal.addEventListener('abort', () => resolve()))
   }
 
   /** Periodically reads the decided registrations of a random running node into the ledger. */
-  async #keepLooking(): Promise<void> {
-    while (this.#isOn) {
+  async #keepSampling(): Promise<void> {
+    while (this.#isRunning) {
       const [node] = [...this.cluster.running].sort(() => this.options.random() - 0.5)
-      if (node !== undefined) for (const one of this.#read(node.name)) this.#ledger.noteDecided(one)
-      await Promise.race([pause(lookEachMs), this.#over])
+      if (node !== undefined) for (const one of this.#readDecided(node.name)) this.#ledger.recordDecided(one)
+      await Promise.race([pause(sampleIntervalMs), this.#finished])
     }
   }
 
-  #read(name: string): Decided[] {
-    return decidedAt(this.cluster.paths.node(name))
+  #readDecided(name: string): Decided[] {
+    return readDecidedRegistrations(this.cluster.paths.node(name))
   }
 
-  #between({ least, more }: { readonly least: number; readonly more: number }): number {
+  #randomDuration({ least, more }: { readonly least: number; readonly more: number }): number {
     return least + this.options.random() * more
   }
 
   async #disturb(): Promise<void> {
-    if (this.#underway.size >= atOnceMax) return
+    if (this.#activeFaults.size >= concurrentFaultsMax) return
     const { options, cluster, smallDisk } = this
     const kinds = Object.keys(disturbances)
     const kind = kinds[Math.floor(options.random() * kinds.length)] ?? ''
     const parts = { cluster, smallDisk, random: options.random }
-    const begun = await disturbances[kind]?.(parts).catch(() => undefined)
-    if (begun === undefined) return
+    const disturbance = await disturbances[kind]?.(parts).catch(() => undefined)
+    if (disturbance === undefined) return
     this.#counts[kind] = (this.#counts[kind] ?? 0) + 1
-    options.tell(begun.what)
-    this.#underway.add(begun)
-    void pause(this.#between(lastsMs)).then(() => this.#heal(begun))
+    options.tell(disturbance.what)
+    this.#activeFaults.add(disturbance)
+    void pause(this.#randomDuration(faultDurationMs)).then(() => this.#heal(disturbance))
   }
 
   /**
@@ -211,11 +211,11 @@ class Run {
    * it at the end.
    */
   async #heal(one: Disturbance): Promise<void> {
-    if (!this.#underway.delete(one)) return
+    if (!this.#activeFaults.delete(one)) return
     await one.heal().catch(() => undefined)
   }
 
-  async #untilWell(): Promise<number> {
+  async #waitUntilHealthy(): Promise<number> {
     const { cluster, options } = this
     const fromMs = performance.now()
     for (;;) {
@@ -224,15 +224,15 @@ class Run {
       const { nodes } = await cluster.overview()
       const roots = new Set(nodes.map(({ status }) => status?.namesRoot))
       const tookMs = performance.now() - fromMs
-      if (nodes.every(isWell) && roots.size === 1) return tookMs
+      if (nodes.every(isNodeHealthy) && roots.size === 1) return tookMs
       if (tookMs > healMsMax) throw new Error('The cluster does not heal.')
       await pause(500, undefined, { signal: options.signal })
     }
   }
 
-  async #untilHeard(): Promise<void> {
+  async #waitForDeliveries(): Promise<void> {
     const fromMs = performance.now()
-    while (this.#ledger.underway > 0 && performance.now() - fromMs < hearMsMax) {
+    while (this.#ledger.underway > 0 && performance.now() - fromMs < deliveryMsMax) {
       await pause(500, undefined, { signal: this.options.signal })
     }
     // Waits for duplicates, which would arrive soon after the original.

@@ -9,7 +9,7 @@ import type { Decided } from './ledger.js'
  * Returns the registrations in a node's store. The store can be read while the node runs.
  * @param directory the node's data directory
  */
-export function decidedAt(directory: string): Decided[] {
+export function readDecidedRegistrations(directory: string): Decided[] {
   const store = openStore(dataPaths(directory).store, { readonly: true })
   try {
     return [...store.certificates()].map((bytes) => {

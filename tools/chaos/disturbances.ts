@@ -6,7 +6,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import type { Cluster } from '../cluster/cluster.js'
-import { provokeMixnetFault } from '../cluster/mixnet-faults.js'
+import { injectMixnetFault } from '../cluster/mixnet-faults.js'
 import { setClock } from '../cluster/node-asks.js'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
 
@@ -16,7 +16,7 @@ export interface Disturbance {
   readonly heal: () => Promise<unknown>
 }
 
-export interface DisturbanceParts {
+export interface DisturbanceDeps {
   readonly cluster: Cluster
   /** Returns a random number in [0, 1). */
   readonly random: () => number
@@ -24,20 +24,20 @@ export interface DisturbanceParts {
   readonly smallDisk: string | undefined
 }
 
-type Begin = (parts: DisturbanceParts) => Promise<Disturbance | undefined>
+type StartDisturbance = (deps: DisturbanceDeps) => Promise<Disturbance | undefined>
 
 const clockStepsMs = [-40 * 60_000, -90_000, 90_000, 25 * 3_600_000]
 
-export const disturbances: Readonly<Record<string, Begin>> = {
+export const disturbances: Readonly<Record<string, StartDisturbance>> = {
   async kill({ cluster, random }) {
-    const node = someNode(cluster, random)
+    const node = pickRunningNode(cluster, random)
     if (node === undefined) return undefined
     await node.kill()
     return { what: `${node.name} is killed`, heal: () => cluster.startNode(node.name) }
   },
 
   async pause({ cluster, random }) {
-    const node = someNode(cluster, random)
+    const node = pickRunningNode(cluster, random)
     const pid = node?.pid
     if (node === undefined || pid === undefined) return undefined
     process.kill(pid, 'SIGSTOP')
@@ -60,36 +60,36 @@ export const disturbances: Readonly<Record<string, Begin>> = {
 
   async gateway({ cluster, random }) {
     const gateway = Math.floor(random() * cluster.mixnet.gateways.length)
-    await provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'stop-gateway', gateway })
+    await injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'stop-gateway', gateway })
     return {
       what: `gateway ${gateway} is down`,
       heal: () =>
-        provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'start-gateway', gateway }),
+        injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'start-gateway', gateway }),
     }
   },
 
   async mix({ cluster, random }) {
     const { nymNodes, gateways } = cluster.mixnet
     const mix = Math.floor(random() * (nymNodes.length - gateways.length))
-    await provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'stop-mix', mix })
+    await injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'stop-mix', mix })
     return {
       what: `mix ${mix} is down`,
-      heal: () => provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'start-mix', mix }),
+      heal: () => injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'start-mix', mix }),
     }
   },
 
   async loss({ cluster, random }) {
     const part = Math.round(5 + random() * 15) / 100
-    await provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'lose-packets', part })
+    await injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'lose-packets', part })
     return {
       what: `each link of the mixnet loses ${Math.round(100 * part)} % of the packets`,
       heal: () =>
-        provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'lose-packets', part: 0 }),
+        injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'lose-packets', part: 0 }),
     }
   },
 
   async clock({ cluster, random }) {
-    const node = someNode(cluster, random)
+    const node = pickRunningNode(cluster, random)
     const aheadMs = clockStepsMs[Math.floor(random() * clockStepsMs.length)] ?? 0
     if (node === undefined) return undefined
     const directory = cluster.paths.node(node.name)
@@ -106,7 +106,7 @@ export const disturbances: Readonly<Record<string, Begin>> = {
     const node = cluster.running.find(({ name }) => name === smallDisk)
     if (node === undefined) return undefined
     const filler = join(cluster.paths.node(node.name), 'filler')
-    fill(filler)
+    fillDisk(filler)
     return {
       what: `the disk of ${node.name} is full`,
       async heal() {
@@ -118,15 +118,15 @@ export const disturbances: Readonly<Record<string, Begin>> = {
   },
 }
 
-function someNode(cluster: Cluster, random: () => number): SupervisedNode | undefined {
+function pickRunningNode(cluster: Cluster, random: () => number): SupervisedNode | undefined {
   return cluster.running[Math.floor(random() * cluster.running.length)]
 }
 
-const pieceBytes = 65_536
+const chunkBytes = 65_536
 
-function fill(file: string): void {
+function fillDisk(file: string): void {
   try {
-    for (;;) writeFileSync(file, new Uint8Array(pieceBytes), { flag: 'a' })
+    for (;;) writeFileSync(file, new Uint8Array(chunkBytes), { flag: 'a' })
   } catch (error) {
     if ((error as { code?: unknown }).code !== 'ENOSPC') throw error
   }

@@ -11,7 +11,7 @@ export interface Decided {
   readonly id: string
 }
 
-export interface Said {
+export interface LedgerMessage {
   readonly from: string
   readonly to: string
   /** The text, which is unique within a run. */
@@ -28,35 +28,35 @@ export class Ledger {
   /** The ids of decided registrations, by name and sequence number. */
   readonly #decided = new Map<string, string>()
   readonly #contradictions = new Set<string>()
-  readonly #said: Said[] = []
-  readonly #heard = new Map<string, number>()
+  readonly #sent: LedgerMessage[] = []
+  readonly #receivedCounts = new Map<string, number>()
 
   get decided(): number {
     return this.#decided.size
   }
 
   get said(): number {
-    return this.#said.length
+    return this.#sent.length
   }
 
   /** The number of sent messages that have not arrived yet. */
   get underway(): number {
-    return this.#said.filter((one) => !this.#heard.has(keyOf(one))).length
+    return this.#sent.filter((one) => !this.#receivedCounts.has(keyOf(one))).length
   }
 
-  noteDecided({ name, sequence, id }: Decided): void {
-    const place = `${name}, change ${sequence}`
-    const known = this.#decided.get(place)
-    if (known === undefined) this.#decided.set(place, id)
-    else if (known !== id) this.#contradictions.add(place)
+  recordDecided({ name, sequence, id }: Decided): void {
+    const slot = `${name}, change ${sequence}`
+    const known = this.#decided.get(slot)
+    if (known === undefined) this.#decided.set(slot, id)
+    else if (known !== id) this.#contradictions.add(slot)
   }
 
-  noteSaid(said: Said): void {
-    this.#said.push(said)
+  recordSent(message: LedgerMessage): void {
+    this.#sent.push(message)
   }
 
-  noteHeard(said: Said): void {
-    this.#heard.set(keyOf(said), (this.#heard.get(keyOf(said)) ?? 0) + 1)
+  recordReceived(message: LedgerMessage): void {
+    this.#receivedCounts.set(keyOf(message), (this.#receivedCounts.get(keyOf(message)) ?? 0) + 1)
   }
 
   /**
@@ -64,21 +64,21 @@ export class Ledger {
    * @param stores the registrations that each node has at the end, by node name
    */
   judge(stores: ReadonlyMap<string, readonly Decided[]>): Judgement {
-    const faults: string[] = [...this.#contradictions].map((place) => `Two owners: ${place}.`)
+    const faults: string[] = [...this.#contradictions].map((slot) => `Two owners: ${slot}.`)
     for (const [node, all] of stores) {
-      const there = new Map(all.map((one) => [`${one.name}, change ${one.sequence}`, one.id]))
-      for (const [place, id] of this.#decided) {
-        if (there.get(place) !== id) faults.push(`${node} has lost a name: ${place}.`)
+      const stored = new Map(all.map((one) => [`${one.name}, change ${one.sequence}`, one.id]))
+      for (const [slot, id] of this.#decided) {
+        if (stored.get(slot) !== id) faults.push(`${node} has lost a name: ${slot}.`)
       }
     }
-    for (const said of this.#said) {
-      const times = this.#heard.get(keyOf(said)) ?? 0
-      const { from, to, text } = said
+    for (const message of this.#sent) {
+      const times = this.#receivedCounts.get(keyOf(message)) ?? 0
+      const { from, to, text } = message
       if (times !== 1) faults.push(`${to} got '${text}' of ${from} ${times} times.`)
     }
-    const checks = stores.size * this.#decided.size + this.#said.length
+    const checks = stores.size * this.#decided.size + this.#sent.length
     return { passed: Math.max(0, checks - faults.length), faults }
   }
 }
 
-const keyOf = ({ from, to, text }: Said): string => JSON.stringify([from, to, text])
+const keyOf = ({ from, to, text }: LedgerMessage): string => JSON.stringify([from, to, text])

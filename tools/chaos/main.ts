@@ -2,12 +2,12 @@
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { interruptedExitCode, interruption } from '../cluster/interruption.js'
+import { interruptedExitCode, createInterruptSignal } from '../cluster/interruption.js'
 import { seededRandom } from '../localnet/network/seeded-random.js'
 import { randomSeed } from '../soak/options.js'
-import { narrator } from '../start/narrator.js'
-import { openPlace } from '../start/place.js'
-import { type ChaosResult, chaos } from './chaos.js'
+import { createNarrator } from '../start/narrator.js'
+import { openWorkDirectory } from '../start/place.js'
+import { type ChaosResult, runChaos } from './chaos.js'
 
 const options = await yargs(hideBin(process.argv))
   .scriptName('npm run chaos --')
@@ -41,37 +41,37 @@ const options = await yargs(hideBin(process.argv))
   .version(false)
   .parseAsync()
 
-const faultsShown = 20
-const interrupted = interruption()
-const talk = (text: string): void => void process.stderr.write(`${text}\n`)
-const place = openPlace(options.data)
-process.once('exit', () => place.leave())
+const faultsShownMax = 20
+const interrupted = createInterruptSignal()
+const printNotice = (text: string): void => void process.stderr.write(`${text}\n`)
+const directory = openWorkDirectory(options.data)
+process.once('exit', () => directory.leave())
 process.exit(await run())
 
 async function run(): Promise<number> {
   const seed = options.seed ?? randomSeed()
-  const tells = narrator(talk)
-  tells.say(`${options.minutes} minutes of chaos, --seed ${seed}`)
+  const reporter = createNarrator(printNotice)
+  reporter.say(`${options.minutes} minutes of chaos, --seed ${seed}`)
   try {
-    const result = await chaos({
-      directory: place.path,
+    const result = await runChaos({
+      directory: directory.path,
       minutes: options.minutes,
       random: seededRandom(seed),
       signal: interrupted,
-      tell: (what) => tells.tell('', what),
+      tell: (what) => reporter.tell('', what),
     })
-    return show(result)
+    return printResult(result)
   } catch (error) {
-    talk(
+    printNotice(
       interrupted.aborted ? 'Interrupted.' : String(error instanceof Error ? error.message : error),
     )
     return interrupted.aborted ? interruptedExitCode : 1
   }
 }
 
-function show({ passed, faults, names, texts, disturbances, healedMs }: ChaosResult): number {
-  for (const fault of faults.slice(0, faultsShown)) talk(fault)
-  if (faults.length > faultsShown) talk(`and ${faults.length - faultsShown} more`)
+function printResult({ passed, faults, names, texts, disturbances, healedMs }: ChaosResult): number {
+  for (const fault of faults.slice(0, faultsShownMax)) printNotice(fault)
+  if (faults.length > faultsShownMax) printNotice(`and ${faults.length - faultsShownMax} more`)
   const broke = Object.entries(disturbances).map(([kind, count]) => `${kind} ${count}`)
   const lines = [
     `broke   ${broke.join(', ') || 'nothing'}`,

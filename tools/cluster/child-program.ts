@@ -8,7 +8,7 @@ import { closeSync, openSync, writeSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { v8Options } from '../../node/v8-options.js'
-import { handedOn } from './handed-on.js'
+import { forwardPassphrase } from './handed-on.js'
 
 const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
@@ -50,10 +50,10 @@ export interface ChildProgram {
   kill(): Promise<void>
 }
 
-const living = new Set<ChildProcess>()
+const liveChildren = new Set<ChildProcess>()
 // This handler is prepended, so that it runs before other handlers remove the folders that the children write to.
 process.prependOnceListener('exit', () => {
-  for (const child of living) child.kill('SIGKILL')
+  for (const child of liveChildren) child.kill('SIGKILL')
 })
 
 /**
@@ -65,7 +65,7 @@ process.prependOnceListener('exit', () => {
 export async function startProgram(options: ChildOptions): Promise<ChildProgram> {
   const { program, logFile, readyMsMax = 60_000, stopMsMax = 15_000, signal } = options
   signal?.throwIfAborted()
-  const { args, stdio, give } = handedOn(options.args)
+  const { args, stdio, give } = forwardPassphrase(options.args)
   const own = programs[program]
   const command = options.entry === undefined ? own : [...own.slice(0, -1), options.entry]
   const log = openSync(logFile, 'a')
@@ -83,11 +83,11 @@ export async function startProgram(options: ChildOptions): Promise<ChildProgram>
   const ended = new Promise<number | NodeJS.Signals>((resolve) => {
     child.once('exit', (code, signal) => resolve(signal ?? code ?? 0))
   })
-  living.add(child)
-  ended.then(() => living.delete(child))
-  const words = rememberWords(child, log)
-  const end = async (by: NodeJS.Signals): Promise<void> => {
-    if (child.exitCode === null && child.signalCode === null) child.kill(by)
+  liveChildren.add(child)
+  ended.then(() => liveChildren.delete(child))
+  const outputTail = captureOutput(child, log)
+  const end = async (signalName: NodeJS.Signals): Promise<void> => {
+    if (child.exitCode === null && child.signalCode === null) child.kill(signalName)
     const deadline = setTimeout(() => child.kill('SIGKILL'), stopMsMax)
     await ended
     clearTimeout(deadline)
@@ -96,7 +96,7 @@ export async function startProgram(options: ChildOptions): Promise<ChildProgram>
     await end(signal?.aborted ? 'SIGTERM' : 'SIGKILL')
     signal?.throwIfAborted()
     const reason = error instanceof Error ? error.message : String(error)
-    throw new Error(`${program} ${args[0] ?? ''} ${reason}.\n${words().trimEnd()}`)
+    throw new Error(`${program} ${args[0] ?? ''} ${reason}.\n${outputTail().trimEnd()}`)
   })
   return {
     pid: child.pid ?? 0,
@@ -107,28 +107,28 @@ export async function startProgram(options: ChildOptions): Promise<ChildProgram>
   }
 }
 
-const wordsMax = 2_000
+const outputTailCharactersMax = 2_000
 
 /**
  * Copies the child's output to its log. Returns a function that gives the end of that output, for error messages.
  * @param log the file descriptor of the log
  */
-function rememberWords(child: ChildProcess, log: number): () => string {
-  let words = ''
+function captureOutput(child: ChildProcess, log: number): () => string {
+  let outputTail = ''
   for (const stream of [child.stdout, child.stderr]) {
     stream?.on('data', (chunk: Buffer) => {
-      append(log, chunk)
-      words = (words + chunk.toString()).slice(-wordsMax)
+      appendToLog(log, chunk)
+      outputTail = (outputTail + chunk.toString()).slice(-outputTailCharactersMax)
     })
   }
-  return () => words
+  return () => outputTail
 }
 
 /**
  * Appends to the log. If the disk is full, the output is dropped instead of stopping anything, and logging resumes when
  * there is space again.
  */
-function append(log: number, chunk: Uint8Array): void {
+function appendToLog(log: number, chunk: Uint8Array): void {
   try {
     writeSync(log, chunk)
   } catch {
@@ -144,18 +144,18 @@ async function firstJsonLine(
   const { stdout } = child
   if (stdout === null) throw new Error('has no stdout')
   const lines = createInterface({ input: stdout })
-  const silence = AbortSignal.timeout(readyMsMax)
-  const signal = interrupted === undefined ? silence : AbortSignal.any([silence, interrupted])
+  const timeout = AbortSignal.timeout(readyMsMax)
+  const signal = interrupted === undefined ? timeout : AbortSignal.any([timeout, interrupted])
   try {
     const [line] = await Promise.race([
       once(lines, 'line', { signal }) as Promise<[string]>,
-      once(child, 'exit', { signal }).then(([code, by]) => {
-        throw new Error(`ended (${by ?? code}) before it was ready`)
+      once(child, 'exit', { signal }).then(([code, signalName]) => {
+        throw new Error(`ended (${signalName ?? code}) before it was ready`)
       }),
     ])
     return JSON.parse(line)
   } catch (error) {
-    if (silence.aborted) throw new Error(`was not ready after ${readyMsMax} ms`)
+    if (timeout.aborted) throw new Error(`was not ready after ${readyMsMax} ms`)
     throw error
   }
 }

@@ -20,14 +20,14 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes]
 export class ClusterError extends Error {
   override readonly name = 'ClusterError'
   constructor(
-    sentence: string,
+    message: string,
     readonly exitCode: ExitCode = exitCodes.failed,
     options?: ErrorOptions,
   ) {
-    super(sentence, options)
+    super(message, options)
   }
 }
 
-export function usageError(sentence: string): ClusterError {
-  return new ClusterError(sentence, exitCodes.usage)
+export function usageError(message: string): ClusterError {
+  return new ClusterError(message, exitCodes.usage)
 }

@@ -2,11 +2,11 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import process from 'node:process'
-import { shellWord } from '../../client/platform/command-line/shell-words.js'
-import { isThere } from '../../client/platform/files/folders.js'
+import { quoteForShell } from '../../client/platform/command-line/shell-words.js'
+import { pathExists } from '../../client/platform/files/folders.js'
 import { writeDurably } from '../../node/keys/durable-file.js'
 import { expectTcpMultiaddr, MultiaddrError } from '../../node/peers/multiaddrs.js'
-import { counted } from '../../proto/basics/count-with-noun.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { membersMax } from '../../proto/limits.js'
 import { ClusterError, usageError } from './cluster-error.js'
 import { freePorts } from './free-ports.js'
@@ -58,9 +58,9 @@ export function clusterPaths(directory: string): ClusterPaths {
 /**
  * Formats a path as the user would type it: relative if it is below the working directory, and quoted for the shell.
  */
-export function shownPath(path: string): string {
+export function displayPath(path: string): string {
   const short = relative(process.cwd(), path)
-  return shellWord(short.startsWith('..') ? path : short || '.')
+  return quoteForShell(short.startsWith('..') ? path : short || '.')
 }
 
 export const membersOf = ({ nodes }: ClusterPlan): readonly PlannedNode[] =>
@@ -73,7 +73,7 @@ export const mirrorsOf = ({ nodes }: ClusterPlan): readonly PlannedNode[] =>
  * @throws ClusterError if the plan is damaged
  */
 export function readPlan({ plan: path }: ClusterPaths): ClusterPlan | undefined {
-  if (!isThere(path, '--data')) return undefined
+  if (!pathExists(path, '--data')) return undefined
   try {
     const { rookery, version, nodes } = JSON.parse(readFileSync(path, 'utf8'))
     if (rookery !== 'cluster' || version !== 1)
@@ -83,7 +83,7 @@ export function readPlan({ plan: path }: ClusterPaths): ClusterPlan | undefined 
     return { nodes }
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause)
-    throw new ClusterError(`${shownPath(path)} cannot be used: ${reason}.`, 1, { cause })
+    throw new ClusterError(`${displayPath(path)} cannot be used: ${reason}.`, 1, { cause })
   }
 }
 
@@ -103,7 +103,7 @@ function writePlan(paths: ClusterPaths, { nodes }: ClusterPlan): void {
  * The requested layout of a cluster. An undefined field keeps the existing value, or takes the default in a new
  * cluster.
  */
-export interface ClusterWishes {
+export interface ClusterLayout {
   readonly members?: number | undefined
   readonly mirrors?: number | undefined
   readonly basePort?: number | undefined
@@ -118,28 +118,28 @@ const mirrorsMax = 64
  * Returns the plan in the directory, extended if more mirrors are requested, or creates a new plan.
  * @throws ClusterError (usage) if the layout is invalid or conflicts with the existing plan
  */
-export async function settlePlan(paths: ClusterPaths, wishes: ClusterWishes): Promise<ClusterPlan> {
-  expectPossible(wishes)
-  const there = readPlan(paths)
-  if (there !== undefined) expectFitting(paths, there, wishes)
-  else expectNoStrangers(paths)
-  const members = there ? membersOf(there) : await planMembers(wishes)
-  const known = there ? mirrorsOf(there) : []
-  const nodes = [...members, ...known, ...(await planMirrors(wishes.mirrors ?? 0, members, known))]
+export async function loadOrCreatePlan(paths: ClusterPaths, layout: ClusterLayout): Promise<ClusterPlan> {
+  assertValidLayout(layout)
+  const existing = readPlan(paths)
+  if (existing !== undefined) assertMatchesPlan(paths, existing, layout)
+  else assertNoForeignNodeData(paths)
+  const members = existing ? membersOf(existing) : await planMembers(layout)
+  const known = existing ? mirrorsOf(existing) : []
+  const nodes = [...members, ...known, ...(await planMirrors(layout.mirrors ?? 0, members, known))]
   const plan = { nodes }
-  if (nodes.length === there?.nodes.length) return there
+  if (nodes.length === existing?.nodes.length) return existing
   mkdirSync(paths.directory, { recursive: true, mode: 0o700 })
   writePlan(paths, plan)
   return plan
 }
 
-const strangers = /^(genesis\.json|node\.key|names\.sqlite|(node|mirror)-\d+)$/
+const nodeDataNames = /^(genesis\.json|node\.key|names\.sqlite|(node|mirror)-\d+)$/
 
 /**
  * Checks that a cluster can have this layout at all.
  * @throws ClusterError (usage) if it cannot
  */
-export function expectPossible({ members, mirrors = 0, addresses, basePort }: ClusterWishes): void {
+export function assertValidLayout({ members, mirrors = 0, addresses, basePort }: ClusterLayout): void {
   if (members === 2) {
     throw usageError(
       '--nodes cannot be 2: with two nodes, registrations stop when one is down. ' +
@@ -154,11 +154,11 @@ export function expectPossible({ members, mirrors = 0, addresses, basePort }: Cl
     throw usageError(`--mirrors must be a whole number from 0 to ${mirrorsMax}.`)
   }
   if (addresses !== undefined && addresses.length !== (members ?? membersDefault)) {
-    const given = counted(addresses.length, 'address is', 'addresses are')
-    const nodes = counted(members ?? membersDefault, 'node')
+    const given = countWithNoun(addresses.length, 'address is', 'addresses are')
+    const nodes = countWithNoun(members ?? membersDefault, 'node')
     throw usageError(`${given} given for ${nodes}. Give one for each.`)
   }
-  for (const address of addresses ?? []) expectAddress(address)
+  for (const address of addresses ?? []) assertDialable(address)
   const lastPort = (basePort ?? 1) + (members ?? membersDefault) - 1
   if (
     basePort !== undefined &&
@@ -174,7 +174,7 @@ export function expectPossible({ members, mirrors = 0, addresses, basePort }: Cl
  * Checks that an address can be dialled, because it is written into the genesis permanently.
  * @throws ClusterError (usage)
  */
-function expectAddress(text: string): void {
+function assertDialable(text: string): void {
   try {
     expectTcpMultiaddr(text)
   } catch (cause) {
@@ -183,27 +183,27 @@ function expectAddress(text: string): void {
   }
 }
 
-function expectFitting(paths: ClusterPaths, there: ClusterPlan, wishes: ClusterWishes): void {
-  const members = membersOf(there)
-  const mirrors = mirrorsOf(there)
-  const shown = shownPath(paths.directory)
-  if (wishes.members !== undefined && wishes.members !== members.length) {
+function assertMatchesPlan(paths: ClusterPaths, existing: ClusterPlan, layout: ClusterLayout): void {
+  const members = membersOf(existing)
+  const mirrors = mirrorsOf(existing)
+  const shown = displayPath(paths.directory)
+  if (layout.members !== undefined && layout.members !== members.length) {
     throw usageError(
-      `${shown} has a federation with ${members.length} nodes, not ${wishes.members}. ` +
+      `${shown} has a federation with ${members.length} nodes, not ${layout.members}. ` +
         'Leave --nodes out, or choose another --data.',
     )
   }
-  if (wishes.mirrors !== undefined && wishes.mirrors < mirrors.length) {
+  if (layout.mirrors !== undefined && layout.mirrors < mirrors.length) {
     throw usageError(
-      `${shown} has ${counted(mirrors.length, 'mirror')}, not ${wishes.mirrors}: ` +
+      `${shown} has ${countWithNoun(mirrors.length, 'mirror')}, not ${layout.mirrors}: ` +
         'you can add mirrors, but not remove them.',
     )
   }
-  const addresses = wishes.addresses ?? addressesFrom(wishes.basePort, members.length)
-  const odd = addresses?.find((address, i) => address !== members[i]?.multiaddr)
-  if (odd !== undefined) {
+  const addresses = layout.addresses ?? addressesFrom(layout.basePort, members.length)
+  const offending = addresses?.find((address, i) => address !== members[i]?.multiaddr)
+  if (offending !== undefined) {
     throw usageError(
-      `${shown} has a federation at other addresses (${members[0]?.multiaddr}, …) than ${odd}. ` +
+      `${shown} has a federation at other addresses (${members[0]?.multiaddr}, …) than ${offending}. ` +
         'They cannot be changed. Choose another --data.',
     )
   }
@@ -213,14 +213,14 @@ function expectFitting(paths: ClusterPaths, there: ClusterPlan, wishes: ClusterW
  * Refuses a directory that has node data but no plan. That data was not created by `rookery-cluster`, and must not be
  * touched.
  */
-function expectNoStrangers({ directory }: ClusterPaths): void {
+function assertNoForeignNodeData({ directory }: ClusterPaths): void {
   if (!existsSync(directory)) return
-  const odd = readdirSync(directory).find(
-    (name) => strangers.test(name) && !isEmpty(join(directory, name)),
+  const offending = readdirSync(directory).find(
+    (name) => nodeDataNames.test(name) && !isEmpty(join(directory, name)),
   )
-  if (odd === undefined) return
+  if (offending === undefined) return
   throw usageError(
-    `${shownPath(directory)} has ${odd} and no cluster.json: it was not created by rookery-cluster. ` +
+    `${displayPath(directory)} has ${offending} and no cluster.json: it was not created by rookery-cluster. ` +
       'Nothing was changed. Choose another --data.',
   )
 }
@@ -230,21 +230,21 @@ function isEmpty(path: string): boolean {
   return statSync(path).isDirectory() && readdirSync(path).length === 0
 }
 
-async function planMembers(wishes: ClusterWishes): Promise<PlannedNode[]> {
-  const count = wishes.members ?? membersDefault
+async function planMembers(layout: ClusterLayout): Promise<PlannedNode[]> {
+  const count = layout.members ?? membersDefault
   const addresses =
-    wishes.addresses ??
-    addressesFrom(wishes.basePort, count) ??
+    layout.addresses ??
+    addressesFrom(layout.basePort, count) ??
     (await freePorts(count)).map(loopback)
   return addresses.map((multiaddr, i) => ({ name: `node-${i + 1}`, role: 'member', multiaddr }))
 }
 
 async function planMirrors(
-  wished: number,
+  requested: number,
   members: readonly PlannedNode[],
   known: readonly PlannedNode[],
 ): Promise<PlannedNode[]> {
-  const missing = Math.max(0, wished - known.length)
+  const missing = Math.max(0, requested - known.length)
   const taken = [...members, ...known].flatMap(({ multiaddr }) => portOf(multiaddr) ?? [])
   const ports = missing === 0 ? [] : await freePorts(missing, taken)
   return ports.map((port, i) => ({
@@ -270,11 +270,11 @@ export function portOf(multiaddr: string): number | undefined {
  * Checks that all nodes have loopback addresses.
  * @throws ClusterError if a node is meant to run on another machine
  */
-export function expectLoopback({ nodes }: ClusterPlan): void {
-  const odd = nodes.find(({ multiaddr }) => !multiaddr.startsWith('/ip4/127.0.0.1/tcp/'))
-  if (odd === undefined) return
+export function assertLoopbackOnly({ nodes }: ClusterPlan): void {
+  const offending = nodes.find(({ multiaddr }) => !multiaddr.startsWith('/ip4/127.0.0.1/tcp/'))
+  if (offending === undefined) return
   throw usageError(
-    `${odd.name} has the address ${odd.multiaddr}: this federation was created for other machines ` +
+    `${offending.name} has the address ${offending.multiaddr}: this federation was created for other machines ` +
       'and cannot run here.',
   )
 }

@@ -4,8 +4,8 @@
  */
 import { PortError, type SiteServer, serveSite } from '../../client/web/serve-site.js'
 import { readSite } from '../../client/web/site-files.js'
-import { type ClusterPaths, shownPath } from './cluster-plan.js'
-import { keptPort } from './free-ports.js'
+import { type ClusterPaths, displayPath } from './cluster-plan.js'
+import { persistentPort } from './free-ports.js'
 
 export interface ClusterWebOptions {
   readonly invite: string
@@ -13,7 +13,7 @@ export interface ClusterWebOptions {
   /** The base URLs of nym-api. They are interchangeable. */
   readonly apiUrls: readonly string[]
   /** Called with the reason if the page cannot be served. */
-  readonly tell: (sentence: string) => void
+  readonly tell: (reason: string) => void
 }
 
 /**
@@ -22,15 +22,15 @@ export interface ClusterWebOptions {
  */
 export async function serveClusterWeb(
   { webPort: file }: ClusterPaths,
-  { invite, mixnetKind, apiUrls, tell }: ClusterWebOptions,
+  { invite, mixnetKind, apiUrls, tell: onProblem }: ClusterWebOptions,
 ): Promise<SiteServer | undefined> {
   const files = readSite({ invite, mixnet: { kind: mixnetKind, apiUrl: apiUrls } })
   try {
-    return await serveSite(files, { port: await keptPort(file) })
+    return await serveSite(files, { port: await persistentPort(file) })
   } catch (error) {
     if (!(error instanceof PortError)) throw error
-    const way = `To use another port, delete ${shownPath(file)} and restart the cluster.`
-    tell(`The chat page is not served. ${error.message} ${way}`)
+    const advice = `To use another port, delete ${displayPath(file)} and restart the cluster.`
+    onProblem(`The chat page is not served. ${error.message} ${advice}`)
     return undefined
   }
 }

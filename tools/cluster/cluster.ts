@@ -12,34 +12,34 @@ import { ClusterError, exitCodes } from './cluster-error.js'
 import {
   type ClusterPaths,
   type ClusterPlan,
-  type ClusterWishes,
+  type ClusterLayout,
   clusterPaths,
-  expectLoopback,
-  expectPossible,
+  assertLoopbackOnly,
+  assertValidLayout,
   type PlannedNode,
   portOf,
-  settlePlan,
-  shownPath,
+  loadOrCreatePlan,
+  displayPath,
 } from './cluster-plan.js'
 import { type HandleRequest, serveControl } from './control-server.js'
 import {
-  type FoundingWishes,
-  foundCluster,
+  type FoundingOptions,
+  initialiseCluster,
   localAdmissionBits,
-  makeMirrors,
+  createMirrors,
 } from './found-cluster.js'
-import { isFree, keptPort, keptPorts } from './free-ports.js'
-import { takeDirectory, untilLeft } from './handover.js'
-import { load } from './load.js'
-import { block, nameNymNodes } from './node-asks.js'
-import { askStatus, type NodeOverview } from './node-facts.js'
-import { cutOffFrom, type Groups, nodeNamed, parseGroups, showGroups } from './node-names.js'
+import { isPortFree, persistentPort, persistentPorts } from './free-ports.js'
+import { lockClusterDirectory, waitForPreviousCluster } from './handover.js'
+import { runLoad } from './load.js'
+import { blockPeers, addNymNodes } from './node-asks.js'
+import { fetchNodeStatus, type NodeOverview } from './node-facts.js'
+import { cutOffFrom, type PartitionGroups, resolveNodeName, parseGroups, formatGroups } from './node-names.js'
 import { type NodeVariant, SupervisedNode } from './supervised-node.js'
 
 export interface ClusterOptions {
   readonly directory: string
-  readonly wishes: ClusterWishes
-  readonly founding: FoundingWishes
+  readonly wishes: ClusterLayout
+  readonly founding: FoundingOptions
   readonly meanDelayMs: number
   /** The fraction of packets that each link of the mixnet loses, 0 to 1. A route has three links. */
   readonly loss?: number | undefined
@@ -97,14 +97,14 @@ export interface ClusterOverview {
   /** The URL of the dashboard, while its node is running. */
   readonly dashboard?: string
   /** The groups of nodes that cannot reach each other, or null if the network is not partitioned. */
-  readonly partition: Groups | null
+  readonly partition: PartitionGroups | null
   readonly nodes: readonly NodeOverview[]
 }
 
 /** The node that serves a dashboard. One is enough, because it shows the whole federation. */
 const dashboardNode = 'node-1'
 const readyMsMax = 120_000
-const lookMs = 100
+const pollIntervalMs = 100
 /** The most nodes that start at once. More would only slow each other down. */
 const startsAtOnceMax = 8
 
@@ -118,7 +118,7 @@ export class Cluster {
   readonly over: Promise<string | undefined>
   readonly #options: ClusterOptions
   readonly #sinceMs = Date.now()
-  #groups: Groups | undefined
+  #groups: PartitionGroups | undefined
   #end: (reason: string | undefined) => void = () => {}
   #stopping: Promise<void> | undefined
   #closeControl: () => Promise<void> = async () => {}
@@ -132,13 +132,13 @@ export class Cluster {
   static async open(options: ClusterOptions): Promise<Cluster> {
     const { directory, wishes, founding, signal } = options
     const paths = clusterPaths(directory)
-    expectPossible(wishes)
+    assertValidLayout(wishes)
     mkdirSync(directory, { recursive: true, mode: 0o700 })
-    const lock = await takeDirectory(paths, options)
+    const lock = await lockClusterDirectory(paths, options)
     try {
-      const plan = await settlePlan(paths, wishes)
-      expectLoopback(plan)
-      await untilLeft(paths, plan, options)
+      const plan = await loadOrCreatePlan(paths, wishes)
+      assertLoopbackOnly(plan)
+      await waitForPreviousCluster(paths, plan, options)
       mkdirSync(dirname(paths.log('node-1')), { recursive: true, mode: 0o700 })
       // The mixnet takes a moment to start, so the keys are generated in the meantime.
       const apiPorts = await nymApiPortsOf(paths, plan)
@@ -146,8 +146,8 @@ export class Cluster {
       starting.catch(() => {})
       try {
         const wishes = { admissionBitsDefault: localAdmissionBits, ...founding }
-        foundCluster(paths, plan, wishes)
-        makeMirrors(paths, plan, founding)
+        initialiseCluster(paths, plan, wishes)
+        createMirrors(paths, plan, founding)
       } catch (error) {
         await starting.then(({ child }) => child.stop()).catch(() => {})
         throw error
@@ -193,7 +193,7 @@ export class Cluster {
     mixnet.child.ended.then((how) => {
       if (this.#stopping !== undefined) return
       options.onEvent('mixnet', `ended by itself (${how})`)
-      this.#end(`The mixnet ended by itself (${how}); see ${shownPath(paths.log('mixnet'))}.`)
+      this.#end(`The mixnet ended by itself (${how}); see ${displayPath(paths.log('mixnet'))}.`)
     })
   }
 
@@ -263,14 +263,14 @@ export class Cluster {
    * @throws ClusterError if there is no such node
    */
   node(text: string): SupervisedNode {
-    const name = nodeNamed(text, this.names)
+    const name = resolveNodeName(text, this.names)
     const node = this.nodes.find((one) => one.name === name)
     if (node === undefined) throw new RangeError(`${name} is not supervised`)
     return node
   }
 
   /** The groups of the current partition, or undefined if there is none. */
-  get groups(): Groups | undefined {
+  get groups(): PartitionGroups | undefined {
     return this.#groups
   }
 
@@ -316,40 +316,40 @@ export class Cluster {
    * Serves the chat page with the current invite until the cluster closes.
    * @returns the page's URL, or undefined if no node has been ready yet or if `onProblem` was called with a reason
    */
-  async serveWeb(tell: (sentence: string) => void): Promise<string | undefined> {
+  async serveWeb(onProblem: (reason: string) => void): Promise<string | undefined> {
     const { paths, invite, apiUrls, mixnetKind } = this
     if (invite === undefined) return undefined
     // Loaded on demand, because many users of `Cluster` do not need the page.
     const { serveClusterWeb } = await import('./cluster-web.js')
-    this.#web = await serveClusterWeb(paths, { invite, mixnetKind, apiUrls, tell })
+    this.#web = await serveClusterWeb(paths, { invite, mixnetKind, apiUrls, tell: onProblem })
     return this.#web?.url
   }
 
   async #start(node: SupervisedNode): Promise<void> {
-    this.#expectGoingOn()
+    this.#assertNotStopping()
     const starting = node.start(this.#options.signal)
     // A member must be given the nym-nodes. Otherwise it cannot connect to the mixnet, and never becomes ready.
-    if (node.role === 'member') await this.#nameNymNodes(node, starting)
+    if (node.role === 'member') await this.#addNymNodes(node, starting)
     await starting
     // The node may have started during a partition, and the other nodes may not have known its key when that was
     // applied.
-    if (this.#groups !== undefined) await this.#applyGroups()
+    if (this.#groups !== undefined) await this.#applyPartition()
   }
 
   /**
    * Adds the mixnet's nym-nodes at a member, retrying until that succeeds or the member's start is over. Every member
    * adds all of them, so that no nym-node is lost when a member leaves.
    */
-  async #nameNymNodes({ name }: SupervisedNode, starting: Promise<unknown>): Promise<void> {
+  async #addNymNodes({ name }: SupervisedNode, starting: Promise<unknown>): Promise<void> {
     let isOver = false
     const over = starting.then(
       () => true,
       () => true,
     )
     while (!isOver) {
-      const isNamed = await nameNymNodes(this.paths.node(name), this.mixnet.nymNodes)
-      if (isNamed) return
-      isOver = await Promise.race([over, pause(lookMs, false)])
+      const isAdded = await addNymNodes(this.paths.node(name), this.mixnet.nymNodes)
+      if (isAdded) return
+      isOver = await Promise.race([over, pause(pollIntervalMs, false)])
     }
   }
 
@@ -358,11 +358,11 @@ export class Cluster {
   }
 
   /** Partitions the network: nodes in different groups can no longer reach each other, in either direction. */
-  async partition(texts: readonly string[]): Promise<Groups> {
+  async partition(texts: readonly string[]): Promise<PartitionGroups> {
     const groups = parseGroups(texts, this.names)
     this.#groups = groups
-    await this.#applyGroups()
-    this.#options.onEvent('network', `cut: ${showGroups(groups)}`)
+    await this.#applyPartition()
+    this.#options.onEvent('network', `cut: ${formatGroups(groups)}`)
     return groups
   }
 
@@ -370,16 +370,16 @@ export class Cluster {
     if (this.#groups === undefined)
       throw new ClusterError('There is no partition.', exitCodes.usage)
     this.#groups = undefined
-    await this.#applyGroups()
+    await this.#applyPartition()
     this.#options.onEvent('network', 'connected again')
   }
 
-  async #applyGroups(): Promise<void> {
+  async #applyPartition(): Promise<void> {
     const keyOf = new Map(this.nodes.map(({ name, ready }) => [name, ready?.nodeKey]))
     await Promise.all(
       this.running.map(({ name }) => {
         const others = cutOffFrom(name, this.#groups).flatMap((other) => keyOf.get(other) ?? [])
-        return block(this.paths.node(name), others)
+        return blockPeers(this.paths.node(name), others)
       }),
     )
   }
@@ -411,7 +411,7 @@ export class Cluster {
     const { name, role } = node
     const data = this.paths.node(name)
     const asked = node.state === 'running' || node.state === 'starting'
-    const status = asked ? await askStatus(data) : undefined
+    const status = asked ? await fetchNodeStatus(data) : undefined
     const { text, atMs } = node.lastEvent
     return {
       name,
@@ -427,7 +427,7 @@ export class Cluster {
   }
 
   readonly #handle: HandleRequest = async (request, progress, signal) => {
-    if (request.ask !== 'status') this.#expectGoingOn()
+    if (request.ask !== 'status') this.#assertNotStopping()
     switch (request.ask) {
       case 'status':
         return { ...(await this.overview()) }
@@ -439,7 +439,7 @@ export class Cluster {
       case 'partition':
         return { partition: await this.partition(request.groups) }
       case 'load':
-        return load(this, request, progress, signal)
+        return runLoad(this, request, progress, signal)
       case 'kill':
       case 'start':
       case 'stop':
@@ -463,7 +463,7 @@ export class Cluster {
     return { stopped: names, pid: process.pid }
   }
 
-  #expectGoingOn(): void {
+  #assertNotStopping(): void {
     if (this.#stopping !== undefined) throw new ClusterError('The cluster is stopping.')
   }
 
@@ -474,8 +474,8 @@ export class Cluster {
   }
 
   async #stop(): Promise<void> {
-    const going = this.nodes.filter(({ state }) => state === 'running' || state === 'starting')
-    await Promise.all(going.map((node) => node.stop()))
+    const active = this.nodes.filter(({ state }) => state === 'running' || state === 'starting')
+    await Promise.all(active.map((node) => node.stop()))
     await this.mixnet.child.stop()
   }
 
@@ -496,13 +496,13 @@ function nymApiPortsOf(
 ): Promise<ReadonlyMap<string, number>> {
   const taken = nodes.flatMap(({ multiaddr }) => portOf(multiaddr) ?? [])
   const names = nodes.map(({ name }) => name)
-  return keptPorts(paths.nymApiPorts, names, taken)
+  return persistentPorts(paths.nymApiPorts, names, taken)
 }
 
 /** Returns the dashboard's stored port, or 0 (any free port) if another program has taken that one. */
 async function dashboardPortOf(paths: ClusterPaths): Promise<number> {
-  const kept = await keptPort(paths.dashboardPort)
-  return (await isFree(kept)) ? kept : 0
+  const kept = await persistentPort(paths.dashboardPort)
+  return (await isPortFree(kept)) ? kept : 0
 }
 
 async function startMixnet(

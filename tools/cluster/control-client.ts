@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { connectPrivately } from '../../node/operator/private-socket.js'
-import { counted } from '../../proto/basics/count-with-noun.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { ClusterError, exitCodes } from './cluster-error.js'
-import { type ClusterPaths, readPlan, shownPath } from './cluster-plan.js'
+import { type ClusterPaths, readPlan, displayPath } from './cluster-plan.js'
 import { type ClusterRequest, parseAnswer } from './control-protocol.js'
 
-type Facts = Readonly<Record<string, unknown>>
+type JsonObject = Readonly<Record<string, unknown>>
 
 /**
  * Sends one request and waits for its result.
@@ -18,10 +18,10 @@ type Facts = Readonly<Record<string, unknown>>
 export async function askCluster(
   paths: ClusterPaths,
   request: ClusterRequest,
-  onProgress: (facts: Facts) => void = () => {},
-): Promise<Facts> {
+  onProgress: (report: JsonObject) => void = () => {},
+): Promise<JsonObject> {
   const socket = await connectPrivately(paths.controlSocket)
-  if (socket === undefined) throw notRunning(paths)
+  if (socket === undefined) throw notRunningError(paths)
   socket.on('error', () => {})
   socket.write(`${JSON.stringify(request)}\n`)
   for await (const line of createInterface({ input: socket })) {
@@ -33,14 +33,14 @@ export async function askCluster(
   throw new ClusterError('The cluster ended before it answered.')
 }
 
-function notRunning(paths: ClusterPaths): ClusterError {
+function notRunningError(paths: ClusterPaths): ClusterError {
   const { directory } = paths
-  const shown = shownPath(directory)
+  const shown = displayPath(directory)
   const start = `rookery-cluster up --data ${shown}`
   const plan = existsSync(directory) ? readPlan(paths) : undefined
-  const sentence =
+  const message =
     plan === undefined
       ? `There is no cluster in ${shown}. Start one: ${start}`
-      : `The cluster in ${shown} with ${counted(plan.nodes.length, 'node')} is not running. Start it: ${start}`
-  return new ClusterError(sentence, exitCodes.notRunning)
+      : `The cluster in ${shown} with ${countWithNoun(plan.nodes.length, 'node')} is not running. Start it: ${start}`
+  return new ClusterError(message, exitCodes.notRunning)
 }

@@ -10,9 +10,9 @@ export type ClusterRequest =
   | { readonly ask: 'status' | 'down' | 'heal' }
   | { readonly ask: 'kill' | 'start' | 'stop'; readonly node: string }
   | { readonly ask: 'partition'; readonly groups: readonly string[] }
-  | ({ readonly ask: 'load' } & LoadWishes)
+  | ({ readonly ask: 'load' } & LoadOptions)
 
-export interface LoadWishes {
+export interface LoadOptions {
   /** Registrations per second, for all nodes together. */
   readonly rate: number
   readonly seconds: number
@@ -38,7 +38,7 @@ export function parseRequest(line: string): ClusterRequest {
   if ((ask === 'kill' || ask === 'start' || ask === 'stop') && typeof node === 'string') {
     return { ask, node }
   }
-  if (ask === 'partition' && isTexts(groups)) return { ask, groups }
+  if (ask === 'partition' && isStringArray(groups)) return { ask, groups }
   if (ask === 'load' && typeof rate === 'number' && typeof seconds === 'number') {
     if (node === undefined || typeof node === 'string') return { ask, rate, seconds, node }
   }
@@ -80,6 +80,6 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function isTexts(value: unknown): value is readonly string[] {
+function isStringArray(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((one) => typeof one === 'string')
 }

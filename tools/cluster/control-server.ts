@@ -11,7 +11,7 @@ import {
   requestLineCharactersMax,
 } from './control-protocol.js'
 
-type Facts = Readonly<Record<string, unknown>>
+type JsonObject = Readonly<Record<string, unknown>>
 
 /**
  * Handles one control request.
@@ -22,9 +22,9 @@ type Facts = Readonly<Record<string, unknown>>
  */
 export type HandleRequest = (
   request: ClusterRequest,
-  progress: (facts: Facts) => void,
+  progress: (report: JsonObject) => void,
   signal: AbortSignal,
-) => Promise<Facts>
+) => Promise<JsonObject>
 
 const connectionsMax = 32
 
@@ -40,9 +40,9 @@ export async function serveControl(
 ): Promise<() => Promise<void>> {
   const usable = usableSocketPath(path)
   rmSync(usable, { force: true })
-  const sockets = new Map<Socket, Served>()
+  const sockets = new Map<Socket, Connection>()
   const server = createServer((socket) => {
-    sockets.set(socket, serveOne(socket, handle))
+    sockets.set(socket, serveConnection(socket, handle))
     socket.on('close', () => sockets.delete(socket))
   })
   server.maxConnections = connectionsMax
@@ -58,38 +58,38 @@ export async function serveControl(
   }
 }
 
-interface Served {
+interface Connection {
   readonly hasAsked: () => boolean
   readonly answered: Promise<void>
 }
 
-function serveOne(socket: Socket, handle: HandleRequest): Served {
+function serveConnection(socket: Socket, handle: HandleRequest): Connection {
   let asked = false
   const line = readLine(socket).then((one) => {
     asked = true
     return one
   })
-  return { hasAsked: () => asked, answered: answerOne(socket, line, handle) }
+  return { hasAsked: () => asked, answered: answerRequest(socket, line, handle) }
 }
 
-async function answerOne(
+async function answerRequest(
   socket: Socket,
   asked: Promise<string | undefined>,
   handle: HandleRequest,
 ): Promise<void> {
-  const left = new AbortController()
+  const disconnected = new AbortController()
   socket.on('error', () => {})
-  socket.once('close', () => left.abort(new ClusterError('Nobody waits for the answer any more.')))
-  const say = (answer: ClusterAnswer): void => {
+  socket.once('close', () => disconnected.abort(new ClusterError('Nobody waits for the answer any more.')))
+  const send = (answer: ClusterAnswer): void => {
     if (socket.writable) socket.write(`${JSON.stringify(answer)}\n`)
   }
   const line = await asked
   if (line !== undefined) {
     try {
       const request = parseRequest(line)
-      say({ done: await handle(request, (progress) => say({ progress }), left.signal) })
+      send({ done: await handle(request, (progress) => send({ progress }), disconnected.signal) })
     } catch (error) {
-      say({ failed: failureOf(error) })
+      send({ failed: failureOf(error) })
     }
   }
   socket.end()

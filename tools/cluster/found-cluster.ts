@@ -1,13 +1,13 @@
 /** Creates the data for a cluster's plan: the members' keys, genesis and stores, and the mirrors. */
 
 import { existsSync, rmSync } from 'node:fs'
-import { chooseOptions, passphraseOf } from '../../node/cli/options.js'
+import { parseCliOptions, readPassphrase } from '../../node/cli/options.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { defaultPolicy } from '../../node/membership/default-policy.js'
 import { foundFederation } from '../../node/membership/found-federation.js'
 import { readGenesisFile, writeGenesisFile } from '../../node/membership/genesis-file.js'
-import { initialiseFollower, policyOf } from '../../node/membership/new-data-directory.js'
+import { initialiseFollower, buildInitialPolicy } from '../../node/membership/new-data-directory.js'
 import { usableSocketPath } from '../../node/operator/protocol.js'
 import type { CertifiedManifest, Policy } from '../../proto/members/manifest.js'
 import { usageError } from './cluster-error.js'
@@ -17,7 +17,7 @@ import { type ClusterPaths, type ClusterPlan, membersOf, mirrorsOf } from './clu
 export const localAdmissionBits = 8
 
 /** Options for the genesis. An undefined field keeps the existing value, or takes the default in a new federation. */
-export interface FoundingWishes {
+export interface FoundingOptions {
   readonly admissionBits?: number | undefined
   /** Used for a new federation if `admissionBits` is not given. If this is absent too, the default policy applies. */
   readonly admissionBitsDefault?: number | undefined
@@ -34,28 +34,28 @@ const dayMs = 86_400_000
  * @returns the genesis, and whether anything was created
  * @throws ClusterError, UsageError, InitialiseError, KeyFileError, SocketPathError
  */
-export function foundCluster(
+export function initialiseCluster(
   paths: ClusterPaths,
   plan: ClusterPlan,
-  wishes: FoundingWishes,
+  options: FoundingOptions,
 ): { readonly made: boolean; readonly genesis: CertifiedManifest } {
   const members = membersOf(plan)
   for (const { name } of members) usableSocketPath(dataPaths(paths.node(name)).operatorSocket)
   const { made, genesis } = foundFederation({
     directories: members.map(({ name }) => paths.node(name)),
     addresses: members.map(({ multiaddr }) => [multiaddr]),
-    policy: policyOf(foundingPolicy(wishes)),
-    passphrase: passphraseIn(wishes.passphraseFile),
+    policy: buildInitialPolicy(foundingPolicy(options)),
+    passphrase: readOptionalPassphrase(options.passphraseFile),
   })
-  expectPolicy(genesis.manifest.policy, wishes)
+  assertPolicyMatches(genesis.manifest.policy, options)
   if (existsSync(paths.genesis)) return { made, genesis }
   writeGenesisFile(paths.genesis, [genesis], { replace: true })
   return { made: true, genesis }
 }
 
 /** Returns the requested policy, with defaults for anything not given. */
-export function foundingPolicy(wishes: FoundingWishes) {
-  const { admissionBits, admissionBitsDefault, quarantineDays } = wishes
+export function foundingPolicy(options: FoundingOptions) {
+  const { admissionBits, admissionBitsDefault, quarantineDays } = options
   return {
     admissionBits: admissionBits ?? admissionBitsDefault ?? defaultPolicy.admissionBits,
     quarantineMs:
@@ -64,7 +64,7 @@ export function foundingPolicy(wishes: FoundingWishes) {
 }
 
 /** Checks that the options given explicitly match the policy of the existing federation. */
-function expectPolicy(policy: Policy, { admissionBits, quarantineDays }: FoundingWishes): void {
+function assertPolicyMatches(policy: Policy, { admissionBits, quarantineDays }: FoundingOptions): void {
   if (admissionBits !== undefined && admissionBits !== policy.admissionBits) {
     throw usageError(
       `This federation was created with --admission-bits ${policy.admissionBits}, not ` +
@@ -84,17 +84,17 @@ function expectPolicy(policy: Policy, { admissionBits, quarantineDays }: Foundin
  * Creates the planned mirrors that do not exist yet.
  * @throws InitialiseError, GenesisFileError
  */
-export function makeMirrors(
+export function createMirrors(
   paths: ClusterPaths,
   plan: ClusterPlan,
-  { passphraseFile }: FoundingWishes,
+  { passphraseFile }: FoundingOptions,
 ): void {
   const missing = mirrorsOf(plan).filter(
     ({ name }) => !existsSync(dataPaths(paths.node(name)).store),
   )
   if (missing.length === 0) return
   const chain = readGenesisFile(paths.genesis, nodeSignatures)
-  const passphrase = passphraseIn(passphraseFile)
+  const passphrase = readOptionalPassphrase(passphraseFile)
   for (const { name } of missing) {
     const mirror = dataPaths(paths.node(name))
     usableSocketPath(mirror.operatorSocket)
@@ -108,8 +108,8 @@ export function makeMirrors(
  * Reads the passphrase from a file, if one is given.
  * @throws UsageError if the file is unreadable or empty
  */
-export function passphraseIn(file: string | undefined): Uint8Array | undefined {
+export function readOptionalPassphrase(file: string | undefined): Uint8Array | undefined {
   return file === undefined
     ? undefined
-    : passphraseOf(chooseOptions({ 'passphrase-file': file }, {}))
+    : readPassphrase(parseCliOptions({ 'passphrase-file': file }, {}))
 }

@@ -24,13 +24,13 @@ export async function freePorts(count: number, avoid: readonly number[] = []): P
       throw new ClusterError(`No ${count} free ports were found on 127.0.0.1.`)
     }
     port = port >= portMax ? portMin : port + 1
-    if (!avoid.includes(port) && (await isFree(port))) found.push(port)
+    if (!avoid.includes(port) && (await isPortFree(port))) found.push(port)
   }
   return found
 }
 
 /** Returns the port stored in a file. If the file has none yet, a free port is chosen and stored. */
-export async function keptPort(file: string): Promise<number> {
+export async function persistentPort(file: string): Promise<number> {
   const kept = existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0
   if (Number.isInteger(kept) && kept > 0 && kept < 65_536) return kept
   const [port = 0] = await freePorts(1)
@@ -43,7 +43,7 @@ export async function keptPort(file: string): Promise<number> {
  * program has taken its port.
  * @param avoid ports that are reserved for something else
  */
-export async function keptPorts(
+export async function persistentPorts(
   file: string,
   names: readonly string[],
   avoid: readonly number[],
@@ -51,8 +51,8 @@ export async function keptPorts(
   const ports = new Map<string, number>()
   for (const [name, port] of Object.entries(storedPorts(file))) {
     const isPort = Number.isInteger(port) && port > 0 && port < 65_536
-    const isOurs = names.includes(name) && isPort && !avoid.includes(port)
-    if (isOurs && (await isFree(port))) ports.set(name, port)
+    const isReusable = names.includes(name) && isPort && !avoid.includes(port)
+    if (isReusable && (await isPortFree(port))) ports.set(name, port)
   }
   const missing = names.filter((name) => !ports.has(name))
   if (missing.length === 0) return ports
@@ -71,7 +71,7 @@ function storedPorts(file: string): Readonly<Record<string, number>> {
   }
 }
 
-export async function isFree(port: number): Promise<boolean> {
+export async function isPortFree(port: number): Promise<boolean> {
   const server = createServer()
   try {
     server.listen({ host: '127.0.0.1', port, exclusive: true })

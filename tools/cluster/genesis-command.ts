@@ -1,23 +1,23 @@
 import { existsSync } from 'node:fs'
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { nodeSignatures } from '../../node/keys/signatures.js'
-import { openCard } from '../../node/membership/card.js'
+import { parseCard } from '../../node/membership/card.js'
 import { genesisOfCards } from '../../node/membership/founding.js'
 import { readCardFile, writeGenesisFile } from '../../node/membership/genesis-file.js'
-import { policyOf } from '../../node/membership/new-data-directory.js'
+import { buildInitialPolicy } from '../../node/membership/new-data-directory.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type ExitCode, exitCodes, usageError } from './cluster-error.js'
-import { membersDefault, membersOf, settlePlan, shownPath } from './cluster-plan.js'
-import { foundCluster, foundingPolicy } from './found-cluster.js'
+import { membersDefault, membersOf, loadOrCreatePlan, displayPath } from './cluster-plan.js'
+import { initialiseCluster, foundingPolicy } from './found-cluster.js'
 import {
   dataOption,
   exitCodesText,
   foundingOptions,
-  foundingWishes,
+  parseFoundingOptions,
   jsonOption,
   pathsOf,
 } from './shared-options.js'
-import { data, talk, told } from './telling.js'
+import { printData, printNotice, runCommand } from './telling.js'
 
 const options = {
   ...dataOption,
@@ -83,19 +83,19 @@ export const genesisCommand: CommandModule<object, GenesisArguments> = {
       .parserConfiguration({ 'duplicate-arguments-array': true })
       .epilogue(exitCodesText)
       .strict(),
-  handler: (args) => told(() => genesis(args)),
+  handler: (args) => runCommand(() => genesis(args)),
 }
 
 async function genesis(args: ArgumentsCamelCase<GenesisArguments>): Promise<ExitCode> {
-  const founding = foundingWishes(args)
-  if (args.member !== undefined) return genesisOf(args.member, args)
+  const founding = parseFoundingOptions(args)
+  if (args.member !== undefined) return createGenesisFromCards(args.member, args)
   const paths = pathsOf(args)
-  const plan = await settlePlan(paths, {
+  const plan = await loadOrCreatePlan(paths, {
     members: args.nodes ?? args.address?.length,
     basePort: args.basePort,
     addresses: args.address,
   })
-  const { made, genesis } = foundCluster(paths, plan, founding)
+  const { made, genesis } = initialiseCluster(paths, plan, founding)
   const federationId = bytesToHex(genesis.manifest.federationId)
   const nodes = membersOf(plan).map(({ name, multiaddr }) => ({
     name,
@@ -103,12 +103,12 @@ async function genesis(args: ArgumentsCamelCase<GenesisArguments>): Promise<Exit
     data: paths.node(name),
   }))
   if (args.json) {
-    data(JSON.stringify({ federationId, made, genesis: paths.genesis, nodes }))
+    printData(JSON.stringify({ federationId, made, genesis: paths.genesis, nodes }))
     return exitCodes.done
   }
-  data(federationId)
-  const shown = shownPath(paths.directory)
-  talk(
+  printData(federationId)
+  const shown = displayPath(paths.directory)
+  printNotice(
     made
       ? `Created a federation of ${nodes.length} in ${shown}. Start it: rookery-cluster up --data ${shown}`
       : `${shown} already has this federation of ${nodes.length}. Nothing was changed.`,
@@ -117,17 +117,17 @@ async function genesis(args: ArgumentsCamelCase<GenesisArguments>): Promise<Exit
 }
 
 /** Creates a genesis from the members' card files. It has no approvals yet. */
-function genesisOf(files: readonly string[], args: ArgumentsCamelCase<GenesisArguments>): ExitCode {
+function createGenesisFromCards(files: readonly string[], args: ArgumentsCamelCase<GenesisArguments>): ExitCode {
   const { out, json } = args
   if (typeof out !== 'string' || out === '') throw usageError('--out must be one file.')
-  const cards = files.map((file) => openCard(readCardFile(file), nodeSignatures, file))
-  const genesis = genesisOfCards(cards, policyOf(foundingPolicy(foundingWishes(args))))
+  const cards = files.map((file) => parseCard(readCardFile(file), nodeSignatures, file))
+  const genesis = genesisOfCards(cards, buildInitialPolicy(foundingPolicy(parseFoundingOptions(args))))
   if (existsSync(out)) throw usageError(`${out} already exists. Nothing was changed.`)
   writeGenesisFile(out, [genesis])
   const federationId = bytesToHex(genesis.manifest.federationId)
-  data(json ? JSON.stringify({ federationId, genesis: out, members: cards.length }) : federationId)
+  printData(json ? JSON.stringify({ federationId, genesis: out, members: cards.length }) : federationId)
   const next = `rookery-node approve ${out} --data DIR`
   if (!json)
-    talk(`Created a genesis for ${cards.length} members. Each of them must approve it: ${next}`)
+    printNotice(`Created a genesis for ${cards.length} members. Each of them must approve it: ${next}`)
   return exitCodes.done
 }

@@ -4,13 +4,13 @@
  */
 import type { ChildProcess } from 'node:child_process'
 import { statSync } from 'node:fs'
-import { passphraseBytesIn } from '../../client/platform/files/passphrase-file.js'
+import { readPassphraseBytes } from '../../client/platform/files/passphrase-file.js'
 
 const flag = '--passphrase-file'
 /** The first file descriptor after stdin, stdout and stderr. */
 const descriptor = 3
 
-export interface HandedOn {
+export interface PassphraseForwarding {
   /** The child's arguments. They are unchanged, unless the passphrase file is not a regular file. */
   readonly args: readonly string[]
   /** The entries to append to the child's `stdio`. */
@@ -22,7 +22,7 @@ export interface HandedOn {
  * Prepares the forwarding for one child. After spawning it, call `give` to write the passphrase to its pipe.
  * @param args the child's arguments
  */
-export function handedOn(args: readonly string[]): HandedOn {
+export function forwardPassphrase(args: readonly string[]): PassphraseForwarding {
   const joined = args.findIndex((arg) => arg.startsWith(`${flag}=`))
   const at = joined === -1 ? args.indexOf(flag) + 1 : joined
   const file = joined === -1 ? args[at] : args[at]?.slice(flag.length + 1)
@@ -30,7 +30,7 @@ export function handedOn(args: readonly string[]): HandedOn {
   if (!isGiven || file === undefined || statSync(file, { throwIfNoEntry: false })?.isFile()) {
     return { args, stdio: [], give: () => {} }
   }
-  const content = passphraseBytesIn(file)
+  const content = readPassphraseBytes(file)
   const own = `/dev/fd/${descriptor}`
   return {
     args: args.with(at, joined === -1 ? own : `${flag}=${own}`),

@@ -8,12 +8,12 @@ import { dataPaths } from '../../node/keys/data-directory.js'
 import { type Lock, LockedError, takeLock } from '../../node/store/lock.js'
 import { DirectoryInUseError, lockDirectory } from '../localnet/store/directory-lock.js'
 import { ClusterError } from './cluster-error.js'
-import { type ClusterPaths, type ClusterPlan, shownPath } from './cluster-plan.js'
+import { type ClusterPaths, type ClusterPlan, displayPath } from './cluster-plan.js'
 import { askCluster } from './control-client.js'
 
 /** The longest wait, which is longer than a child process may take to stop. */
-const patienceMs = 20_000
-const lookMs = 200
+const timeoutMs = 20_000
+const pollIntervalMs = 200
 
 export interface HandoverOptions {
   readonly signal: AbortSignal
@@ -24,16 +24,16 @@ export interface HandoverOptions {
  * Locks the cluster's directory, waiting if its holder is just starting or stopping.
  * @throws ClusterError naming the process that holds the directory, or the signal's reason
  */
-export async function takeDirectory(paths: ClusterPaths, options: HandoverOptions): Promise<Lock> {
-  return patiently(options, async () => {
+export async function lockClusterDirectory(paths: ClusterPaths, options: HandoverOptions): Promise<Lock> {
+  return retryWhileHeld(options, async () => {
     try {
       return takeLock(paths.lock)
     } catch (error) {
       if (!(error instanceof LockedError)) throw error
     }
-    const who = await askCluster(paths, { ask: 'status' }).catch(() => undefined)
-    const isPassing = who === undefined || who.stopping === true
-    return new Held(heldBy(paths, who), isPassing)
+    const holderStatus = await askCluster(paths, { ask: 'status' }).catch(() => undefined)
+    const isPassing = holderStatus === undefined || holderStatus.stopping === true
+    return new LockHeld(alreadyRunningError(paths, holderStatus), isPassing)
   })
 }
 
@@ -42,25 +42,25 @@ export async function takeDirectory(paths: ClusterPaths, options: HandoverOption
  * lock.
  * @throws ClusterError if one of them keeps running, or the signal's reason
  */
-export async function untilLeft(
+export async function waitForPreviousCluster(
   paths: ClusterPaths,
   { nodes }: ClusterPlan,
   options: HandoverOptions,
 ): Promise<void> {
   for (const { name } of nodes) {
     const { lock } = dataPaths(paths.node(name))
-    await patiently(options, async () =>
-      existsSync(lock) ? tried(() => takeLock(lock)) : undefined,
+    await retryWhileHeld(options, async () =>
+      existsSync(lock) ? probeLock(() => takeLock(lock)) : undefined,
     )
   }
   const { mixnet } = paths
-  await patiently(options, async () =>
-    existsSync(mixnet) ? tried(async () => ({ release: await lockDirectory(mixnet) })) : undefined,
+  await retryWhileHeld(options, async () =>
+    existsSync(mixnet) ? probeLock(async () => ({ release: await lockDirectory(mixnet) })) : undefined,
   )
 }
 
 /** The result of an attempt that found a lock held by another process. */
-class Held {
+class LockHeld {
   constructor(
     readonly reason: Error,
     /** Whether the lock may be released soon, so that waiting makes sense. */
@@ -68,42 +68,42 @@ class Held {
   ) {}
 }
 
-async function tried(
+async function probeLock(
   take: () => { release(): unknown } | Promise<{ release(): unknown }>,
-): Promise<undefined | Held> {
+): Promise<undefined | LockHeld> {
   try {
     await (await take()).release()
     return undefined
   } catch (error) {
     const isHeld = error instanceof LockedError || error instanceof DirectoryInUseError
-    if (isHeld) return new Held(new ClusterError(error.message))
+    if (isHeld) return new LockHeld(new ClusterError(error.message))
     throw error
   }
 }
 
-async function patiently<Result>(
+async function retryWhileHeld<Result>(
   { signal, onEvent }: HandoverOptions,
-  look: () => Promise<Result | Held>,
+  attempt: () => Promise<Result | LockHeld>,
 ): Promise<Result> {
-  const endMs = performance.now() + patienceMs
-  for (let looks = 0; ; looks++) {
-    const found = await look()
-    if (!(found instanceof Held)) return found
+  const endMs = performance.now() + timeoutMs
+  for (let attempts = 0; ; attempts++) {
+    const found = await attempt()
+    if (!(found instanceof LockHeld)) return found
     if (!found.isPassing || performance.now() > endMs) throw found.reason
-    if (looks === 0) onEvent('cluster', 'waiting for the previous one to end')
-    await pause(lookMs, undefined, { signal })
+    if (attempts === 0) onEvent('cluster', 'waiting for the previous one to end')
+    await pause(pollIntervalMs, undefined, { signal })
   }
 }
 
-function heldBy(
+function alreadyRunningError(
   paths: ClusterPaths,
-  who: Readonly<Record<string, unknown>> | undefined,
+  holderStatus: Readonly<Record<string, unknown>> | undefined,
 ): ClusterError {
-  const shown = shownPath(paths.directory)
+  const shown = displayPath(paths.directory)
   const holder =
-    who === undefined
+    holderStatus === undefined
       ? 'another process, which is just starting or stopping'
-      : `process ${who.pid}, since ${who.since}`
-  const way = `To see it: rookery-cluster status --data ${shown}. To stop it: rookery-cluster down --data ${shown}`
-  return new ClusterError(`A cluster is already running in ${shown} (${holder}). ${way}`)
+      : `process ${holderStatus.pid}, since ${holderStatus.since}`
+  const advice = `To see it: rookery-cluster status --data ${shown}. To stop it: rookery-cluster down --data ${shown}`
+  return new ClusterError(`A cluster is already running in ${shown} (${holder}). ${advice}`)
 }

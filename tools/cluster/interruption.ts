@@ -17,7 +17,7 @@ export const interruptedExitCode = 130
  * Returns a signal that aborts at the first SIGINT, SIGTERM or SIGHUP. A later one exits the process at once, and its
  * exit handlers then kill its children and remove its temporary folders.
  */
-export function interruption(): AbortSignal {
+export function createInterruptSignal(): AbortSignal {
   const controller = new AbortController()
   let firstAtMs: number | undefined
   const onSignal = () => {

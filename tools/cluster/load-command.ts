@@ -1,9 +1,9 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { type ExitCode, exitCodes } from './cluster-error.js'
-import { shownPath } from './cluster-plan.js'
+import { displayPath } from './cluster-plan.js'
 import { askCluster } from './control-client.js'
-import { dataOption, exitCodesText, expectNumber, jsonOption, pathsOf } from './shared-options.js'
-import { data, talk, told } from './telling.js'
+import { dataOption, exitCodesText, assertNumberOption, jsonOption, pathsOf } from './shared-options.js'
+import { printData, printNotice, runCommand } from './telling.js'
 
 const options = {
   ...dataOption,
@@ -44,31 +44,31 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
       .example('$0 load --rate 50 --for 10', 'Register five hundred names')
       .epilogue(exitCodesText)
       .strict(),
-  handler: (args) => told(() => loadNodes(args)),
+  handler: (args) => runCommand(() => loadNodes(args)),
 }
 
 async function loadNodes(args: ArgumentsCamelCase<LoadArguments>): Promise<ExitCode> {
-  expectNumber(args.rate, '--rate', { min: 1, max: 100_000 })
-  expectNumber(args.for, '--for', { min: 1, max: 86_400 })
+  assertNumberOption(args.rate, '--rate', { min: 1, max: 100_000 })
+  assertNumberOption(args.for, '--for', { min: 1, max: 86_400 })
   const { node } = args
   const request = { ask: 'load', rate: args.rate, seconds: args.for, node } as const
   const summary = await askCluster(pathsOf(args), request, (progress) => {
-    if (args.json) data(JSON.stringify({ progress }))
-    else talk(progressLine(progress))
+    if (args.json) printData(JSON.stringify({ progress }))
+    else printNotice(progressLine(progress))
   })
-  if (args.json) data(JSON.stringify(summary))
-  else for (const line of summaryLines(summary, shownPath(pathsOf(args).directory))) data(line)
+  if (args.json) printData(JSON.stringify(summary))
+  else for (const line of summaryLines(summary, displayPath(pathsOf(args).directory))) printData(line)
   return summary.isWell === true ? exitCodes.done : exitCodes.notWell
 }
 
-type Facts = Readonly<Record<string, unknown>>
+type JsonObject = Readonly<Record<string, unknown>>
 
-function progressLine({ second, submitted, certified, refused }: Facts): string {
+function progressLine({ second, submitted, certified, refused }: JsonObject): string {
   return `${`${second}`.padStart(4)} s  submitted ${submitted}, certified ${certified}, refused ${refused}`
 }
 
-function summaryLines(facts: Facts, shown: string): string[] {
-  const { submitted, certified, refused, undecided, p50Ms, p99Ms, perSecond, compared } = facts
+function summaryLines(summary: JsonObject, shown: string): string[] {
+  const { submitted, certified, refused, undecided, p50Ms, p99Ms, perSecond, compared } = summary
   const nodes = Array.isArray(compared) ? compared.join(', ') : 'all'
   return [
     `submitted  ${submitted}`,
@@ -76,8 +76,8 @@ function summaryLines(facts: Facts, shown: string): string[] {
     `refused    ${refused}`,
     `undecided  ${undecided}`,
     `p50, p99   ${p50Ms ?? '-'} ms, ${p99Ms ?? '-'} ms from submission to certificate, at the slowest node`,
-    facts.sameNames === true
-      ? `names      the same at ${nodes}, ${facts.sameNamesMs} ms after the last answer`
+    summary.sameNames === true
+      ? `names      the same at ${nodes}, ${summary.sameNamesMs} ms after the last answer`
       : `names      NOT the same at ${nodes}: see rookery-cluster status --data ${shown}`,
   ]
 }

@@ -1,29 +1,29 @@
 /** Submits registrations to a running cluster at a fixed rate, and reports their outcomes. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { readManifestsOf } from '../../node/membership/genesis-file.js'
+import { readUnverifiedManifests } from '../../node/membership/genesis-file.js'
 import { ClusterError, exitCodes, usageError } from './cluster-error.js'
 import type { ClusterPaths } from './cluster-plan.js'
-import type { LoadWishes } from './control-protocol.js'
-import { type Loaded, loadNode, nothingLoaded } from './node-asks.js'
-import { askStatus } from './node-facts.js'
-import { cutOffFrom, type Groups } from './node-names.js'
+import type { LoadOptions } from './control-protocol.js'
+import { type LoadCounts, loadNode, emptyLoadCounts } from './node-asks.js'
+import { fetchNodeStatus } from './node-facts.js'
+import { cutOffFrom, type PartitionGroups } from './node-names.js'
 import type { SupervisedNode } from './supervised-node.js'
 
-type Facts = Readonly<Record<string, unknown>>
+type JsonObject = Readonly<Record<string, unknown>>
 
-const progressMs = 1_000
+const progressIntervalMs = 1_000
 /** The most proof-of-work hashes per second for all nodes together, which is about what one core can do. */
 const hashesPerSecondMax = 500_000
 /** The longest wait for all nodes to have the same names. */
 const sameNamesMsMax = 30_000
-const lookAgainMs = 200
+const pollIntervalMs = 200
 
 /** The part of `Cluster` that a load test needs. */
 export interface LoadedCluster {
   readonly paths: ClusterPaths
   readonly running: readonly SupervisedNode[]
   /** The groups of nodes that can reach each other during a partition. */
-  readonly groups: Groups | undefined
+  readonly groups: PartitionGroups | undefined
   node(name: string): SupervisedNode
 }
 
@@ -32,49 +32,49 @@ export interface LoadedCluster {
  * until all running nodes have the same names.
  * @throws ClusterError if no target node is running, OperatorError if a node refuses
  */
-export async function load(
+export async function runLoad(
   cluster: LoadedCluster,
-  { rate, seconds, node }: LoadWishes,
-  progress: (facts: Facts) => void,
+  { rate, seconds, node }: LoadOptions,
+  progress: (report: JsonObject) => void,
   signal: AbortSignal,
-): Promise<Facts> {
+): Promise<JsonObject> {
   if (!(rate >= 1 && seconds >= 1)) throw usageError('--rate and --for must be at least 1.')
-  expectAffordable(cluster.paths, rate)
+  assertAffordableRate(cluster.paths, rate)
   const targets = targetsOf(cluster, node)
   const startedMs = performance.now()
-  const soFar = new Map<SupervisedNode, Loaded>()
-  const telling = setInterval(() => {
+  const soFar = new Map<SupervisedNode, LoadCounts>()
+  const progressTimer = setInterval(() => {
     if (soFar.size === 0) return
     const second = Math.round((performance.now() - startedMs) / 1_000)
     progress({ second, ...sumOf([...soFar.values()]) })
-  }, progressMs)
+  }, progressIntervalMs)
   const total = Math.round(rate * seconds)
-  let loaded: Loaded[]
+  let loaded: LoadCounts[]
   try {
     loaded = await Promise.all(
       targets.map(async (target, i) => {
         const count = shareOf(total, targets.length, i)
-        if (count === 0) return nothingLoaded
-        const wish = { count, seconds }
-        const tell = (so: Loaded) => soFar.set(target, so)
-        return loadNode(cluster.paths.node(target.name), wish, tell, signal).catch(
+        if (count === 0) return emptyLoadCounts
+        const loadOptions = { count, seconds }
+        const onProgress = (counts: LoadCounts) => soFar.set(target, counts)
+        return loadNode(cluster.paths.node(target.name), loadOptions, onProgress, signal).catch(
           (error: unknown) => {
             signal.throwIfAborted()
             const last = soFar.get(target)
             if (target.state === 'running' && last === undefined) throw error
             // If a node is killed or stops responding under load, its unanswered registrations count as undecided.
-            return { ...(last ?? nothingLoaded), submitted: count }
+            return { ...(last ?? emptyLoadCounts), submitted: count }
           },
         )
       }),
     )
   } finally {
-    clearInterval(telling)
+    clearInterval(progressTimer)
   }
   const tookMs = performance.now() - startedMs
   const sum = sumOf(loaded)
-  const compared = withinReach(cluster, targets)
-  const same = await untilSameNames(compared, cluster.paths, signal)
+  const compared = reachableNodes(cluster, targets)
+  const same = await waitForSameNames(compared, cluster.paths, signal)
   return {
     ...sum,
     undecided: sum.submitted - sum.certified - sum.refused,
@@ -91,8 +91,8 @@ export async function load(
  * Checks that the nodes can compute the proofs of work at this rate. Normally the owners of names do that, but in a
  * load test the nodes play the owners in addition to their own work.
  */
-function expectAffordable({ genesis: path }: ClusterPaths, rate: number): void {
-  const [genesis] = readManifestsOf(path)
+function assertAffordableRate({ genesis: path }: ClusterPaths, rate: number): void {
+  const [genesis] = readUnverifiedManifests(path)
   const bits = genesis?.manifest.policy.admissionBits ?? 0
   if (rate * 2 ** bits <= hashesPerSecondMax) return
   throw usageError(
@@ -117,7 +117,7 @@ function shareOf(total: number, count: number, index: number): number {
   return Math.floor(total / count) + (index < total % count ? 1 : 0)
 }
 
-function sumOf(all: readonly Loaded[]) {
+function sumOf(all: readonly LoadCounts[]) {
   const sum = (key: 'submitted' | 'certified' | 'refused') =>
     all.reduce((total, one) => total + one[key], 0)
   return { submitted: sum('submitted'), certified: sum('certified'), refused: sum('refused') }
@@ -131,22 +131,22 @@ function largest(values: readonly number[]): number | undefined {
  * Returns the running nodes that can have received the submitted names. During a partition, these are the nodes in the
  * same group as a target.
  */
-function withinReach({ running, groups }: LoadedCluster, targets: readonly SupervisedNode[]) {
+function reachableNodes({ running, groups }: LoadedCluster, targets: readonly SupervisedNode[]) {
   return running.filter(({ name }) => {
-    const away = cutOffFrom(name, groups)
-    return targets.some((target) => !away.includes(target.name))
+    const unreachable = cutOffFrom(name, groups)
+    return targets.some((target) => !unreachable.includes(target.name))
   })
 }
 
 /** Waits until all the nodes report the same names root and number of certificates. */
-async function untilSameNames(
+async function waitForSameNames(
   nodes: readonly SupervisedNode[],
   paths: ClusterPaths,
   signal: AbortSignal,
 ) {
   const startedMs = performance.now()
   for (;;) {
-    const statuses = await Promise.all(nodes.map(({ name }) => askStatus(paths.node(name))))
+    const statuses = await Promise.all(nodes.map(({ name }) => fetchNodeStatus(paths.node(name))))
     const sameNamesMs = Math.round(performance.now() - startedMs)
     const roots = new Set(statuses.map((status) => status?.namesRoot))
     const counts = new Set(statuses.map((status) => status?.certificates))
@@ -154,6 +154,6 @@ async function untilSameNames(
       return { sameNames: true, sameNamesMs }
     }
     if (sameNamesMs > sameNamesMsMax) return { sameNames: false, sameNamesMs }
-    await pause(lookAgainMs, undefined, { signal })
+    await pause(pollIntervalMs, undefined, { signal })
   }
 }

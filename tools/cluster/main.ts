@@ -2,17 +2,17 @@
 import yargs, { type Argv } from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import {
-  completionAdvice,
+  completionHint,
   completionCommand,
-  isShellAsking,
+  isCompletionRequest,
 } from '../../client/platform/command-line/completion.js'
-import { withQuestions } from '../../client/platform/command-line/questions.js'
-import { explained } from '../../client/platform/command-line/suggestions.js'
-import { withoutUnusedHelp } from '../../client/platform/command-line/yargs.js'
-import { heedReaders } from '../../node/cli/readers.js'
+import { rewriteHelpAndVersion } from '../../client/platform/command-line/questions.js'
+import { explainUsageError } from '../../client/platform/command-line/suggestions.js'
+import { disableHelpCache } from '../../client/platform/command-line/yargs.js'
+import { exitOnOutputError } from '../../node/cli/readers.js'
 import { programVersion } from '../../node/version.js'
 
-heedReaders('rookery-cluster')
+exitOnOutputError('rookery-cluster')
 
 const nodeCommands = () => import('./node-commands.js')
 const statusCommands = () => import('./status-command.js')
@@ -56,18 +56,18 @@ const commands = new Map<string, (parser: Argv) => Promise<unknown>>([
   ],
 ])
 
-const words = withQuestions(hideBin(process.argv))
+const argv = rewriteHelpAndVersion(hideBin(process.argv))
 /**
  * The loader of the command that the first argument names. Only that command is loaded, so that `status` does not wait
  * for the modules of `up`.
  */
-const named = commands.get((isShellAsking(words) ? words[2] : words[0]) ?? '')
+const namedCommand = commands.get((isCompletionRequest(argv) ? argv[2] : argv[0]) ?? '')
 
 /**
  * `rookery-cluster`: runs federations and a simulated mixnet on one machine. Data goes to stdout, and messages for
  * people go to stderr.
  */
-const parser = withoutUnusedHelp(yargs([...words]))
+const parser = disableHelpCache(yargs([...argv]))
   .scriptName(name)
   .usage('$0 <command>\n\nRuns test federations with a mixnet on this machine.')
   .demandCommand(1, 'Missing command. See --help.')
@@ -78,18 +78,18 @@ const parser = withoutUnusedHelp(yargs([...words]))
   .alias('help', 'h')
   .version(programVersion)
   .alias('version', 'v')
-  .epilogue(completionAdvice(name))
+  .epilogue(completionHint(name))
   .wrap(Math.min(100, process.stdout.columns ?? 80))
   .fail((message, error, parser) => {
     // Commands report their own failures, so anything that arrives here is a wrong command line or a bug.
     if (error !== undefined && error !== null) throw error
     parser.showHelp((help) => {
-      const sentence = explained(message, words, help)
-      process.stderr.write(`${name}: ${sentence} (see ${name} --help)\n`)
-      if (words.length === 0) process.stderr.write(`\n${help}\n`)
+      const explanation = explainUsageError(message, argv, help)
+      process.stderr.write(`${name}: ${explanation} (see ${name} --help)\n`)
+      if (argv.length === 0) process.stderr.write(`\n${help}\n`)
     })
     process.exit(2)
   })
 
-for (const add of named ? [named] : commands.values()) await add(parser)
+for (const add of namedCommand ? [namedCommand] : commands.values()) await add(parser)
 await parser.parseAsync()

@@ -1,8 +1,8 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { FileError } from '../../client/platform/files/errors.js'
-import { expandedPath } from '../../client/platform/files/folders.js'
+import { expandTilde } from '../../client/platform/files/folders.js'
 import { readText } from '../../client/platform/files/text-file.js'
-import { outliveReaders } from '../../node/cli/readers.js'
+import { ignoreOutputErrors } from '../../node/cli/readers.js'
 import {
   ListenError,
   type Localnet,
@@ -116,7 +116,7 @@ const flagOf: Readonly<Record<keyof LocalnetOptions, string>> = {
 
 async function runMixnet(args: ArgumentsCamelCase<MixnetArguments>): Promise<void> {
   const stopped = stopSignal()
-  outliveReaders()
+  ignoreOutputErrors()
   let net: Localnet
   try {
     net = await startLocalnet(toOptions(args))
@@ -137,7 +137,7 @@ async function runMixnet(args: ArgumentsCamelCase<MixnetArguments>): Promise<voi
     return
   }
   for (const notice of net.notices) process.stderr.write(`rookery-cluster: ${notice}\n`)
-  process.stdout.write(args.json ? `${JSON.stringify(describe(net))}\n` : explain(net))
+  process.stdout.write(args.json ? `${JSON.stringify(describe(net))}\n` : formatReadyText(net))
   await stopped.signal
   await net.close()
 }
@@ -150,7 +150,7 @@ function toOptions(args: ArgumentsCamelCase<MixnetArguments>): LocalnetOptions {
     likePublic: args.likePublic,
     ...(args.loss === undefined ? {} : { loss: args.loss }),
     ...(args.nymApi === undefined ? {} : { nymApi: args.nymApi }),
-    ...(args.data === undefined ? {} : { dataDirectory: expandedPath(args.data) }),
+    ...(args.data === undefined ? {} : { dataDirectory: expandTilde(args.data) }),
     ...(args.gateways === undefined ? {} : { gateways: args.gateways }),
     ...(args.mixes === undefined ? {} : { mixesPerLayer: args.mixes }),
     ...(args.meanDelayMs === undefined ? {} : { meanDelayMs: args.meanDelayMs }),
@@ -186,7 +186,7 @@ const pemBytesMax = 1_048_576
  */
 function readPem(flag: string, file: string): string {
   try {
-    return readText(expandedPath(file), { what: flag, bytesMax: pemBytesMax })
+    return readText(expandTilde(file), { what: flag, bytesMax: pemBytesMax })
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     throw usageError(error.message)
@@ -197,14 +197,14 @@ function describe({ apiUrl, countersUrl, gateways, nymNodes, seed }: Localnet) {
   return { apiUrl, countersUrl, gateways, ...(nymNodes.length > 0 && { nymNodes }), seed }
 }
 
-function explain({ apiUrl, countersUrl, gateways, nymNodes, seed }: Localnet): string {
+function formatReadyText({ apiUrl, countersUrl, gateways, nymNodes, seed }: Localnet): string {
   const first = gateways[0]
   return [
     'A local mixnet is running. Press Ctrl-C to stop it.',
     '',
     `  nym-api    ${apiUrl}`,
     ...gateways.map(({ identity, url }) => `  gateway    ${identity}  ${url}`),
-    ...nymNodes.map((place) => `  nym-node   ${place}`),
+    ...nymNodes.map((address) => `  nym-node   ${address}`),
     `  counters   ${countersUrl}`,
     `  seed       ${seed}`,
     '',

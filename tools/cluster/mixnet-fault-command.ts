@@ -1,8 +1,8 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { type ExitCode, exitCodes } from './cluster-error.js'
-import { type Facts, provokeMixnetFault } from './mixnet-faults.js'
+import { type FaultJson, injectMixnetFault } from './mixnet-faults.js'
 import { jsonOption } from './shared-options.js'
-import { data, talk, told } from './telling.js'
+import { printData, printNotice, runCommand } from './telling.js'
 
 const options = {
   api: {
@@ -34,7 +34,7 @@ interface Fault {
   readonly command: string
   readonly describe: string
   /** Formats the mixnet's response as one sentence that says what happened. */
-  tell(facts: Facts): string
+  tell(result: FaultJson): string
 }
 
 /** The faults of a real network that can be simulated. The mixnet itself validates their arguments. */
@@ -160,21 +160,21 @@ function faultCommand({ command, describe, tell }: Fault): CommandModule<object,
       return parser as Argv<FaultArguments>
     },
     handler: (args) =>
-      told(async () => {
+      runCommand(async () => {
         const given = names.flatMap((name) =>
           args[name] === undefined ? [] : [[name, args[name]]],
         )
-        const wishes = Object.fromEntries(given.map(([name, value]) => [name, plainValue(value)]))
-        const facts = await provokeMixnetFault(args.api, { fault, ...wishes })
-        if (args.json) data(JSON.stringify(facts))
-        else talk(tell(facts))
+        const parameters = Object.fromEntries(given.map(([name, value]) => [name, parseSwitch(value)]))
+        const result = await injectMixnetFault(args.api, { fault, ...parameters })
+        if (args.json) printData(JSON.stringify(result))
+        else printNotice(tell(result))
         return exitCodes.done satisfies ExitCode
       }),
   }
 }
 
 /** Converts `on` and `off` to booleans, and returns any other argument unchanged. */
-function plainValue(value: unknown): unknown {
+function parseSwitch(value: unknown): unknown {
   if (value === 'on' || value === 'off') return value === 'on'
   return value
 }

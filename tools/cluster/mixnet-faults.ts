@@ -2,7 +2,7 @@
 import { ClusterError, exitCodes, usageError } from './cluster-error.js'
 import { isRecord } from './control-protocol.js'
 
-export type Facts = Readonly<Record<string, unknown>>
+export type FaultJson = Readonly<Record<string, unknown>>
 
 /**
  * Posts a fault to the mixnet.
@@ -11,7 +11,7 @@ export type Facts = Readonly<Record<string, unknown>>
  * @returns the mixnet's description of what happened
  * @throws ClusterError
  */
-export async function provokeMixnetFault(api: string, wishes: Facts): Promise<Facts> {
+export async function injectMixnetFault(api: string, request: FaultJson): Promise<FaultJson> {
   const url = URL.canParse(api) ? new URL('/faults', api) : undefined
   if (url?.protocol !== 'http:') throw usageError(`--api must be an http URL, not ${api}`)
   let response: Response
@@ -19,7 +19,7 @@ export async function provokeMixnetFault(api: string, wishes: Facts): Promise<Fa
     response = await fetch(url, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(wishes),
+      body: JSON.stringify(request),
     })
   } catch {
     const sentence = `No mixnet answers at ${api}. Start one: rookery-cluster mixnet`

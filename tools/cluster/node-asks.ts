@@ -10,24 +10,24 @@ import { isRecord } from './control-protocol.js'
  * @param nodeKeys the peers' node keys, in hex
  * @throws OperatorError if the node refuses, ClusterError if it is not running
  */
-export async function block(directory: string, nodeKeys: readonly string[]): Promise<void> {
+export async function blockPeers(directory: string, nodeKeys: readonly string[]): Promise<void> {
   const { operatorSocket } = dataPaths(directory)
   const answer = await askOperatorJson(operatorSocket, 'block', { nodes: nodeKeys })
-  if (answer === undefined) throw notRunning(directory)
+  if (answer === undefined) throw notRunningError(directory)
 }
 
 /**
  * Adds the mixnet's nym-nodes at a member.
  * @returns false if the member does not answer yet, or cannot reach one of the nym-nodes
  */
-export async function nameNymNodes(
+export async function addNymNodes(
   directory: string,
   nymNodes: readonly string[],
 ): Promise<boolean> {
   const { operatorSocket } = dataPaths(directory)
   try {
-    const given = { change: 'add', what: nymNodes }
-    return (await askOperatorJson(operatorSocket, 'mixnet', given)) !== undefined
+    const parameters = { change: 'add', what: nymNodes }
+    return (await askOperatorJson(operatorSocket, 'mixnet', parameters)) !== undefined
   } catch {
     return false
   }
@@ -40,11 +40,11 @@ export async function nameNymNodes(
 export async function setClock(directory: string, aheadMs: number): Promise<void> {
   const { operatorSocket } = dataPaths(directory)
   const answer = await askOperatorJson(operatorSocket, 'clock', { aheadMs })
-  if (answer === undefined) throw notRunning(directory)
+  if (answer === undefined) throw notRunningError(directory)
 }
 
 /** The final or intermediate counts of a load test at one node. */
-export interface Loaded {
+export interface LoadCounts {
   readonly submitted: number
   readonly certified: number
   /** The registrations that were refused, or whose name went to another owner. */
@@ -54,7 +54,7 @@ export interface Loaded {
   readonly p99Ms: number | undefined
 }
 
-export const nothingLoaded: Loaded = {
+export const emptyLoadCounts: LoadCounts = {
   submitted: 0,
   certified: 0,
   refused: 0,
@@ -70,23 +70,23 @@ export const nothingLoaded: Loaded = {
 export async function loadNode(
   directory: string,
   { count, seconds }: { readonly count: number; readonly seconds: number },
-  progress: (loaded: Loaded) => void,
+  progress: (loaded: LoadCounts) => void,
   signal: AbortSignal,
-): Promise<Loaded> {
+): Promise<LoadCounts> {
   const { operatorSocket } = dataPaths(directory)
   // The node rounds rate times seconds down, so a tiny margin keeps a floating-point error from losing one name.
-  const given = { rate: (count + 1e-6) / seconds, seconds }
-  const answer = await askOperatorJson(operatorSocket, 'load', given, (facts) => {
+  const parameters = { rate: (count + 1e-6) / seconds, seconds }
+  const answer = await askOperatorJson(operatorSocket, 'load', parameters, (report) => {
     // Throwing here closes the connection, which ends the load.
     signal.throwIfAborted()
-    progress(loadedOf(facts))
+    progress(parseLoadCounts(report))
   })
-  if (answer === undefined) throw notRunning(directory)
-  return loadedOf(answer)
+  if (answer === undefined) throw notRunningError(directory)
+  return parseLoadCounts(answer)
 }
 
-function loadedOf(facts: unknown): Loaded {
-  const { submitted, certified, taken, refused, latencyMs } = isRecord(facts) ? facts : {}
+function parseLoadCounts(report: unknown): LoadCounts {
+  const { submitted, certified, taken, refused, latencyMs } = isRecord(report) ? report : {}
   const latency = isRecord(latencyMs) ? latencyMs : {}
   return {
     submitted: numberOf(submitted) ?? 0,
@@ -101,6 +101,6 @@ function numberOf(value: unknown): number | undefined {
   return typeof value === 'number' ? value : undefined
 }
 
-function notRunning(directory: string): ClusterError {
+function notRunningError(directory: string): ClusterError {
   return new ClusterError(`No node answers in ${directory}.`)
 }

@@ -1,26 +1,26 @@
 import type { ArgumentsCamelCase, Argv, CommandModule } from 'yargs'
-import { last } from '../../client/platform/command-line/repeated-option.js'
+import { lastOptionValue } from '../../client/platform/command-line/repeated-option.js'
 import { type ExitCode, exitCodes } from './cluster-error.js'
 import { askCluster } from './control-client.js'
-import { showGroups } from './node-names.js'
+import { formatGroups } from './node-names.js'
 import { dataOption, exitCodesText, jsonOption, pathsOf } from './shared-options.js'
-import { data, talk, told } from './telling.js'
+import { printData, printNotice, runCommand } from './telling.js'
 
 const options = { ...dataOption, ...jsonOption } as const
 
-interface Common {
+interface CommonArguments {
   readonly data: string
   readonly json: boolean
 }
 
-interface NodeArguments extends Common {
+interface NodeArguments extends CommonArguments {
   readonly node: string
 }
 
-type NodeAsk = 'kill' | 'start' | 'stop'
+type NodeAction = 'kill' | 'start' | 'stop'
 
 /** Creates one of the commands `rookery-cluster kill|start|stop NODE`. */
-function nodeCommand(ask: NodeAsk, describe: string): CommandModule<object, NodeArguments> {
+function nodeCommand(ask: NodeAction, describe: string): CommandModule<object, NodeArguments> {
   return {
     command: `${ask} <node>`,
     describe,
@@ -34,7 +34,7 @@ function nodeCommand(ask: NodeAsk, describe: string): CommandModule<object, Node
         })
         .epilogue(exitCodesText)
         .strict(),
-    handler: (args) => told(() => changeNode(ask, args)),
+    handler: (args) => runCommand(() => changeNode(ask, args)),
   }
 }
 
@@ -43,16 +43,16 @@ export const startCommand = nodeCommand('start', 'Start a node that was killed o
 export const stopCommand = nodeCommand('stop', 'Stop a node')
 
 async function changeNode(
-  ask: NodeAsk,
+  ask: NodeAction,
   args: ArgumentsCamelCase<NodeArguments>,
 ): Promise<ExitCode> {
   const answer = await askCluster(pathsOf(args), { ask, node: String(args.node) })
-  if (args.json) data(JSON.stringify(answer))
-  else talk(`${answer.node} (process ${answer.pid}): ${answer.event}.`)
+  if (args.json) printData(JSON.stringify(answer))
+  else printNotice(`${answer.node} (process ${answer.pid}): ${answer.event}.`)
   return exitCodes.done
 }
 
-interface PartitionArguments extends Common {
+interface PartitionArguments extends CommonArguments {
   readonly groups: readonly string[]
 }
 
@@ -77,33 +77,33 @@ export const partitionCommand: CommandModule<object, PartitionArguments> = {
       })
       // Without this setting only the last group would count. For repeated options, `coerce` keeps the last value.
       .parserConfiguration({ 'duplicate-arguments-array': true })
-      .coerce(['data', 'json'], last)
+      .coerce(['data', 'json'], lastOptionValue)
       .example("$0 partition '1|2,3,4'", 'Cut off node-1')
       .example('$0 partition 1', 'Do the same')
       .example('$0 partition 1,2 3,4', 'Cut four members into halves, so that neither can decide')
       .epilogue(exitCodesText)
       .strict(),
-  handler: (args) => told(() => partition(args)),
+  handler: (args) => runCommand(() => partition(args)),
 }
 
 async function partition(args: ArgumentsCamelCase<PartitionArguments>): Promise<ExitCode> {
   const groups = args.groups.map(String)
   const answer = await askCluster(pathsOf(args), { ask: 'partition', groups })
-  if (args.json) data(JSON.stringify(answer))
-  else talk(`The network is cut: ${showGroups(answer.partition as string[][])}.`)
+  if (args.json) printData(JSON.stringify(answer))
+  else printNotice(`The network is cut: ${formatGroups(answer.partition as string[][])}.`)
   return exitCodes.done
 }
 
 /** `rookery-cluster heal`: ends a partition. */
-export const healCommand: CommandModule<object, Common> = {
+export const healCommand: CommandModule<object, CommonArguments> = {
   command: 'heal',
   describe: 'End the partition',
   builder: (parser: Argv<object>) => parser.options(options).epilogue(exitCodesText).strict(),
   handler: (args) =>
-    told(async () => {
+    runCommand(async () => {
       const answer = await askCluster(pathsOf(args), { ask: 'heal' })
-      if (args.json) data(JSON.stringify(answer))
-      else talk('All nodes can reach each other again.')
+      if (args.json) printData(JSON.stringify(answer))
+      else printNotice('All nodes can reach each other again.')
       return exitCodes.done
     }),
 }

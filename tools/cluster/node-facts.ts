@@ -3,9 +3,9 @@ import { dataPaths } from '../../node/keys/data-directory.js'
 import { askOperatorJson } from '../../node/operator/client.js'
 import { isRecord } from './control-protocol.js'
 import type { Row } from './table.js'
-import { ago } from './table.js'
+import { formatAge } from './table.js'
 
-type Facts = Readonly<Record<string, unknown>>
+type JsonObject = Readonly<Record<string, unknown>>
 
 /** One node in the cluster's response to `status`. */
 export interface NodeOverview {
@@ -18,7 +18,7 @@ export interface NodeOverview {
   readonly data: string
   readonly log: string
   /** The status that the node itself reports. Undefined if it is not running or does not answer. */
-  readonly status: Facts | undefined
+  readonly status: JsonObject | undefined
 }
 
 /**
@@ -27,28 +27,28 @@ export interface NodeOverview {
 const answerMsMax = 5_000
 
 /** Returns a node's status, or undefined if no node runs in the directory or it does not answer in time. */
-export async function askStatus(directory: string): Promise<Facts | undefined> {
+export async function fetchNodeStatus(directory: string): Promise<JsonObject | undefined> {
   const { operatorSocket } = dataPaths(directory)
   let timer: NodeJS.Timeout | undefined
-  const silence = new Promise<undefined>((resolve) => {
+  const timeout = new Promise<undefined>((resolve) => {
     timer = setTimeout(resolve, answerMsMax, undefined)
   })
   const asked = askOperatorJson(operatorSocket, 'status').catch(() => undefined)
   try {
-    return await Promise.race([asked, silence])
+    return await Promise.race([asked, timeout])
   } finally {
     clearTimeout(timer)
   }
 }
 
 /** Returns whether a node is running and serving, reaches a quorum, and has the same names as the other members. */
-export function isWell({ state, status }: Pick<NodeOverview, 'state' | 'status'>): boolean {
+export function isNodeHealthy({ state, status }: Pick<NodeOverview, 'state' | 'status'>): boolean {
   const serves = state === 'running' && status?.state === 'serving'
   return serves && isSynced(status) !== false && reachesQuorum(status)
 }
 
 /** Returns whether the node and the members that it is connected to form a quorum. */
-export function reachesQuorum({ role, quorum, peers }: Facts): boolean {
+export function reachesQuorum({ role, quorum, peers }: JsonObject): boolean {
   if (typeof quorum !== 'number' || !Array.isArray(peers)) return true
   const members = peers.filter(
     (peer) => isRecord(peer) && typeof peer.member === 'number' && peer.connected === true,
@@ -60,7 +60,7 @@ export function reachesQuorum({ role, quorum, peers }: Facts): boolean {
  * Returns whether a node is synced, or undefined if it does not say. A single-node federation has no peer to compare
  * with.
  */
-export function isSynced(status: Facts | undefined): boolean | undefined {
+export function isSynced(status: JsonObject | undefined): boolean | undefined {
   return typeof status?.synced === 'boolean' ? status.synced : undefined
 }
 
@@ -86,7 +86,7 @@ export function rowOf(node: NodeOverview, others: number, nowMs: number): Row {
     names: count('names'),
     undecided: count('undecided'),
     mixnet: typeof status?.mixnet === 'string' ? status.mixnet : undefined,
-    event: `${event}, ${ago(nowMs - eventAtMs)}`,
+    event: `${event}, ${formatAge(nowMs - eventAtMs)}`,
   }
 }
 
@@ -94,7 +94,7 @@ function roleOf({ role, status }: NodeOverview): string {
   return role === 'member' && typeof status?.voting === 'string' ? 'member, not voting' : role
 }
 
-function peersOf(status: Facts | undefined, others: number): string | undefined {
+function peersOf(status: JsonObject | undefined, others: number): string | undefined {
   const { peers } = status ?? {}
   if (!Array.isArray(peers)) return undefined
   const connected = peers.filter((peer) => isRecord(peer) && peer.connected === true)

@@ -2,14 +2,14 @@
 import { usageError } from './cluster-error.js'
 
 /** The groups of a partition, as node names. Every node of the cluster is in exactly one group. */
-export type Groups = readonly (readonly string[])[]
+export type PartitionGroups = readonly (readonly string[])[]
 
 /**
  * Returns the full name of a node.
  * @param text `node-2`, `2` for short, or `mirror-1`
  * @throws ClusterError if there is no such node
  */
-export function nodeNamed(text: string, names: readonly string[]): string {
+export function resolveNodeName(text: string, names: readonly string[]): string {
   const wanted = text.trim()
   const found = names.find((name) => name === wanted || name === `node-${wanted}`)
   if (found !== undefined) return found
@@ -21,10 +21,10 @@ export function nodeNamed(text: string, names: readonly string[]): string {
  * not named form one more group.
  * @throws ClusterError if there would be only one group, or a node is in two groups
  */
-export function parseGroups(texts: readonly string[], names: readonly string[]): Groups {
+export function parseGroups(texts: readonly string[], names: readonly string[]): PartitionGroups {
   const groups = texts
     .flatMap((text) => text.split('|'))
-    .map((group) => group.split(',').map((name) => nodeNamed(name, names)))
+    .map((group) => group.split(',').map((name) => resolveNodeName(name, names)))
   const seen = new Set<string>()
   for (const name of groups.flat()) {
     if (seen.has(name)) throw usageError(`${name} is named twice: a node is in one group only.`)
@@ -39,11 +39,11 @@ export function parseGroups(texts: readonly string[], names: readonly string[]):
 }
 
 /** Returns the nodes that a partition separates from this node. The list is empty if there is no partition. */
-export function cutOffFrom(name: string, groups: Groups | undefined): readonly string[] {
+export function cutOffFrom(name: string, groups: PartitionGroups | undefined): readonly string[] {
   return groups?.filter((group) => !group.includes(name)).flat() ?? []
 }
 
 /** Formats groups like `node-1 | node-2, node-3`. */
-export function showGroups(groups: Groups): string {
+export function formatGroups(groups: PartitionGroups): string {
   return groups.map((group) => group.join(', ')).join(' | ')
 }

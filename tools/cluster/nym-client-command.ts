@@ -1,6 +1,6 @@
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
 import { CarrierError } from '../../client/mixnet/carrier.js'
-import { outliveReaders } from '../../node/cli/readers.js'
+import { ignoreOutputErrors } from '../../node/cli/readers.js'
 import { ListenError } from '../localnet/index.js'
 import {
   type NymClientWebsocket,
@@ -55,7 +55,7 @@ async function runNymClient(args: ArgumentsCamelCase<NymClientArguments>): Promi
   }
   process.stderr.write(`nym-client: connecting to ${args.api}\n`)
   const stopped = stopSignal()
-  outliveReaders()
+  ignoreOutputErrors()
   let giveUp: (reason: string) => void = () => {}
   const lost = new Promise<string>((resolve) => {
     giveUp = resolve

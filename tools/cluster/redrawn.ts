@@ -1,7 +1,7 @@
 /** A region at the bottom of a terminal that is redrawn in place, while other output scrolls by above it. */
-import { cut } from './table.js'
+import { truncateLine } from './table.js'
 
-export interface Redrawn {
+export interface LiveRegion {
   /** Replaces the lines of the region. */
   draw(lines: readonly string[]): void
   /** Prints a permanent line above the region. */
@@ -17,7 +17,7 @@ export interface Screen {
   write(text: string): unknown
 }
 
-export function redrawn(screen: Screen): Redrawn {
+export function createLiveRegion(screen: Screen): LiveRegion {
   let drawn: readonly string[] = []
   // Moves the cursor up to the region's first line, and erases everything below it.
   const clear = (): string => (drawn.length === 0 ? '' : `\u001b[${drawn.length}A\u001b[J`)
@@ -25,7 +25,7 @@ export function redrawn(screen: Screen): Redrawn {
     const width = screen.columns ?? 80
     // The region is limited to the window's height, because the cursor cannot reach lines that have scrolled out.
     const fitting = lines.slice(0, Math.max(1, (screen.rows ?? 24) - 1))
-    const text = fitting.map((line) => `${cut(line, width)}\n`).join('')
+    const text = fitting.map((line) => `${truncateLine(line, width)}\n`).join('')
     screen.write(`${clear()}${before}${text}`)
     drawn = fitting
   }

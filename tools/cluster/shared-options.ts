@@ -1,10 +1,10 @@
 /** Options that several commands share, and their validation. */
 import { resolve } from 'node:path'
-import { expandedPath } from '../../client/platform/files/folders.js'
+import { expandTilde } from '../../client/platform/files/folders.js'
 import { admissionBitsMax } from '../../proto/limits.js'
 import { usageError } from './cluster-error.js'
 import { type ClusterPaths, clusterPaths } from './cluster-plan.js'
-import { passphraseIn } from './found-cluster.js'
+import { readOptionalPassphrase } from './found-cluster.js'
 
 export const dataOption = {
   data: {
@@ -52,14 +52,14 @@ export const exitCodesText =
 
 export function pathsOf({ data }: { readonly data: string }): ClusterPaths {
   if (typeof data !== 'string' || data === '') throw usageError('--data must be one directory.')
-  return clusterPaths(resolve(expandedPath(data)))
+  return clusterPaths(resolve(expandTilde(data)))
 }
 
 /**
  * Checks a numeric option, if it is given.
  * @throws ClusterError if it is not a valid number or is out of range
  */
-export function expectNumber(
+export function assertNumberOption(
   value: number | undefined,
   flag: string,
   {
@@ -74,15 +74,15 @@ export function expectNumber(
   throw usageError(`${flag} must be a ${whole ? 'whole ' : ''}number from ${min} to ${max}.`)
 }
 
-export function foundingWishes(args: {
+export function parseFoundingOptions(args: {
   readonly admissionBits?: number | undefined
   readonly quarantineDays?: number | undefined
   readonly passphraseFile?: string | undefined
 }) {
   const { admissionBits, quarantineDays, passphraseFile } = args
-  expectNumber(admissionBits, '--admission-bits', { min: 0, max: admissionBitsMax })
-  expectNumber(quarantineDays, '--quarantine-days', { min: 0, max: 3_652 })
+  assertNumberOption(admissionBits, '--admission-bits', { min: 0, max: admissionBitsMax })
+  assertNumberOption(quarantineDays, '--quarantine-days', { min: 0, max: 3_652 })
   // The file is read again when it is needed. Reading it here reports any problem before anything is created.
-  passphraseIn(passphraseFile)
+  readOptionalPassphrase(passphraseFile)
   return { admissionBits, quarantineDays, passphraseFile }
 }

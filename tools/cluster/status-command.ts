@@ -3,11 +3,11 @@ import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } fro
 import { LockedError, takeLock } from '../../node/store/lock.js'
 import type { ClusterOverview } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes } from './cluster-error.js'
-import { type ClusterPaths, shownPath } from './cluster-plan.js'
+import { type ClusterPaths, displayPath } from './cluster-plan.js'
 import { askCluster } from './control-client.js'
-import { isWell } from './node-facts.js'
+import { isNodeHealthy } from './node-facts.js'
 import { dataOption, exitCodesText, jsonOption, pathsOf } from './shared-options.js'
-import { data, talk, told } from './telling.js'
+import { printData, printNotice, runCommand } from './telling.js'
 import { overviewLines } from './up-display.js'
 
 const options = { ...dataOption, ...jsonOption } as const
@@ -25,19 +25,19 @@ export const statusCommand: CommandModule<object, Arguments> = {
       .options(options)
       .epilogue(exitCodesText)
       .strict(),
-  handler: (args) => told(() => status(args)),
+  handler: (args) => runCommand(() => status(args)),
 }
 
 async function status(args: ArgumentsCamelCase<Arguments>): Promise<ExitCode> {
   const overview = (await askCluster(pathsOf(args), {
     ask: 'status',
   })) as unknown as ClusterOverview
-  if (args.json) data(JSON.stringify(overview))
+  if (args.json) printData(JSON.stringify(overview))
   else {
-    for (const line of overviewLines(overview)) data(line)
-    data(`\ninvite  ${overview.invite ?? 'none until a node has connected to the mixnet'}`)
+    for (const line of overviewLines(overview)) printData(line)
+    printData(`\ninvite  ${overview.invite ?? 'none until a node has connected to the mixnet'}`)
   }
-  return overview.nodes.every(isWell) ? exitCodes.done : exitCodes.notWell
+  return overview.nodes.every(isNodeHealthy) ? exitCodes.done : exitCodes.notWell
 }
 
 /** `rookery-cluster down`: stops a cluster cleanly, from whichever terminal it was started. */
@@ -45,23 +45,23 @@ export const downCommand: CommandModule<object, Arguments> = {
   command: 'down',
   describe: 'Stop a running cluster; keeps its data',
   builder: (parser: Argv<object>) => parser.options(options).epilogue(exitCodesText).strict(),
-  handler: (args) => told(() => down(args)),
+  handler: (args) => runCommand(() => down(args)),
 }
 
 async function down(args: ArgumentsCamelCase<Arguments>): Promise<ExitCode> {
   const paths = pathsOf(args)
   const answer = await askCluster(paths, { ask: 'down' })
-  await untilFree(paths)
-  if (args.json) data(JSON.stringify(answer))
-  else talk(`Stopped. The data is still in ${shownPath(paths.directory)}.`)
+  await waitForUnlock(paths)
+  if (args.json) printData(JSON.stringify(answer))
+  else printNotice(`Stopped. The data is still in ${displayPath(paths.directory)}.`)
   return exitCodes.done
 }
 
-const freeMsMax = 15_000
+const unlockMsMax = 15_000
 
 /** Waits until the directory's lock is released, because the next command may be an `up` that needs it. */
-async function untilFree({ lock }: ClusterPaths): Promise<void> {
-  const deadline = performance.now() + freeMsMax
+async function waitForUnlock({ lock }: ClusterPaths): Promise<void> {
+  const deadline = performance.now() + unlockMsMax
   while (performance.now() < deadline) {
     try {
       takeLock(lock).release()

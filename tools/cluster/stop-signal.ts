@@ -10,15 +10,15 @@ export function stopSignal(): { readonly signal: Promise<void>; cancel(): void }
     stop = resolve
   })
   const onHangUp = () => stop()
-  const letGo = () => {
+  const removeHandlers = () => {
     for (const name of signals) process.off(name, onSignal)
   }
   const onSignal = () => {
-    letGo()
+    removeHandlers()
     stop()
   }
   const cancel = () => {
-    letGo()
+    removeHandlers()
     process.off('SIGHUP', onHangUp)
   }
   for (const name of signals) process.on(name, onSignal)

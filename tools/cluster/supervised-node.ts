@@ -76,14 +76,14 @@ export class SupervisedNode {
    */
   async start(signal?: AbortSignal): Promise<ReadyNode> {
     if (this.#state === 'running' || this.#state === 'starting' || this.#state === 'stopping') {
-      throw this.#refusal(`is already ${this.#state}`)
+      throw this.#stateError(`is already ${this.#state}`)
     }
     const abort = new AbortController()
     // A killed process may still be exiting. It is detached here, so that its exit does not affect the new one's state.
-    const before = this.#child?.ended
+    const previousExit = this.#child?.ended
     this.#child = undefined
     const starting = this.#run(
-      before,
+      previousExit,
       signal ? AbortSignal.any([signal, abort.signal]) : abort.signal,
     )
     this.#starting = { abort, over: starting.catch(() => undefined) }
@@ -94,12 +94,12 @@ export class SupervisedNode {
     }
   }
 
-  async #run(before: Promise<unknown> | undefined, signal: AbortSignal): Promise<ReadyNode> {
+  async #run(previousExit: Promise<unknown> | undefined, signal: AbortSignal): Promise<ReadyNode> {
     const { variant, args, logFile, readyMsMax } = this.#options
     const startedMs = performance.now()
-    this.#become('starting', 'starting')
+    this.#setState('starting', 'starting')
     let child: ChildProgram
-    await before
+    await previousExit
     try {
       child = await startProgram({
         program: variant?.program ?? 'rookery-node',
@@ -110,8 +110,8 @@ export class SupervisedNode {
       })
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error)
-      if (signal.aborted) this.#become('stopped', 'stopped while starting')
-      else this.#become('failed', `did not start: ${lastWords(reason)}`)
+      if (signal.aborted) this.#setState('stopped', 'stopped while starting')
+      else this.#setState('failed', `did not start: ${lastLine(reason)}`)
       throw signal.aborted
         ? error
         : new ClusterError(`${this.name}: ${reason}`, 1, { cause: error })
@@ -125,19 +125,19 @@ export class SupervisedNode {
       ...(typeof dashboard === 'string' && { dashboard }),
     }
     this.#ready = ready
-    child.ended.then((how) => {
-      if (this.#child === child) this.#onEnded(how)
+    child.ended.then((exitStatus) => {
+      if (this.#child === child) this.#onEnded(exitStatus)
     })
-    this.#become('running', `ready after ${seconds(performance.now() - startedMs)}`)
+    this.#setState('running', `ready after ${formatSeconds(performance.now() - startedMs)}`)
     return ready
   }
 
-  #onEnded(how: number | NodeJS.Signals): void {
+  #onEnded(exitStatus: number | NodeJS.Signals): void {
     const wanted = this.#state
     this.#child = undefined
-    if (wanted === 'stopping') this.#become('stopped', 'stopped')
-    else if (wanted === 'killed') this.#note('killed')
-    else this.#become('failed', `ended by itself (${how})`)
+    if (wanted === 'stopping') this.#setState('stopped', 'stopped')
+    else if (wanted === 'killed') this.#recordEvent('killed')
+    else this.#setState('failed', `ended by itself (${exitStatus})`)
   }
 
   /**
@@ -145,9 +145,9 @@ export class SupervisedNode {
    * @throws ClusterError if it is not running
    */
   async stop(): Promise<void> {
-    if (this.#state === 'starting') return this.#endStart()
-    const child = this.#expectRunning()
-    this.#become('stopping', 'stopping')
+    if (this.#state === 'starting') return this.#abortStart()
+    const child = this.#requireRunningChild()
+    this.#setState('stopping', 'stopping')
     await child.stop()
   }
 
@@ -156,44 +156,44 @@ export class SupervisedNode {
    * @throws ClusterError if it is not running
    */
   async kill(): Promise<void> {
-    if (this.#state === 'starting') return this.#endStart()
+    if (this.#state === 'starting') return this.#abortStart()
     const child = this.#child
-    if (child === undefined) throw this.#refusal('is not running')
-    this.#become('killed', 'being killed')
+    if (child === undefined) throw this.#stateError('is not running')
+    this.#setState('killed', 'being killed')
     await child.kill()
   }
 
-  async #endStart(): Promise<void> {
+  async #abortStart(): Promise<void> {
     this.#starting?.abort.abort(new ClusterError(`${this.name} was told to stop while starting.`))
     await this.#starting?.over
   }
 
-  #expectRunning(): ChildProgram {
+  #requireRunningChild(): ChildProgram {
     if (this.#child !== undefined && this.#state === 'running') return this.#child
-    throw this.#refusal('is not running')
+    throw this.#stateError('is not running')
   }
 
-  #refusal(what: string): ClusterError {
+  #stateError(what: string): ClusterError {
     const pid = this.#child === undefined ? '' : `, as process ${this.#child.pid}`
     return new ClusterError(`${this.name} ${what}${pid}.`, exitCodes.usage)
   }
 
-  #become(state: RunState, text: string): void {
+  #setState(state: RunState, text: string): void {
     this.#state = state
-    this.#note(text)
+    this.#recordEvent(text)
   }
 
-  #note(text: string): void {
+  #recordEvent(text: string): void {
     this.#lastEvent = { text, atMs: Date.now() }
     this.#options.onEvent(text)
   }
 }
 
 /** Returns the last line of a program's output, which gives the reason why it ended. */
-function lastWords(reason: string): string {
+function lastLine(reason: string): string {
   return reason.trimEnd().split('\n').at(-1) ?? reason
 }
 
-function seconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return `${(ms / 1_000).toFixed(1)} s`
 }

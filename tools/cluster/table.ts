@@ -50,17 +50,17 @@ export function tableLines(rows: readonly Row[], width = Number.POSITIVE_INFINIT
     const padded = line.map((cell, i) =>
       columns[i]?.right ? cell.padStart(widths[i] ?? 0) : cell.padEnd(widths[i] ?? 0),
     )
-    return cut(padded.join(gap).trimEnd(), width)
+    return truncateLine(padded.join(gap).trimEnd(), width)
   })
 }
 
 /** Shortens a line to at most `width` characters, ending it with an ellipsis. */
-export function cut(line: string, width: number): string {
+export function truncateLine(line: string, width: number): string {
   return line.length <= width ? line : `${line.slice(0, Math.max(0, width - 1))}…`
 }
 
 /** Formats an age like `4 s ago`, `12 min ago` or `3 h ago`. */
-export function ago(ms: number): string {
+export function formatAge(ms: number): string {
   if (ms < 1_500) return 'just now'
   if (ms < 120_000) return `${Math.round(ms / 1_000)} s ago`
   return ms < 7_200_000

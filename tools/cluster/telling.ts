@@ -6,7 +6,7 @@ import { MembershipError } from '../../node/membership/members-count.js'
 import { SocketPathError } from '../../node/operator/protocol.js'
 import { ClusterError, type ExitCode, exitCodes } from './cluster-error.js'
 
-export async function told(run: () => Promise<ExitCode>): Promise<void> {
+export async function runCommand(run: () => Promise<ExitCode>): Promise<void> {
   try {
     process.exitCode = await run()
   } catch (error) {
@@ -14,7 +14,7 @@ export async function told(run: () => Promise<ExitCode>): Promise<void> {
     if (!(error instanceof Error) || error instanceof TypeError || error instanceof RangeError) {
       throw error
     }
-    talk(`rookery-cluster: ${error.message}`)
+    printNotice(`rookery-cluster: ${error.message}`)
     process.exitCode = exitCodeOf(error)
   }
 }
@@ -29,11 +29,11 @@ function exitCodeOf(error: Error): ExitCode {
 }
 
 /** Prints a line for people to stderr. */
-export function talk(line: string): void {
+export function printNotice(line: string): void {
   process.stderr.write(`${line}\n`)
 }
 
 /** Prints a line of data to stdout. */
-export function data(line: string): void {
+export function printData(line: string): void {
   process.stdout.write(`${line}\n`)
 }

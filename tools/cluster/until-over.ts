@@ -4,7 +4,7 @@ import type { Cluster } from './cluster.js'
  * Waits until the cluster should shut down.
  * @returns the reason if it cannot continue, or undefined after `down` or an interrupt
  */
-export function untilOver(
+export function waitForShutdown(
   { over }: Pick<Cluster, 'over'>,
   interrupted: AbortSignal,
 ): Promise<string | undefined> {

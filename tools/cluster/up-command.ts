@@ -5,27 +5,27 @@ import { dirname } from 'node:path'
 import process from 'node:process'
 import { createInterface } from 'node:readline'
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
-import { outliveReaders } from '../../node/cli/readers.js'
-import { counted } from '../../proto/basics/count-with-noun.js'
+import { ignoreOutputErrors } from '../../node/cli/readers.js'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { clusterProgram } from './child-program.js'
 import { Cluster } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes, usageError } from './cluster-error.js'
-import { type ClusterPaths, shownPath } from './cluster-plan.js'
+import { type ClusterPaths, displayPath } from './cluster-plan.js'
 import { isRecord } from './control-protocol.js'
-import { handedOn } from './handed-on.js'
-import { interruption } from './interruption.js'
+import { forwardPassphrase } from './handed-on.js'
+import { createInterruptSignal } from './interruption.js'
 import {
   dataOption,
   exitCodesText,
-  expectNumber,
+  assertNumberOption,
   foundingOptions,
-  foundingWishes,
+  parseFoundingOptions,
   jsonOption,
   likePublicOption,
   pathsOf,
 } from './shared-options.js'
-import { data, talk, told } from './telling.js'
-import { untilOver } from './until-over.js'
+import { printData, printNotice, runCommand } from './telling.js'
+import { waitForShutdown } from './until-over.js'
 import { lineDisplay, tableDisplay, type UpDisplay } from './up-display.js'
 
 const nymHopDelayMs = 15
@@ -86,18 +86,18 @@ export const upCommand: CommandModule<object, UpArguments> = {
       .strict()
       .group(['data', 'nodes', 'mirrors', 'mean-delay-ms', 'loss', 'like-public'], 'Cluster:')
       .group(['admission-bits', 'quarantine-days', 'passphrase-file'], 'For a new federation:'),
-  handler: (args) => told(() => (args.detach ? detach(args) : up(args))),
+  handler: (args) => runCommand(() => (args.detach ? detach(args) : up(args))),
 }
 
-function checked(args: ArgumentsCamelCase<UpArguments>) {
-  expectNumber(args.meanDelayMs, '--mean-delay-ms', { min: 0, max: 10_000, whole: false })
-  expectNumber(args.loss, '--loss', { min: 0, max: lossMax, whole: false })
+function parseUpOptions(args: ArgumentsCamelCase<UpArguments>) {
+  assertNumberOption(args.meanDelayMs, '--mean-delay-ms', { min: 0, max: 10_000, whole: false })
+  assertNumberOption(args.loss, '--loss', { min: 0, max: lossMax, whole: false })
   if (args.likePublic && args.meanDelayMs !== nymHopDelayMs) {
     throw usageError("--mean-delay-ms does not work with --like-public, which uses Nym's default.")
   }
   return {
     paths: pathsOf(args),
-    founding: foundingWishes(args),
+    founding: parseFoundingOptions(args),
     wishes: { members: args.nodes, mirrors: args.mirrors },
     meanDelayMs: args.meanDelayMs,
     loss: args.loss,
@@ -106,9 +106,9 @@ function checked(args: ArgumentsCamelCase<UpArguments>) {
 }
 
 async function up(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
-  const { paths, ...wishes } = checked(args)
-  const interrupted = interruption()
-  outliveReaders()
+  const { paths, ...wishes } = parseUpOptions(args)
+  const interrupted = createInterruptSignal()
+  ignoreOutputErrors()
   const display = displayFor(args.json)
   try {
     const cluster = await Cluster.open({
@@ -123,8 +123,8 @@ async function up(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
       const { over } = cluster
       // If the mixnet ends or `down` arrives while the nodes start, the shutdown does not wait for them.
       const isUp = await Promise.race([cluster.startAll().then(() => true), over.then(() => false)])
-      if (isUp) tellReady(cluster, await cluster.serveWeb(display.say), args.json, display)
-      const reason = await untilOver(cluster, interrupted)
+      if (isUp) printReady(cluster, await cluster.serveWeb(display.say), args.json, display)
+      const reason = await waitForShutdown(cluster, interrupted)
       if (reason !== undefined) throw new ClusterError(reason)
     } finally {
       if (interrupted.aborted) display.say('Stopping … (press Ctrl-C again to stop at once)')
@@ -139,15 +139,15 @@ async function up(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
 }
 
 function displayFor(json: boolean): UpDisplay {
-  if (json) return lineDisplay(talk)
-  return process.stdout.isTTY ? tableDisplay(process.stdout) : lineDisplay(data)
+  if (json) return lineDisplay(printNotice)
+  return process.stdout.isTTY ? tableDisplay(process.stdout) : lineDisplay(printData)
 }
 
 /**
  * Prints the invite and the cluster's addresses.
  * @throws ClusterError if no node has started
  */
-function tellReady(
+function printReady(
   cluster: Cluster,
   web: string | undefined,
   json: boolean,
@@ -156,7 +156,7 @@ function tellReady(
   const { nodes, running, invite, mixnet, paths, dashboard, apiUrls, mixnetKind } = cluster
   if (running.length === 0) {
     throw new ClusterError(
-      `No node started. See the logs in ${shownPath(dirname(paths.log('node-1')))}.`,
+      `No node started. See the logs in ${displayPath(dirname(paths.log('node-1')))}.`,
     )
   }
   const { apiUrl, countersUrl } = mixnet
@@ -164,16 +164,16 @@ function tellReady(
     const count = (role: string) => nodes.filter((node) => node.role === role).length
     const ready = { ready: true, pid: process.pid, data: paths.directory, invite }
     const counts = { nodes: count('member'), mirrors: count('mirror'), running: running.length }
-    const told = { kind: mixnetKind, apiUrl, apiUrls, countersUrl }
-    data(JSON.stringify({ ...ready, ...counts, mixnet: told, web, dashboard }))
+    const mixnetInfo = { kind: mixnetKind, apiUrl, apiUrls, countersUrl }
+    printData(JSON.stringify({ ...ready, ...counts, mixnet: mixnetInfo, web, dashboard }))
     return
   }
-  const shown = shownPath(paths.directory)
+  const shown = displayPath(paths.directory)
   display.say(
     [
       ...(web === undefined ? [] : [`Chat in your browser: ${web}`]),
       ...(dashboard === undefined ? [] : [`Dashboard of node-1: ${dashboard}`]),
-      `${running.length} of ${counted(nodes.length, 'node')} ${running.length === 1 ? 'runs' : 'run'} until Ctrl-C. Invite for clients of --mixnet ${mixnetKind} --mixnet-api ${apiUrls.join()}:`,
+      `${running.length} of ${countWithNoun(nodes.length, 'node')} ${running.length === 1 ? 'runs' : 'run'} until Ctrl-C. Invite for clients of --mixnet ${mixnetKind} --mixnet-api ${apiUrls.join()}:`,
       `  ${invite}`,
       `In another terminal: rookery-cluster status|kill|start|partition|heal|load --data ${shown}`,
     ].join('\n'),
@@ -182,19 +182,19 @@ function tellReady(
 
 /** Runs this command again in the background, without a terminal, and waits for its ready line. */
 async function detach(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> {
-  const { paths } = checked(args)
+  const { paths } = parseUpOptions(args)
   mkdirSync(dirname(paths.log('cluster')), { recursive: true, mode: 0o700 })
   const log = openSync(paths.log('cluster'), 'a', 0o600)
-  const from = statSync(paths.log('cluster')).size
-  const { args: words, stdio, give } = handedOn(argumentsOf(args))
-  const child = spawn(process.execPath, [clusterProgram, 'up', '--json', ...words], {
+  const logOffset = statSync(paths.log('cluster')).size
+  const { args: childArgs, stdio, give } = forwardPassphrase(argumentsOf(args))
+  const child = spawn(process.execPath, [clusterProgram, 'up', '--json', ...childArgs], {
     stdio: ['ignore', 'pipe', log, ...stdio],
     detached: true,
   })
   give(child)
   closeSync(log)
   // The child has its own process group, which Ctrl-C does not reach, so the interrupt is forwarded to it.
-  const interrupted = interruption()
+  const interrupted = createInterruptSignal()
   const stop = () => child.kill('SIGTERM')
   interrupted.addEventListener('abort', stop, { once: true })
   const ended = once(child, 'exit') as Promise<[number | null]>
@@ -212,33 +212,33 @@ async function detach(args: ArgumentsCamelCase<UpArguments>): Promise<ExitCode> 
   if (line === undefined) {
     const [code] = await ended
     if (interrupted.aborted) throw new ClusterError('Interrupted. Nothing is left running.')
-    const reason = readFileSync(paths.log('cluster')).subarray(from).toString().trimEnd()
-    throw new ClusterError(withoutName(reason.split('\n').at(-1) ?? ''), codeOf(code))
+    const reason = readFileSync(paths.log('cluster')).subarray(logOffset).toString().trimEnd()
+    throw new ClusterError(withoutProgramPrefix(reason.split('\n').at(-1) ?? ''), codeOf(code))
   }
-  if (args.json) data(line)
-  else tellDetached(line, paths)
+  if (args.json) printData(line)
+  else printDetached(line, paths)
   return exitCodes.done
 }
 
-function tellDetached(line: string, paths: ClusterPaths): void {
+function printDetached(line: string, paths: ClusterPaths): void {
   const ready: unknown = JSON.parse(line)
   if (!isRecord(ready)) throw new TypeError('The ready line is no object')
-  const shown = shownPath(paths.directory)
-  data(String(ready.invite))
-  const nodes = counted(Number(ready.running), 'node runs', 'nodes run')
-  talk(`${nodes} in the background, in ${shown}, as process ${ready.pid}.`)
+  const shown = displayPath(paths.directory)
+  printData(String(ready.invite))
+  const nodes = countWithNoun(Number(ready.running), 'node runs', 'nodes run')
+  printNotice(`${nodes} in the background, in ${shown}, as process ${ready.pid}.`)
   if (isRecord(ready.mixnet) && ready.mixnet.kind === 'nym') {
-    talk(`Options for clients: --mixnet nym --mixnet-api ${String(ready.mixnet.apiUrls)}`)
+    printNotice(`Options for clients: --mixnet nym --mixnet-api ${String(ready.mixnet.apiUrls)}`)
   }
   const chat = `Chat in your browser: ${ready.web}`
-  talk(ready.web === undefined ? `No chat page: see ${shownPath(paths.log('cluster'))}.` : chat)
-  if (ready.dashboard !== undefined) talk(`Dashboard of node-1: ${ready.dashboard}`)
-  talk(
+  printNotice(ready.web === undefined ? `No chat page: see ${displayPath(paths.log('cluster'))}.` : chat)
+  if (ready.dashboard !== undefined) printNotice(`Dashboard of node-1: ${ready.dashboard}`)
+  printNotice(
     `Status: rookery-cluster status --data ${shown}   Stop: rookery-cluster down --data ${shown}`,
   )
 }
 
-const withoutName = (text: string): string => text.replace(/^rookery-cluster: /, '')
+const withoutProgramPrefix = (text: string): string => text.replace(/^rookery-cluster: /, '')
 
 function codeOf(code: number | null): ExitCode {
   return Object.values(exitCodes).find((one) => one === code) ?? exitCodes.failed

@@ -1,10 +1,10 @@
 /** The output of `up` while a cluster runs: either a table that is redrawn, or one line for each event. */
 
 import type { Cluster, ClusterOverview } from './cluster.js'
-import { shownPath } from './cluster-plan.js'
+import { displayPath } from './cluster-plan.js'
 import { type NodeOverview, reachesQuorum, rowOf } from './node-facts.js'
-import { showGroups } from './node-names.js'
-import { redrawn, type Screen } from './redrawn.js'
+import { formatGroups } from './node-names.js'
+import { createLiveRegion, type Screen } from './redrawn.js'
 import { tableLines } from './table.js'
 
 export interface UpDisplay {
@@ -20,14 +20,14 @@ const redrawMs = 1_000
 
 /** Returns the display for a terminal: a table that is redrawn every second and at each event. */
 export function tableDisplay(screen: Screen): UpDisplay {
-  const lines = redrawn(screen)
+  const lines = createLiveRegion(screen)
   let shown: Cluster | undefined
-  let isAsking = false
+  let isFetching = false
   const draw = async (): Promise<void> => {
-    if (shown === undefined || isAsking) return
-    isAsking = true
+    if (shown === undefined || isFetching) return
+    isFetching = true
     const overview = await shown.overview()
-    isAsking = false
+    isFetching = false
     if (shown !== undefined) lines.draw(overviewLines(overview))
   }
   const timer = setInterval(() => void draw(), redrawMs)
@@ -49,27 +49,27 @@ export function tableDisplay(screen: Screen): UpDisplay {
 /** Returns the display for pipes and files: a line for each event, and for each change of a node's health. */
 export function lineDisplay(write: (line: string) => void): UpDisplay {
   const startedMs = performance.now()
-  const say = (source: string, text: string): void => {
+  const printEvent = (source: string, text: string): void => {
     const atSeconds = ((performance.now() - startedMs) / 1_000).toFixed(1)
     write(`${atSeconds.padStart(7)} s  ${source.padEnd(9)} ${text}`)
   }
-  const told = new Map<string, string>()
+  const reportedHealth = new Map<string, string>()
   let shown: Cluster | undefined
-  let isAsking = false
+  let isFetching = false
   const timer = setInterval(async () => {
-    if (shown === undefined || isAsking) return
-    isAsking = true
+    if (shown === undefined || isFetching) return
+    isFetching = true
     const { nodes } = await shown.overview()
-    isAsking = false
+    isFetching = false
     for (const node of nodes) {
       const health = healthOf(node)
-      if (health !== undefined && told.get(node.name) !== health) say(node.name, health)
-      if (health === undefined) told.delete(node.name)
-      else told.set(node.name, health)
+      if (health !== undefined && reportedHealth.get(node.name) !== health) printEvent(node.name, health)
+      if (health === undefined) reportedHealth.delete(node.name)
+      else reportedHealth.set(node.name, health)
     }
   }, redrawMs)
   return {
-    onEvent: say,
+    onEvent: printEvent,
     show: (cluster) => {
       shown = cluster
     },
@@ -86,8 +86,8 @@ function healthOf({ role, state, status }: NodeOverview): string | undefined {
   if (state !== 'running') return undefined
   if (status === undefined) return 'does not answer status requests'
   const synced = status.synced === false ? ', not synced' : ''
-  const isMute = role === 'member' && typeof status.voting === 'string'
-  const voting = isMute ? `, not voting: ${status.voting}` : ''
+  const isNotVoting = role === 'member' && typeof status.voting === 'string'
+  const voting = isNotVoting ? `, not voting: ${status.voting}` : ''
   const alone = reachesQuorum(status) ? '' : ', reaches too few members to decide'
   return `${status.state}${synced}${alone}${voting}`
 }
@@ -98,8 +98,8 @@ export function overviewLines(overview: ClusterOverview, width?: number): string
   const nowMs = Date.now()
   const rows = nodes.map((node) => rowOf(node, nodes.length - 1, nowMs))
   return [
-    `cluster  ${shownPath(data)}, process ${pid}; mixnet ${mixnet.apiUrl}`,
-    `network  ${partition === null ? 'whole' : `cut: ${showGroups(partition)}`}`,
+    `cluster  ${displayPath(data)}, process ${pid}; mixnet ${mixnet.apiUrl}`,
+    `network  ${partition === null ? 'whole' : `cut: ${formatGroups(partition)}`}`,
     ...(web === undefined ? [] : [`chat     ${web}`]),
     ...(dashboard === undefined ? [] : [`nodes    ${dashboard}`]),
     '',
@@ -111,10 +111,10 @@ export function overviewLines(overview: ClusterOverview, width?: number): string
 function warningsOf({ name, status }: NodeOverview): string[] {
   const { warnings } = status ?? {}
   if (!Array.isArray(warnings)) return []
-  return warnings.filter((one) => !isOurDoing(one)).map((warning) => `! ${name}: ${warning}`)
+  return warnings.filter((one) => !isFaultInjectionWarning(one)).map((warning) => `! ${name}: ${warning}`)
 }
 
 /**
  * Recognises the warning about fault injection. It is hidden, because a cluster enables that on every node on purpose.
  */
-const isOurDoing = (warning: unknown) => String(warning).startsWith('Fault injection is on')
+const isFaultInjectionWarning = (warning: unknown) => String(warning).startsWith('Fault injection is on')

@@ -4,7 +4,7 @@ import type { Conversation, Message, MessengerEvent } from '../../client/messagi
 import type { Messenger } from '../../client/messaging/messenger.js'
 import type { Timings } from '../../client/messaging/runtime/timings.js'
 import type { DeliveryState } from '../../client/messaging/store/message-store.js'
-import { openConversing, openPerson, type Person, type PersonOptions } from '../people/person.js'
+import { openPersonMessenger, openPerson, type Person, type PersonOptions } from '../people/person.js'
 
 /** Timings several times shorter than a real user's, because a person is watching the demo. */
 const timings: Partial<Timings> = {
@@ -15,7 +15,7 @@ const timings: Partial<Timings> = {
   turnMs: 1_000,
 }
 /** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
-const patienceMs = 240_000
+const timeoutMs = 240_000
 
 export class Actor {
   readonly person: Person
@@ -45,9 +45,9 @@ export class Actor {
 
   /** Goes online. Resolves when the waiting messages have been fetched, and strangers can write to this user. */
   async comeOnline(): Promise<void> {
-    this.#messenger = await openConversing(this.person, {
+    this.#messenger = await openPersonMessenger(this.person, {
       timings,
-      onEvent: (event) => this.#take(event),
+      onEvent: (event) => this.#handleEvent(event),
     })
     await this.until('her mailbox is open', () => {
       const { homes } = this.messenger
@@ -68,9 +68,9 @@ export class Actor {
     await this.person.close()
   }
 
-  #take(event: MessengerEvent): void {
+  #handleEvent(event: MessengerEvent): void {
     if (event.kind === 'warning') this.warnings.push(`${this.name}: ${event.sentence}`)
-    for (const look of this.#waiting) look()
+    for (const wake of this.#waiting) wake()
   }
 
   /**
@@ -79,26 +79,26 @@ export class Actor {
    */
   async until<T>(what: string, find: () => T | undefined | Promise<T | undefined>): Promise<T> {
     const { signal } = this.#options
-    const deadline = performance.now() + patienceMs
+    const deadline = performance.now() + timeoutMs
     for (;;) {
-      let look = () => {}
-      const news = new Promise<void>((resolve) => {
-        look = resolve
+      let wake = () => {}
+      const woken = new Promise<void>((resolve) => {
+        wake = resolve
       })
       // The listener is added first, because an event may occur while `find` runs. The timer covers changes that emit
       // no event.
-      this.#waiting.add(look)
-      const timer = setTimeout(look, 1_000)
+      this.#waiting.add(wake)
+      const timer = setTimeout(wake, 1_000)
       try {
         const found = await find()
         if (found !== undefined) return found
         signal?.throwIfAborted()
         if (performance.now() > deadline)
           throw new Error(`${this.name}: timed out waiting until ${what}.`)
-        await news
+        await woken
       } finally {
         clearTimeout(timer)
-        this.#waiting.delete(look)
+        this.#waiting.delete(wake)
       }
     }
   }
@@ -113,7 +113,7 @@ export class Actor {
   }
 
   /** Waits for a message with this text, and accepts the conversation if a stranger started it. */
-  async untilText(conversation: string, text: string): Promise<Message> {
+  async untilMessage(conversation: string, text: string): Promise<Message> {
     const message = await this.until(`'${text}' comes`, async () => {
       const all = await this.messenger.history(conversation, { limit: 200 })
       return all.find((one) => one.kind === 'text' && one.text === text)

@@ -7,15 +7,15 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { openRookery, type Rookery } from '../../client/library/index.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
-import { type Newcomer, openNewcomer, type Typed, textsOf } from '../people/newcomer.js'
-import { flood } from './flood.js'
-import { operate } from './operator.js'
+import { type Newcomer, openNewcomer, type CommandResult, inboxTextsOf } from '../people/newcomer.js'
+import { startFlood } from './flood.js'
+import { runOperatorCommand } from './operator.js'
 import type { StoryOptions } from './run-story.js'
 import { until, untilNodes } from './waiting.js'
 
 export const storyMembers = 4
 
-export interface Told {
+export interface CommunityFigures {
   /** The number of envelopes from strangers that the home node had accepted when a friend sent a message. */
   readonly strangersLetters: number
   /** The time until the node had stored the friend's message during the flood. */
@@ -31,22 +31,22 @@ interface Community extends StoryOptions {
   readonly open: Rookery[]
 }
 
-export async function tellStory(options: StoryOptions): Promise<Told> {
+export async function runCommunityStory(options: StoryOptions): Promise<CommunityFigures> {
   const community: Community = { ...options, open: [] }
   const { cluster, narrator } = options
   try {
     await cluster.startAll()
     narrator.tell('nodes', `${cluster.running.length}, one federation; anybody can take a name`)
-    const ann = await enter(community, inviteOf(community))
+    const ann = await openClient(community, inviteOf(community))
     await ann.register('ann')
     narrator.tell('ann', 'is there from the start')
-    await closeDoor(community)
-    const eve = await refuse(community)
+    await requireInvitations(community)
+    const eve = await showStrangerRefused(community)
     const [first = '', second = ''] = await printInvitations(community)
-    const ben = await letIn(community, { ann, eve, link: first })
-    const told = await bearFlood(community, ann, ben)
-    await openGroup(community, { ann, link: second })
-    return told
+    const ben = await registerInvitedFriend(community, { ann, eve, link: first })
+    const figures = await withstandFlood(community, ann, ben)
+    await admitByGroupLink(community, { ann, link: second })
+    return figures
   } finally {
     await Promise.all(community.open.map((one) => one.close()))
   }
@@ -58,7 +58,7 @@ function inviteOf({ cluster }: StoryOptions): string {
 }
 
 /** Opens a client that stays online, as the chat page does. */
-async function enter(community: Community, invite: string): Promise<Rookery> {
+async function openClient(community: Community, invite: string): Promise<Rookery> {
   const { cluster, meanDelayMs, interrupted, open } = community
   const rookery = await openRookery({
     memory: true,
@@ -73,26 +73,26 @@ async function enter(community: Community, invite: string): Promise<Rookery> {
 }
 
 /** Creates a user of the command line. */
-function newcomer(community: Community, name: string, invite: string): Promise<Newcomer> {
+function openCommandLineUser(community: Community, name: string, invite: string): Promise<Newcomer> {
   const { cluster, directory, interrupted } = community
   const folder = join(directory, name)
   return openNewcomer({ name, folder, invite, apiUrl: cluster.apiUrls, signal: interrupted })
 }
 
-async function closeDoor(community: Community): Promise<void> {
+async function requireInvitations(community: Community): Promise<void> {
   const { cluster, narrator, directory, interrupted } = community
   const [first, ...others] = cluster.nodes as [SupervisedNode, ...SupervisedNode[]]
-  const type = ({ name }: SupervisedNode, ...words: string[]) =>
-    operate(cluster.paths.node(name), words, interrupted)
+  const runAt = ({ name }: SupervisedNode, ...argv: string[]) =>
+    runOperatorCommand(cluster.paths.node(name), argv, interrupted)
   await untilNodes(community, 'all members are ready for a change', ({ peers }) => {
     return Array.isArray(peers) && peers.every(({ announcesKey }) => announcesKey === true)
   })
   const file = join(directory, 'policy.json')
-  const proposed = await type(first, 'propose', 'policy', '--names', 'invited', '--out', file)
+  const proposed = await runAt(first, 'propose', 'policy', '--names', 'invited', '--out', file)
   const ofNeeded = ({ approvals, needed }: typeof proposed) => `${approvals} of ${needed} approvals`
   narrator.tell(first.name, `rookery-node propose policy --names invited: ${ofNeeded(proposed)}`)
   for (const node of others) {
-    const approved = await type(node, 'approve', file)
+    const approved = await runAt(node, 'approve', file)
     narrator.tell(node.name, `rookery-node approve: ${ofNeeded(approved)}`)
     if (approved.outcome !== 'incomplete') break
   }
@@ -102,14 +102,14 @@ async function closeDoor(community: Community): Promise<void> {
   narrator.tell('nodes', 'new names now need an invitation; existing names stay')
 }
 
-async function refuse(community: Community): Promise<Newcomer> {
-  const eve = await newcomer(community, 'eve', inviteOf(community))
+async function showStrangerRefused(community: Community): Promise<Newcomer> {
+  const eve = await openCommandLineUser(community, 'eve', inviteOf(community))
   const refused = await eve.expect(1, 'register', 'eve')
-  community.narrator.tell('eve', `a stranger, types rookery register eve: "${reasonIn(refused)}"`)
+  community.narrator.tell('eve', `a stranger, types rookery register eve: "${refusalReason(refused)}"`)
   return eve
 }
 
-function reasonIn({ answer }: Typed): string {
+function refusalReason({ answer }: CommandResult): string {
   const { error } = answer as { readonly error?: { readonly code: string; message: string } }
   if (error?.code === 'not-invited') return error.message
   throw new Error(`Refused for another reason: ${JSON.stringify(answer)}`)
@@ -118,7 +118,7 @@ function reasonIn({ answer }: Typed): string {
 /** Creates two invitations and returns their links. */
 async function printInvitations(community: Community): Promise<readonly string[]> {
   const { cluster, narrator, interrupted } = community
-  const { invitations } = await operate(
+  const { invitations } = await runOperatorCommand(
     cluster.paths.node('node-1'),
     ['invitations', '2'],
     interrupted,
@@ -134,16 +134,16 @@ interface Invited {
 }
 
 /** Registers ben with an invitation. He gets only one home node, so that the strangers need not flood three. */
-async function letIn(community: Community, { ann, eve, link }: Invited): Promise<Rookery> {
+async function registerInvitedFriend(community: Community, { ann, eve, link }: Invited): Promise<Rookery> {
   const { narrator } = community
-  const ben = await enter(community, link)
+  const ben = await openClient(community, link)
   const homeNodes = [hexToBytes(homeOfBen(community).nodeKey)]
   await ben.register('ben', { homeNodes })
   narrator.tell('ben', 'a friend, opens one of them and takes his name; his mailbox is at node-2')
   const refused = await eve.expect(1, 'register', 'eve', '--invitation', link)
-  narrator.tell('eve', `tries the same link: "${reasonIn(refused)}"`)
+  narrator.tell('eve', `tries the same link: "${refusalReason(refused)}"`)
   await ben.send('ann', 'Thanks for the link!')
-  await untilText(ann, '@ben', 'Thanks for the link!')
+  await untilMessage(ann, '@ben', 'Thanks for the link!')
   narrator.tell('ben', '"Thanks for the link!": ann has it, and is his contact now')
   return ben
 }
@@ -154,18 +154,18 @@ function homeOfBen({ cluster }: Community) {
   return ready
 }
 
-async function bearFlood(community: Community, ann: Rookery, ben: Rookery): Promise<Told> {
+async function withstandFlood(community: Community, ann: Rookery, ben: Rookery): Promise<CommunityFigures> {
   const { narrator } = community
   const invite = inviteOf(community)
-  const entered = Array.from({ length: strangers }, () => enter(community, invite))
+  const entered = Array.from({ length: strangers }, () => openClient(community, invite))
   const clients = (await Promise.all(entered)).flatMap(({ client }) => client ?? [])
   narrator.tell('strangers', 'write to ben as fast as they can, without a name')
   const { address } = homeOfBen(community)
-  const letters = flood(clients, { name: 'ben', address })
+  const flooding = startFlood(clients, { name: 'ben', address })
   try {
-    const isRefused = letters.refused.then(() => true)
+    const isRefused = flooding.refused.then(() => true)
     const hasEnough = await Promise.race([isRefused, pause(floodMs, false, { ref: false })])
-    const strangersLetters = letters.taken
+    const strangersLetters = flooding.taken
     const ending = hasEnough ? 'and refuses more' : 'as fast as this machine brings them'
     narrator.tell('node-2', `has ${strangersLetters} of their letters, ${ending}`)
     const { value, ms } = await narrator.timed(() => ann.send('ben', 'Tea at five?'))
@@ -174,27 +174,27 @@ async function bearFlood(community: Community, ann: Rookery, ben: Rookery): Prom
     }
     const friendMs = Math.round(ms)
     narrator.tell('ann', `"Tea at five?" to ben, while they go on: ${value.state}, ${friendMs} ms`)
-    await untilText(ben, '@ann', 'Tea at five?')
+    await untilMessage(ben, '@ann', 'Tea at five?')
     const chats = await ben.conversations()
     if (chats.length !== 1) throw new Error('Ben sees strangers who have said nothing.')
     narrator.tell('ben', 'reads it, and sees nothing of the strangers')
     return { strangersLetters, friendMs }
   } finally {
-    await letters.stop()
+    await flooding.stop()
   }
 }
 
-interface Knock {
+interface JoinScene {
   readonly ann: Rookery
   readonly link: string
 }
 
-async function openGroup(community: Community, { ann, link }: Knock): Promise<void> {
+async function admitByGroupLink(community: Community, { ann, link }: JoinScene): Promise<void> {
   const { narrator } = community
   const { key, title } = await ann.groups.create('Sunday walk', ['ben'])
   const groupLink = (await ann.groups.changeLink(key)) ?? ''
   narrator.tell('ann', `makes the group '${title}' with ben, and puts its link on a notice board`)
-  const carl = await newcomer(community, 'carl', link)
+  const carl = await openCommandLineUser(community, 'carl', link)
   await carl.expect(0, 'register', 'carl')
   narrator.tell('carl', 'joins with the second invitation')
   await carl.expect(0, 'group', 'join', groupLink)
@@ -208,12 +208,12 @@ async function openGroup(community: Community, { ann, link }: Knock): Promise<vo
   const welcome = 'Welcome, carl! To the lake?'
   await ann.groups.send(key, welcome)
   await until('carl reads in the group', async () =>
-    textsOf(await carl.expect(0, 'inbox')).includes(welcome),
+    inboxTextsOf(await carl.expect(0, 'inbox')).includes(welcome),
   )
   narrator.tell('carl', `rookery inbox: "${welcome}"`)
 }
 
-function untilText(reader: Rookery, conversation: string, text: string): Promise<void> {
+function untilMessage(reader: Rookery, conversation: string, text: string): Promise<void> {
   return until(`'${text}' comes`, async () => {
     const chats = await reader.conversations()
     if (!chats.some(({ key }) => key === conversation)) return false

@@ -2,7 +2,7 @@
  * `npm run demo:community`: a federation gives out names by invitation, and a flood from strangers does not block its
  * users.
  */
-import { storyMembers, tellStory } from './community-story.js'
+import { storyMembers, runCommunityStory } from './community-story.js'
 import { runStory } from './run-story.js'
 
 await runStory({
@@ -13,5 +13,5 @@ await runStory({
     'Deletes everything afterwards.',
   title: 'A community on Rookery decides who can join: four nodes and a mixnet.',
   members: storyMembers,
-  tell: tellStory,
+  tell: runCommunityStory,
 })

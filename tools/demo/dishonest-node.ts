@@ -5,16 +5,16 @@
 import type { Frame } from '../../client/mixnet/carrier.js'
 import { processTerminal } from '../../node/cli/process-terminal.js'
 import { run } from '../../node/cli/program.js'
-import { heedReaders } from '../../node/cli/readers.js'
+import { exitOnOutputError } from '../../node/cli/readers.js'
 import type { NodeOptions } from '../../node/compose.js'
 import { RefusedError } from '../../proto/errors.js'
 import { decodeRequest, encodeResponse, type Request } from '../../proto/requests/requests.js'
 
-heedReaders('dishonest-node')
+exitOnOutputError('dishonest-node')
 const [name = '', choice = '', ...args] = process.argv.slice(2)
-process.exitCode = await run(args, processTerminal, cheating)
+process.exitCode = await run(args, processTerminal, withCheating)
 
-function cheating(options: NodeOptions): NodeOptions {
+function withCheating(options: NodeOptions): NodeOptions {
   const { openCarrier } = options
   return {
     ...options,
@@ -23,8 +23,8 @@ function cheating(options: NodeOptions): NodeOptions {
         {
           ...events,
           onFrame(frame) {
-            const request = requestIn(frame)
-            if (frame.senderTag === undefined || request === undefined || !isUnwanted(request)) {
+            const request = tryDecodeRequest(frame)
+            if (frame.senderTag === undefined || request === undefined || !isCensored(request)) {
               return events.onFrame(frame)
             }
             const refusal = { code: 'no-ballot', sentence: 'There is no ballot for you.' } as const
@@ -41,12 +41,12 @@ function cheating(options: NodeOptions): NodeOptions {
   }
 }
 
-function isUnwanted({ body }: Request): boolean {
+function isCensored({ body }: Request): boolean {
   if (body.kind === 'draw-ballot' || body.kind === 'sign-ticket') return body.name === name
   return body.kind === 'cast-ballot' && body.ballot.choice === Number(choice)
 }
 
-function requestIn({ bytes }: Frame): Request | undefined {
+function tryDecodeRequest({ bytes }: Frame): Request | undefined {
   try {
     return decodeRequest(bytes)
   } catch (error) {

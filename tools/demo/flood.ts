@@ -16,18 +16,18 @@ export interface Flood {
   stop(): Promise<void>
 }
 
-export interface Flooded {
+export interface FloodTarget {
   readonly name: string
   /** The mixnet address of one of the user's home nodes. */
   readonly address: string
 }
 
 /** The number of requests that each stranger keeps in flight. */
-const atOnce = 8
-const letterBytes = 1_400
+const inFlightPerStranger = 8
+const envelopeBytes = 1_400
 const answerMsMax = 20_000
 
-export function flood(strangers: readonly Client[], { name, address }: Flooded): Flood {
+export function startFlood(strangers: readonly Client[], { name, address }: FloodTarget): Flood {
   const stopping = new AbortController()
   let taken = 0
   let onRefused = () => {}
@@ -37,15 +37,15 @@ export function flood(strangers: readonly Client[], { name, address }: Flooded):
   const write = async (stranger: Client) => {
     const { federation, clock } = contextOf(stranger)
     while (!stopping.signal.aborted) {
-      const letter = {
+      const request = {
         kind: 'send',
         recipient: name,
         messageId: randomBytes(16),
-        envelope: Buffer.concat([Uint8Array.of(1), randomBytes(letterBytes - 1)]),
+        envelope: Buffer.concat([Uint8Array.of(1), randomBytes(envelopeBytes - 1)]),
         receiptHash: createHash('sha256').update(randomBytes(32)).digest(),
       } as const
       try {
-        await federation.ask(address, letter, deadlineIn(clock, answerMsMax, stopping.signal))
+        await federation.ask(address, request, deadlineIn(clock, answerMsMax, stopping.signal))
         taken += 1
       } catch (error) {
         if (!(error instanceof ClientError)) throw error
@@ -56,7 +56,7 @@ export function flood(strangers: readonly Client[], { name, address }: Flooded):
     }
   }
   const writing = Promise.all(
-    strangers.flatMap((stranger) => Array.from({ length: atOnce }, () => write(stranger))),
+    strangers.flatMap((stranger) => Array.from({ length: inFlightPerStranger }, () => write(stranger))),
   )
   return {
     get taken() {

@@ -1,6 +1,6 @@
 /** `npm run demo`: users of four nodes exchange messages while users go offline and a node fails. */
 import { runStory } from './run-story.js'
-import { storyMembers, tellStory } from './story.js'
+import { storyMembers, runMessagesStory } from './story.js'
 
 await runStory({
   scriptName: 'npm run demo --',
@@ -9,5 +9,5 @@ await runStory({
     'Uses real nodes, a local mixnet and the Nym SDK. Deletes everything afterwards.',
   title: 'Messages on Rookery: three users, four nodes, a mixnet between them.',
   members: storyMembers,
-  tell: tellStory,
+  tell: runMessagesStory,
 })

@@ -4,12 +4,12 @@
  */
 import { join } from 'node:path'
 import type { SupervisedNode } from '../cluster/supervised-node.js'
-import { homesOf, type Newcomer, openNewcomer, textsOf } from '../people/newcomer.js'
+import { registeredHomeNodesOf, type Newcomer, openNewcomer, inboxTextsOf } from '../people/newcomer.js'
 import type { StoryOptions } from './run-story.js'
 
 export const storyMembers = 4
 
-export interface Told {
+export interface NewcomersFigures {
   /** The durations of the commands before the node is killed, including the start of their processes. */
   readonly before: Times
   readonly after: Times
@@ -27,18 +27,18 @@ interface Person {
   readonly homes: readonly string[]
 }
 
-export async function tellStory(options: StoryOptions): Promise<Told> {
+export async function runNewcomersStory(options: StoryOptions): Promise<NewcomersFigures> {
   const { cluster, narrator } = options
   await cluster.startAll()
   narrator.tell('nodes', `${cluster.running.length}, one federation`)
-  const ann = await settle(options, 'ann')
-  const jon = await settle(options, 'jon')
-  const before = await talk(options, ann.newcomer, jon.newcomer, 'Are you there, jon?')
-  const dead = commonHome(options, ann, jon)
+  const ann = await registerUser(options, 'ann')
+  const jon = await registerUser(options, 'jon')
+  const before = await sendAndReceive(options, ann.newcomer, jon.newcomer, 'Are you there, jon?')
+  const dead = commonHomeNode(options, ann, jon)
   await dead.kill()
   narrator.tell(dead.name, 'is killed (SIGKILL): a home node of both')
-  const there = await talk(options, jon.newcomer, ann.newcomer, 'I am, although a node is not.')
-  const back = await talk(options, ann.newcomer, jon.newcomer, 'Which one?')
+  const there = await sendAndReceive(options, jon.newcomer, ann.newcomer, 'I am, although a node is not.')
+  const back = await sendAndReceive(options, ann.newcomer, jon.newcomer, 'Which one?')
   narrator.tell('in the end', 'each message has arrived once')
   return {
     before,
@@ -50,7 +50,7 @@ export async function tellStory(options: StoryOptions): Promise<Told> {
   }
 }
 
-async function settle(options: StoryOptions, name: string): Promise<Person> {
+async function registerUser(options: StoryOptions, name: string): Promise<Person> {
   const { cluster, narrator, directory, interrupted } = options
   const { invite, apiUrls } = cluster
   if (invite === undefined) throw new Error('No node has started.')
@@ -61,7 +61,7 @@ async function settle(options: StoryOptions, name: string): Promise<Person> {
     signal: interrupted,
     folder: join(directory, name),
   })
-  const homes = homesOf(await newcomer.expect(0, 'register', name))
+  const homes = registeredHomeNodesOf(await newcomer.expect(0, 'register', name))
   const names = homes.map((key) => nodeOf(options, key).name).join(', ')
   narrator.tell(name, `init, register: '${name}' is registered, with home nodes ${names}`)
   return { newcomer, homes }
@@ -73,30 +73,30 @@ function nodeOf({ cluster }: StoryOptions, key: string): SupervisedNode {
   return node
 }
 
-function commonHome(options: StoryOptions, one: Person, other: Person): SupervisedNode {
+function commonHomeNode(options: StoryOptions, one: Person, other: Person): SupervisedNode {
   const key = one.homes.find((home) => other.homes.includes(home))
   if (key === undefined) throw new Error('They have no home node in common.')
   return nodeOf(options, key)
 }
 
 /** Sends one message with `send`, and checks that the recipient's `inbox` shows it. */
-async function talk(
+async function sendAndReceive(
   { narrator }: StoryOptions,
   from: Newcomer,
   to: Newcomer,
   text: string,
 ): Promise<Times> {
   const sent = await from.expect(0, 'send', to.name, text)
-  narrator.tell(from.name, `send ${to.name} "${text}": ${sent.answer.state}, ${seconds(sent.ms)}`)
+  narrator.tell(from.name, `send ${to.name} "${text}": ${sent.answer.state}, ${formatSeconds(sent.ms)}`)
   const shown = await to.expect(0, 'inbox')
-  const texts = textsOf(shown)
+  const texts = inboxTextsOf(shown)
   if (texts.length !== 1 || texts[0] !== text) {
     throw new Error(`${to.name} has not got '${text}' but ${JSON.stringify(texts)}.`)
   }
-  narrator.tell(to.name, `inbox: has it, ${seconds(shown.ms)}`)
+  narrator.tell(to.name, `inbox: has it, ${formatSeconds(shown.ms)}`)
   return { sendMs: Math.round(sent.ms), inboxMs: Math.round(shown.ms) }
 }
 
-function seconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return `${(ms / 1_000).toFixed(1)} s`
 }

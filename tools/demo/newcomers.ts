@@ -2,7 +2,7 @@
  * `npm run demo:newcomers`: two users follow only the manual, and a home node that they share is killed between their
  * messages.
  */
-import { storyMembers, tellStory } from './newcomers-story.js'
+import { storyMembers, runNewcomersStory } from './newcomers-story.js'
 import { runStory } from './run-story.js'
 
 await runStory({
@@ -12,5 +12,5 @@ await runStory({
     'Uses real nodes, a local mixnet and the command line. Deletes everything afterwards.',
   title: 'Two newcomers on Rookery: init, register, send, inbox.',
   members: storyMembers,
-  tell: tellStory,
+  tell: runNewcomersStory,
 })

@@ -10,7 +10,7 @@ import { NymchatUser } from './nymchat-user.js'
 import type { StoryOptions } from './run-story.js'
 
 /** The figures that `--json` prints. */
-export interface Told {
+export interface NymchatFigures {
   readonly nodes: number
   readonly registerMs: number
   readonly loginMs: number
@@ -41,20 +41,20 @@ interface Cast {
  * Runs the demo.
  * @throws NymchatError, ClientError, or Error if a step has a wrong result
  */
-export async function tellStory(options: StoryOptions): Promise<Told> {
+export async function runNymchatStory(options: StoryOptions): Promise<NymchatFigures> {
   const { cluster, narrator } = options
   await cluster.startAll()
   narrator.tell('nodes', `${cluster.running.length}, one federation; each is a nymCHAT server, too`)
   const cast = await openCast(options)
   try {
     const { registerMs, loginMs } = await register(options, cast)
-    const certified = await seenByAll(options, cast)
+    const certified = await verifyAtThirdNode(options, cast)
     const lookupMs = await lookUp(options, cast)
-    const messageMs = await talk(options, cast)
-    const waitedMs = await awayAndBack(options, cast)
+    const messageMs = await exchangeMessages(options, cast)
+    const waitedMs = await deliverAfterOffline(options, cast)
     const { alice, bob } = cast
     const messages = { alice: textsOf(alice), bob: textsOf(bob) }
-    const repeated = repeatsOf([alice, bob])
+    const repeated = countRepeats([alice, bob])
     narrator.tell(
       'end',
       `alice has read ${messages.alice.length} message, bob ${messages.bob.length}: each once`,
@@ -78,7 +78,7 @@ async function openCast({ cluster, narrator, directory, interrupted }: StoryOpti
       server: cluster.node(`${number}`).ready?.address ?? '',
       gateway: gateways[number % gateways.length],
     })
-    const address = await user.come()
+    const address = await user.comeOnline()
     narrator.tell(name, `a nym-client at ${shortAddress(address)}; its server is node-${number}`)
     return user
   }
@@ -89,15 +89,15 @@ async function register({ narrator }: StoryOptions, { alice, bob }: Cast) {
   const registered = await narrator.timed(() => alice.client.register())
   await bob.client.register()
   const how = 'the nonce commits to it, the node does the work, the members decide'
-  narrator.tell('register', `alice at node-1, bob at node-2, ${inMs(registered.ms)}: ${how}`)
+  narrator.tell('register', `alice at node-1, bob at node-2, ${formatMs(registered.ms)}: ${how}`)
   const { ms: loginMs } = await narrator.timed(() => alice.client.login())
   await bob.client.login()
-  narrator.tell('login', `both, ${inMs(loginMs)}`)
+  narrator.tell('login', `both, ${formatMs(loginMs)}`)
   return { registerMs: registered.ms, loginMs }
 }
 
 /** Lets a Rookery client verify, at the third node, the name that was registered at the first. */
-async function seenByAll(options: StoryOptions, { alice }: Cast): Promise<boolean> {
+async function verifyAtThirdNode(options: StoryOptions, { alice }: Cast): Promise<boolean> {
   const { cluster, narrator, meanDelayMs, interrupted: signal } = options
   const { mixnet, apiUrls } = cluster
   const surroundings = { mixnet, apiUrls, meanDelayMs, signal }
@@ -118,38 +118,38 @@ async function lookUp({ narrator }: StoryOptions, { alice, bob }: Cast): Promise
   const found = await narrator.timed(() => alice.client.lookUp('bob'))
   const key = found.value
   if (key === undefined || !equalBytes(key, bob.publicKey)) throw new Error("not bob's key")
-  narrator.tell('query', `alice asks node-1 for bob, ${inMs(found.ms)}: ${fingerprintOf(key)}`)
-  const nobody = await alice.client.lookUp('nobody')
-  if (nobody !== undefined) throw new Error('somebody is called nobody')
+  narrator.tell('query', `alice asks node-1 for bob, ${formatMs(found.ms)}: ${fingerprintOf(key)}`)
+  const unknownUser = await alice.client.lookUp('nobody')
+  if (unknownUser !== undefined) throw new Error('somebody is called nobody')
   return found.ms
 }
 
-async function talk({ narrator }: StoryOptions, { alice, bob }: Cast): Promise<number> {
+async function exchangeMessages({ narrator }: StoryOptions, { alice, bob }: Cast): Promise<number> {
   const { ms } = await narrator.timed(async () => {
     await alice.client.send('bob', chat('Hello from another node.'))
     await bob.untilMessages(1)
   })
-  narrator.tell('send', `alice to bob, ${inMs(ms)}: node-1 relays it to his home, that pushes it`)
+  narrator.tell('send', `alice to bob, ${formatMs(ms)}: node-1 relays it to his home, that pushes it`)
   await bob.client.send('alice', chat('And hello back.'))
   await alice.untilMessages(1)
   narrator.tell('', 'bob to alice')
   return ms
 }
 
-async function awayAndBack({ narrator }: StoryOptions, { alice, bob }: Cast): Promise<number> {
+async function deliverAfterOffline({ narrator }: StoryOptions, { alice, bob }: Cast): Promise<number> {
   await bob.go()
   const before = bob.messages.length
   await alice.client.send('bob', chat('You are away.'))
   await alice.client.send('bob', chat('It will wait.'))
   narrator.tell('away', 'bob and his nym-client have ended; alice writes twice, success both times')
-  const address = await bob.come()
+  const address = await bob.comeOnline()
   const { ms } = await narrator.timed(async () => {
     await bob.client.login()
     await bob.untilMessages(before + 2)
   })
   const [last] = bob.messages.slice(-1)
   if (last === undefined || !last.isVerified) throw new Error('what waited is not verified')
-  narrator.tell('back', `at ${shortAddress(address)}: both come after his login, ${inMs(ms)}`)
+  narrator.tell('back', `at ${shortAddress(address)}: both come after his login, ${formatMs(ms)}`)
   return ms
 }
 
@@ -167,7 +167,7 @@ function textsOf(user: NymchatUser): string[] {
  * Counts the repeated deliveries.
  * @throws Error if a user had any other problem with an incoming message
  */
-function repeatsOf(users: readonly NymchatUser[]): number {
+function countRepeats(users: readonly NymchatUser[]): number {
   const problems = users.flatMap((user) => user.problems)
   const other = problems.find(({ code }) => code !== 'repeated')
   if (other !== undefined) throw new Error(`Something came that is ${other.code}.`)
@@ -176,6 +176,6 @@ function repeatsOf(users: readonly NymchatUser[]): number {
 
 const chat = (text: string) => ({ kind: 'chat', text }) as const
 
-function inMs(ms: number): string {
+function formatMs(ms: number): string {
   return `${Math.round(ms)} ms`
 }

@@ -14,7 +14,7 @@ import {
   freshSecrets,
   type NymchatClient,
 } from '../../client/nymchat/client.js'
-import { memoryContacts, memorySeen } from '../../client/nymchat/memory.js'
+import { createInMemoryContacts, createInMemorySeen } from '../../client/nymchat/memory.js'
 import type { NymchatMessage, NymchatProblem } from '../../client/nymchat/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
@@ -34,7 +34,7 @@ export interface NymchatUserOptions {
 
 const random = (length: number) => new Uint8Array(randomBytes(length))
 /** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
-const patienceMs = 120_000
+const timeoutMs = 120_000
 
 export class NymchatUser {
   readonly name: string
@@ -43,11 +43,11 @@ export class NymchatUser {
   readonly problems: NymchatProblem[] = []
   readonly #options: NymchatUserOptions
   readonly #privateKey = p256PrivateKey(random(48))
-  readonly #contacts = memoryContacts()
-  readonly #seen = memorySeen()
+  readonly #contacts = createInMemoryContacts()
+  readonly #seen = createInMemorySeen()
   #serverKeys: readonly Uint8Array[] | undefined
   #running: { client: NymchatClient; socket: WebSocket; nymClient: ChildProgram } | undefined
-  #heard = new Set<() => void>()
+  #messageListeners = new Set<() => void>()
 
   constructor(options: NymchatUserOptions) {
     this.#options = options
@@ -64,7 +64,7 @@ export class NymchatUser {
    * Starts the nym-client and the nymCHAT client.
    * @returns the user's new mixnet address
    */
-  async come(): Promise<string> {
+  async comeOnline(): Promise<string> {
     const { apiUrl, gateway, directory, signal } = this.#options
     const nymClient = await startProgram({
       program: 'rookery-cluster',
@@ -122,7 +122,7 @@ export class NymchatUser {
       signatures: nodeSignatures,
       secrets: () => freshSecrets(random),
       clock: systemClock,
-      timeoutMs: patienceMs,
+      timeoutMs,
       firstContact: 'look-up',
       serverKeys: this.#serverKeys,
       onServerKeys: (keys) => {
@@ -130,7 +130,7 @@ export class NymchatUser {
       },
       onMessage: (message) => {
         this.messages.push(message)
-        for (const listener of this.#heard) listener()
+        for (const listener of this.#messageListeners) listener()
       },
       onProblem: (problem) => this.problems.push(problem),
       onFault: (fault) => {
@@ -152,14 +152,14 @@ export class NymchatUser {
         listener = () => {
           if (this.messages.length >= count) resolve()
         }
-        this.#heard.add(listener)
+        this.#messageListeners.add(listener)
         const text = `${this.name} has ${this.messages.length} messages instead of ${count}.`
-        timer = setTimeout(() => reject(new Error(text)), patienceMs)
+        timer = setTimeout(() => reject(new Error(text)), timeoutMs)
         this.#options.signal.addEventListener('abort', () => reject(this.#options.signal.reason))
       })
     } finally {
       clearTimeout(timer)
-      this.#heard.delete(listener)
+      this.#messageListeners.delete(listener)
     }
   }
 }

@@ -2,7 +2,7 @@
  * `npm run demo:nymchat`: nymCHAT clients use Rookery nodes as their servers, each through its own nym-client and a
  * local mixnet.
  */
-import { storyMembers, tellStory } from './nymchat-story.js'
+import { storyMembers, runNymchatStory } from './nymchat-story.js'
 import { runStory } from './run-story.js'
 
 await runStory({
@@ -12,5 +12,5 @@ await runStory({
     'comes back. Uses real nodes, a local mixnet and two nym-clients. Deletes everything afterwards.',
   title: 'nymCHAT on Rookery: two clients use Rookery nodes as their servers.',
   members: storyMembers,
-  tell: tellStory,
+  tell: runNymchatStory,
 })

@@ -12,12 +12,12 @@ const program = fileURLToPath(new URL('../../node/main.js', import.meta.url))
  * @returns the JSON object that the command prints
  * @throws Error with the command's output, if it fails
  */
-export async function operate(
+export async function runOperatorCommand(
   directory: string,
-  words: readonly string[],
+  argv: readonly string[],
   signal: AbortSignal,
 ): Promise<Readonly<Record<string, unknown>>> {
-  const args = [program, ...words, '--data', directory, '--json']
+  const args = [program, ...argv, '--data', directory, '--json']
   const env = { PATH: process.env.PATH }
   const { stdout } = await promisify(execFile)(process.execPath, args, { env, signal })
   return JSON.parse(stdout)

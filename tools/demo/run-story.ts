@@ -6,10 +6,10 @@ import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { Cluster } from '../cluster/cluster.js'
-import { interruptedExitCode, interruption } from '../cluster/interruption.js'
+import { interruptedExitCode, createInterruptSignal } from '../cluster/interruption.js'
 import { withMeanDelay } from '../start/mean-delay-option.js'
-import { type Narrator, narrator } from '../start/narrator.js'
-import { openPlace } from '../start/place.js'
+import { type Narrator, createNarrator } from '../start/narrator.js'
+import { openWorkDirectory } from '../start/place.js'
 
 export interface StoryProgram {
   /** The command shown in the help, such as `npm run demo --`. */
@@ -41,18 +41,18 @@ export interface StoryOptions {
 
 /** Runs a demo to its end, and exits the process. */
 export async function runStory(program: StoryProgram): Promise<never> {
-  const { json, meanDelayMs, people } = await optionsOf(program)
-  const interrupted = interruption()
-  const talk = (text: string): void => {
+  const { json, meanDelayMs, people } = await parseOptions(program)
+  const interrupted = createInterruptSignal()
+  const printNotice = (text: string): void => {
     process.stderr.write(`${text}\n`)
   }
-  const place = openPlace(undefined)
-  process.once('exit', () => place.leave())
-  const tells = narrator(talk)
-  tells.say(program.title)
+  const workDirectory = openWorkDirectory(undefined)
+  process.once('exit', () => workDirectory.leave())
+  const storyNarrator = createNarrator(printNotice)
+  storyNarrator.say(program.title)
   try {
     const cluster = await Cluster.open({
-      directory: join(place.path, 'c'),
+      directory: join(workDirectory.path, 'c'),
       wishes: { members: program.members },
       founding: {},
       meanDelayMs,
@@ -62,10 +62,10 @@ export async function runStory(program: StoryProgram): Promise<never> {
       onEvent: () => {},
     })
     try {
-      const { path: directory } = place
+      const { path: directory } = workDirectory
       const figures = await program.tell({
         cluster,
-        narrator: tells,
+        narrator: storyNarrator,
         meanDelayMs,
         interrupted,
         people,
@@ -79,12 +79,12 @@ export async function runStory(program: StoryProgram): Promise<never> {
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
     if (json) process.stdout.write(`${JSON.stringify({ ok: false, error: reason })}\n`)
-    talk(interrupted.aborted ? 'Interrupted.' : reason)
+    printNotice(interrupted.aborted ? 'Interrupted.' : reason)
     process.exit(interrupted.aborted ? interruptedExitCode : 1)
   }
 }
 
-function optionsOf({ scriptName, about, people = 0 }: StoryProgram) {
+function parseOptions({ scriptName, about, people = 0 }: StoryProgram) {
   const program = yargs(hideBin(process.argv))
     .scriptName(scriptName)
     .usage(`$0 [options]\n\n${about}`)
@@ -100,8 +100,8 @@ function optionsOf({ scriptName, about, people = 0 }: StoryProgram) {
       hidden: people === 0,
       describe: 'Number of people, 3 to 100',
     })
-    .check(({ people: wished }) => {
-      if (people === 0 || (Number.isInteger(wished) && wished >= 3 && wished <= 100)) return true
+    .check(({ people: requested }) => {
+      if (people === 0 || (Number.isInteger(requested) && requested >= 3 && requested <= 100)) return true
       throw new Error('--people must be a whole number from 3 to 100.')
     })
   return withMeanDelay(program, 15)

@@ -10,18 +10,18 @@ import {
   type Rookery,
   verifyPass,
 } from '../../client/library/index.js'
-import { provokeMixnetFault } from '../cluster/mixnet-faults.js'
+import { injectMixnetFault } from '../cluster/mixnet-faults.js'
 import { setClock } from '../cluster/node-asks.js'
 import type { StoryOptions } from './run-story.js'
 
 export const storyMembers = 4
 const choices = ['At the lake', 'In the wood', 'In town'] as const
 /** The user to whom the cheating member refuses a ballot. */
-const unwanted = 'ned'
+const censoredName = 'ned'
 /** The arguments of dishonest-node.ts: refuse a ballot to that user, and refuse votes for the first choice. */
-export const cheating = [unwanted, '0']
+export const cheating = [censoredName, '0']
 
-export interface Told {
+export interface VoteFigures {
   readonly voters: number
   /** The number of votes for each choice. */
   readonly votes: readonly number[]
@@ -29,26 +29,26 @@ export interface Told {
 }
 
 const dayMs = 86_400_000
-const leapMs = 2 * dayMs
+const clockJumpMs = 2 * dayMs
 /** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
-const patienceMs = 240_000
+const timeoutMs = 240_000
 /** The number of users who vote at once. More would only wait for each other. */
-const atOnce = 5
+const concurrentVoters = 5
 
-export async function tellStory(options: StoryOptions): Promise<Told> {
+export async function runVoteStory(options: StoryOptions): Promise<VoteFigures> {
   const { cluster, narrator, people } = options
   await cluster.startAll()
   narrator.tell('nodes', `${cluster.running.length}, one federation`)
-  narrator.tell('node-4', `cheats: no ballot for ${unwanted}, and no votes for "${choices[0]}"`)
-  const link = await ask(options)
+  narrator.tell('node-4', `cheats: no ballot for ${censoredName}, and no votes for "${choices[0]}"`)
+  const link = await createPoll(options)
   const chosen = await voteAll(options, link, people)
-  await openDoor(options)
-  const told = await count(options, link, chosen)
-  return { voters: people, ...told }
+  await showPasses(options)
+  const figures = await countVotes(options, link, chosen)
+  return { voters: people, ...figures }
 }
 
 /** Runs `work` with an in-memory client, registered as `name` if that is given, and closes the client afterwards. */
-async function as<Value>(
+async function withClient<Value>(
   { cluster, meanDelayMs, interrupted }: StoryOptions,
   name: string | undefined,
   work: (rookery: Rookery) => Promise<Value>,
@@ -58,7 +58,7 @@ async function as<Value>(
     memory: true,
     invite: cluster.invite,
     mixnet: { kind: 'local', apiUrl: cluster.apiUrls, averageHopDelayMs: meanDelayMs },
-    timeoutMs: patienceMs,
+    timeoutMs,
     signal: interrupted,
   })
   try {
@@ -69,12 +69,12 @@ async function as<Value>(
   }
 }
 
-async function ask(options: StoryOptions): Promise<string> {
+async function createPoll(options: StoryOptions): Promise<string> {
   const question = 'Where do we meet?'
-  return as(options, 'olga', async ({ polls }) => {
+  return withClient(options, 'olga', async ({ polls }) => {
     // The poll runs until tomorrow, so that it does not end if midnight passes during the demo.
-    const wishes = { ageDays: 0, lastDayMs: Date.now() + dayMs }
-    const { link } = await polls.create(question, choices, wishes)
+    const pollOptions = { ageDays: 0, lastDayMs: Date.now() + dayMs }
+    const { link } = await polls.create(question, choices, pollOptions)
     options.narrator.tell('olga', `asks everybody: "${question}"`)
     return link
   })
@@ -87,19 +87,19 @@ async function ask(options: StoryOptions): Promise<string> {
 async function voteAll(options: StoryOptions, link: string, people: number): Promise<number[]> {
   const { narrator } = options
   const chosen = choices.map(() => 0)
-  const names = [unwanted, ...Array.from({ length: people - 1 }, (_, i) => `voter-${i + 2}`)]
-  const places = names.entries()
+  const names = [censoredName, ...Array.from({ length: people - 1 }, (_, i) => `voter-${i + 2}`)]
+  const queue = names.entries()
   let cast = 0
   const voteInTurn = async (): Promise<void> => {
-    for (const [i, name] of places) {
+    for (const [i, name] of queue) {
       const choice = i % choices.length
-      await as(options, name, (rookery) => vote(options, rookery, { link, name, choice }))
+      await withClient(options, name, (rookery) => vote(options, rookery, { link, name, choice }))
       chosen[choice] = (chosen[choice] ?? 0) + 1
       cast += 1
       if (cast % 10 === 0) narrator.tell('voters', `${cast} of ${people} have voted`)
     }
   }
-  await Promise.all(Array.from({ length: atOnce }, voteInTurn))
+  await Promise.all(Array.from({ length: concurrentVoters }, voteInTurn))
   narrator.tell('voters', `all ${people} have voted; nodes know who, and not what`)
   return chosen
 }
@@ -118,7 +118,7 @@ async function vote(
   // Casts the vote at once. Normally it is sent at some time in the following hours, which the demo cannot wait for.
   const { own } = await polls.vote(link, choice, { isNow: true })
   if (own.state !== 'cast') throw new Error(`${name} could not vote: ${JSON.stringify(own)}`)
-  if (name !== unwanted) return
+  if (name !== censoredName) return
   if (own.warning === undefined) throw new Error(`${name} is not warned.`)
   narrator.tell(name, `votes, and is warned: "${own.warning.sentence}"`)
 }
@@ -128,24 +128,24 @@ async function vote(
  * that is days ahead of them. The mixes keep their own clocks. They must not rotate their keys when the nodes, as
  * nym-api, report later epochs, because the clients would keep using the old keys.
  */
-async function leap({ cluster, narrator }: StoryOptions): Promise<void> {
-  await provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'keep-epochs' })
+async function advanceClocks({ cluster, narrator }: StoryOptions): Promise<void> {
+  await injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'keep-epochs' })
   const { now } = Date
-  Date.now = () => now() + leapMs
-  for (const { name } of cluster.nodes) await setClock(cluster.paths.node(name), leapMs)
+  Date.now = () => now() + clockJumpMs
+  for (const { name } of cluster.nodes) await setClock(cluster.paths.node(name), clockJumpMs)
   narrator.tell('nodes', 'two days later, by all clocks: the poll is over')
 }
 
-async function count(
+async function countVotes(
   options: StoryOptions,
   link: string,
   chosen: readonly number[],
-): Promise<Pick<Told, 'votes' | 'resultBytes'>> {
+): Promise<Pick<VoteFigures, 'votes' | 'resultBytes'>> {
   const { narrator } = options
-  const { count, file } = await as(options, undefined, async ({ polls }) => {
+  const { count, file } = await withClient(options, undefined, async ({ polls }) => {
     await polls.open(link)
-    await leap(options)
-    return countPatiently(polls, link)
+    await advanceClocks(options)
+    return countWithRetries(polls, link)
   })
   const shown = choices.map((one, i) => `${one}: ${count.votes[i]}`).join(', ')
   narrator.tell('anybody', `counts, without a name: ${shown}`)
@@ -159,36 +159,36 @@ async function count(
 }
 
 /** Counts the poll, and retries while a busy machine keeps too many members from answering. */
-async function countPatiently(polls: Rookery['polls'], link: string): Promise<CountedPoll> {
-  const endMs = performance.now() + patienceMs
+async function countWithRetries(polls: Rookery['polls'], link: string): Promise<CountedPoll> {
+  const endMs = performance.now() + timeoutMs
   for (;;) {
     try {
       return await polls.count(link)
     } catch (error) {
-      const isForNow = error instanceof ClientError && error.code === 'no-quorum'
-      if (!isForNow || performance.now() > endMs) throw error
+      const isTemporary = error instanceof ClientError && error.code === 'no-quorum'
+      if (!isTemporary || performance.now() > endMs) throw error
     }
   }
 }
 
-async function openDoor(options: StoryOptions): Promise<void> {
+async function showPasses(options: StoryOptions): Promise<void> {
   const { narrator } = options
   const seen = new Set<string>()
   /** Plays the service, which verifies a pass offline and admits each pass id only once. */
-  const letIn = async (service: string, pass: string): Promise<boolean> => {
+  const admit = async (service: string, pass: string): Promise<boolean> => {
     const id = await verifyPass(service, pass)
     return seen.size < seen.add(id).size
   }
-  const comeIn = async ({ passes }: Rookery, service: string) => {
-    const isIn = await letIn(service, await passes.draw(service))
-    const isInAgain = await letIn(service, await passes.draw(service))
+  const visitTwice = async ({ passes }: Rookery, service: string) => {
+    const isIn = await admit(service, await passes.draw(service))
+    const isInAgain = await admit(service, await passes.draw(service))
     if (!isIn || isInAgain) throw new Error('The café does not let each member in once.')
     narrator.tell('café', 'lets a member in, and cannot tell which; a second time today: no')
   }
-  await as(options, 'pia', async (pia) => {
+  await withClient(options, 'pia', async (pia) => {
     const service = await pia.passes.create('Wifi of the café', { days: 2, ageDays: 0 })
     narrator.tell('pia', 'opens a café, whose wifi is for members, once a day')
-    await comeIn(pia, service)
-    await as(options, 'gus', (gus) => comeIn(gus, service))
+    await visitTwice(pia, service)
+    await withClient(options, 'gus', (gus) => visitTwice(gus, service))
   })
 }

@@ -3,7 +3,7 @@
  * learning who they are.
  */
 import { runStory } from './run-story.js'
-import { cheating, storyMembers, tellStory } from './vote-story.js'
+import { cheating, storyMembers, runVoteStory } from './vote-story.js'
 
 await runStory({
   scriptName: 'npm run demo:vote --',
@@ -15,5 +15,5 @@ await runStory({
   members: storyMembers,
   people: 30,
   cheating,
-  tell: tellStory,
+  tell: runVoteStory,
 })

@@ -3,10 +3,10 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { StoryOptions } from './run-story.js'
 
 /** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
-const patienceMs = 120_000
-const lookMs = 100
+const timeoutMs = 120_000
+const pollIntervalMs = 100
 
-type Facts = Readonly<Record<string, unknown>>
+type JsonObject = Readonly<Record<string, unknown>>
 
 /**
  * Waits until the status of every node satisfies `condition`.
@@ -15,11 +15,11 @@ type Facts = Readonly<Record<string, unknown>>
 export function untilNodes(
   { cluster }: Pick<StoryOptions, 'cluster'>,
   what: string,
-  isSo: (status: Facts) => boolean,
+  condition: (status: JsonObject) => boolean,
 ): Promise<void> {
   return until(what, async () => {
     const { nodes } = await cluster.overview()
-    return nodes.every(({ status }) => status !== undefined && isSo(status))
+    return nodes.every(({ status }) => status !== undefined && condition(status))
   })
 }
 
@@ -27,10 +27,10 @@ export function untilNodes(
  * Polls `condition` until it returns true.
  * @throws Error on timeout, with `what` in its message
  */
-export async function until(what: string, isSo: () => Promise<boolean>): Promise<void> {
-  const endMs = performance.now() + patienceMs
-  while (!(await isSo())) {
+export async function until(what: string, condition: () => Promise<boolean>): Promise<void> {
+  const endMs = performance.now() + timeoutMs
+  while (!(await condition())) {
     if (performance.now() > endMs) throw new Error(`Timed out waiting until ${what}.`)
-    await pause(lookMs)
+    await pause(pollIntervalMs)
   }
 }

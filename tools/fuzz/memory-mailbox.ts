@@ -1,6 +1,6 @@
 /** In-memory mailboxes that implement what the nymCHAT server needs, without a disk. */
 
-import type { NymchatLetter, NymchatMailbox, WaitingMessage } from '../../node/nymchat/ports.js'
+import type { NymchatEnvelope, NymchatMailbox, WaitingMessage } from '../../node/nymchat/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 
@@ -12,7 +12,7 @@ interface Box {
 
 export interface MemoryMailbox extends NymchatMailbox {
   /** The messages that were accepted for relaying to other home nodes. */
-  readonly relayed: readonly NymchatLetter[]
+  readonly relayed: readonly NymchatEnvelope[]
   /** Returns the envelopes that are waiting for a name. */
   waitingFor(name: string): readonly Uint8Array[]
 }
@@ -22,12 +22,12 @@ export interface MemoryMailbox extends NymchatMailbox {
  * @param isHome returns whether this node is a home node of the name
  * @param messagesMax the most messages that may wait for one name
  */
-export function memoryMailbox(
+export function createMemoryMailbox(
   isHome: (name: string) => boolean,
   messagesMax = 1_000,
 ): MemoryMailbox {
   const boxes = new Map<string, Box>()
-  const relayed: NymchatLetter[] = []
+  const relayed: NymchatEnvelope[] = []
 
   function boxOf(name: string): Box {
     const box = boxes.get(name) ?? { lastPlace: 0, known: new Set<string>(), waiting: [] }
@@ -37,10 +37,10 @@ export function memoryMailbox(
 
   return {
     relayed,
-    async store(letter) {
-      const { recipient, messageId, envelope } = letter
+    async store(incoming) {
+      const { recipient, messageId, envelope } = incoming
       if (!isHome(recipient)) {
-        relayed.push(letter)
+        relayed.push(incoming)
         return 'queued'
       }
       const box = boxOf(recipient)

@@ -14,7 +14,7 @@ import { contentText } from '../../proto/nymchat/message.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
 import { signText } from '../../proto/nymchat/signature.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { NymchatWorld, Said } from './nymchat-world.js'
+import type { NymchatWorld, SentFrame } from './nymchat-world.js'
 
 let count = 0
 
@@ -55,8 +55,8 @@ export class NymchatClient {
    * Passes a frame to the server.
    * @returns all frames that the server sent as a result, to any tag
    */
-  hand(frame: string): Promise<Said[]> {
-    return this.#world.hand(frame, this.tag)
+  hand(frame: string): Promise<SentFrame[]> {
+    return this.#world.handleFrame(frame, this.tag)
   }
 
   /**
@@ -86,8 +86,8 @@ export class NymchatClient {
     const content = await this.ask(clientFrames.login(this.name))
     if (!content.startsWith('{')) return [content]
     const signature = signText(this.signer, parseNonce(content))
-    const said = await this.hand(clientFrames.loginResponse(this.name, signature))
-    return repliesTo(said, this.tag).map((reply) => reply.content)
+    const sent = await this.hand(clientFrames.loginResponse(this.name, signature))
+    return repliesTo(sent, this.tag).map((reply) => reply.content)
   }
 
   sending(recipient: string, body: JsonValue): string {
@@ -95,12 +95,12 @@ export class NymchatClient {
     return clientFrames.send(content, signText(this.signer, content))
   }
 
-  send(recipient: string, body: JsonValue): Promise<Said[]> {
+  send(recipient: string, body: JsonValue): Promise<SentFrame[]> {
     return this.hand(this.sending(recipient, body))
   }
 }
 
 /** Parses the frames that the server sent to one tag. */
-export function repliesTo(said: readonly Said[], tag: string): ReceivedReply[] {
-  return said.filter(({ senderTag }) => senderTag === tag).map(({ text }) => parseReply(text))
+export function repliesTo(sent: readonly SentFrame[], tag: string): ReceivedReply[] {
+  return sent.filter(({ senderTag }) => senderTag === tag).map(({ text }) => parseReply(text))
 }

@@ -68,15 +68,15 @@ export class FuzzFrames {
     this.#values = new FuzzValues(chance, signers, this.#names)
     const kinds: readonly [string, number, (from: FuzzSender) => string | Uint8Array][] = [
       ['plausible', 20, (sender) => this.#plausible(sender)],
-      ['answered', 10, (sender) => this.#answered(sender)],
+      ['answered', 10, (sender) => this.#challengeAnswer(sender)],
       ['signed', 10, () => this.#signedByOwner()],
       ['wrong types', 35, () => this.#wrongTypes()],
       ['damaged', 15, (sender) => this.#damaged(sender)],
       ['replayed', 5, () => chance.pick(['{}', ...overheard(), ...this.#signed])],
       ['no JSON object', 3, () => this.#values.value()],
-      ['noise', 3, () => noise(chance)],
-      ['deep', 3, () => deep(chance)],
-      ['long', 1, () => long(chance)],
+      ['noise', 3, () => randomNoise(chance)],
+      ['deep', 3, () => deeplyNestedFrame(chance)],
+      ['long', 1, () => oversizedFrame(chance)],
     ]
     this.#kinds = kinds.flatMap(([kind, weight, make]) =>
       Array.from({ length: weight }, () => [kind, make] as const),
@@ -136,7 +136,7 @@ export class FuzzFrames {
   /**
    * Returns an answer to the sender's challenge, usually a correct one. Without a challenge, it usually requests one.
    */
-  #answered({ signer, challenge }: FuzzSender): string {
+  #challengeAnswer({ signer, challenge }: FuzzSender): string {
     const { chance, signers, owners } = this.#sources
     if (challenge === undefined && chance.happens(0.8)) {
       const { publicKey } = signer
@@ -172,7 +172,7 @@ export class FuzzFrames {
   }
 }
 
-function deep(chance: Chance): string {
+function deeplyNestedFrame(chance: Chance): string {
   const depth = 1 + chance.below(chance.pick([10, 100, 100_000]))
   const [open, close] = chance.pick([
     ['[', ']'],
@@ -182,11 +182,11 @@ function deep(chance: Chance): string {
   return chance.pick([nested, `{"action": "query", "username": ${nested}}`])
 }
 
-function long(chance: Chance): string {
+function oversizedFrame(chance: Chance): string {
   const length = chance.pick([65_536, 900_000, 1_048_576, 1_100_000])
   return clientFrames.query('x'.repeat(length))
 }
 
-function noise(chance: Chance): Uint8Array {
+function randomNoise(chance: Chance): Uint8Array {
   return Uint8Array.from({ length: chance.below(200) }, () => chance.below(256))
 }

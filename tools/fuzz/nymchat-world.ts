@@ -8,28 +8,28 @@ import type { SenderTag } from '../../client/mixnet/carrier.js'
 import { createDriver } from '../../cluster/driver.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
-import { nodeSignatures, takeP256Point } from '../../node/keys/signatures.js'
-import { type Federation, livingFederation } from '../../node/membership/federation.js'
+import { nodeSignatures, cacheP256Point } from '../../node/keys/signatures.js'
+import { type Federation, createLiveFederation } from '../../node/membership/federation.js'
 import { initialise } from '../../node/membership/new-data-directory.js'
 import {
   defaultNymchatSettings,
   type NymchatMailbox,
-  type NymchatParts,
+  type NymchatDeps,
   type NymchatSettings,
 } from '../../node/nymchat/ports.js'
 import { openReplyKey } from '../../node/nymchat/reply-key.js'
 import { createNymchatServer, type NymchatServer } from '../../node/nymchat/server.js'
-import { createWork } from '../../node/nymchat/work.js'
-import { openData } from '../../node/open-stores.js'
+import { createProofOfWorkSolver } from '../../node/nymchat/work.js'
+import { openStores } from '../../node/open-stores.js'
 import { defaultSettings } from '../../node/settings.js'
 import { Shutdown } from '../../node/shutdown.js'
 import { realTimers } from '../../node/timers.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { temporaryFolder } from '../bench/temporary-folder.js'
-import { type MemoryMailbox, memoryMailbox } from './memory-mailbox.js'
+import { type MemoryMailbox, createMemoryMailbox } from './memory-mailbox.js'
 
-export interface Said {
+export interface SentFrame {
   readonly senderTag: string
   readonly text: string
 }
@@ -45,9 +45,9 @@ export interface NymchatWorld {
    * Passes a frame to the server.
    * @returns the frames that the server sent until it had handled this one, in order, to any tag
    */
-  hand(frame: string | Uint8Array, senderTag: string): Promise<Said[]>
+  handleFrame(frame: string | Uint8Array, senderTag: string): Promise<SentFrame[]>
   /** Returns and clears the frames that the server has sent since they were last returned. */
-  said(): Said[]
+  said(): SentFrame[]
   close(): Promise<void>
 }
 
@@ -62,20 +62,20 @@ export interface WorldOptions {
   readonly newest?: (name: string) => StoredCertificate | undefined
   /** Wraps the mailboxes, so that a test can make them fail. */
   readonly mailbox?: (real: MemoryMailbox) => NymchatMailbox
-  readonly driver?: (real: Driver) => NymchatParts['driver']
+  readonly driver?: (real: Driver) => NymchatDeps['driver']
   readonly timers?: Pick<Timers, 'now' | 'after'>
-  readonly work?: NymchatParts['work']
+  readonly work?: NymchatDeps['work']
 }
 
 export async function openNymchatWorld(options: WorldOptions = {}): Promise<NymchatWorld> {
   const { clock = Date.now, admissionBits = 0, takes = () => true } = options
-  const closing = new Shutdown()
+  const shutdown = new Shutdown()
   const folder = temporaryFolder()
-  closing.add(() => folder.remove())
+  shutdown.add(() => folder.remove())
   const dataDirectory = join(folder.path, 'data')
   initialise({ dataDirectory, admissionBits, quarantineMs: 0 })
   const paths = dataPaths(dataDirectory)
-  const { store, federation: opened, votingKeys } = openData(paths, defaultSettings, closing)
+  const { store, federation: opened, votingKeys } = openStores(paths, defaultSettings, shutdown)
   const faults: unknown[] = []
   const onFault = (fault: unknown) => faults.push(fault)
   const timers = realTimers(clock)
@@ -90,23 +90,23 @@ export async function openNymchatWorld(options: WorldOptions = {}): Promise<Nymc
     overlay: { broadcast: () => undefined, send: () => undefined, peers: () => [] },
     settings: defaultSettings.deciding,
   })
-  closing.add(() => new Promise((idle) => driver.close(() => idle(undefined))))
-  const federation = livingFederation(opened, driver)
+  shutdown.add(() => new Promise((idle) => driver.close(() => idle(undefined))))
+  const federation = createLiveFederation(opened, driver)
   const newest = (name: string) => options.newest?.(name) ?? store.newest(name)
-  const mailbox = memoryMailbox((name) => {
+  const mailbox = createMemoryMailbox((name) => {
     const homes = newest(name)?.certificate.registration.homeNodes ?? []
     return homes.some((key) => equalBytes(key, nodeKey.publicKey))
   }, options.messagesMax)
-  const work = createWork()
-  closing.add(() => work.close())
+  const work = createProofOfWorkSolver()
+  shutdown.add(() => work.close())
   const replyKey = openReplyKey(paths)
-  let said: Said[] = []
+  let sent: SentFrame[] = []
   const server = createNymchatServer({
     federation,
     replyKey,
     onFault,
     signatures: nodeSignatures,
-    keyOfPoint: takeP256Point,
+    keyOfPoint: cacheP256Point,
     work: options.work ?? work,
     names: { newest },
     driver: options.driver?.(driver) ?? driver,
@@ -115,15 +115,15 @@ export async function openNymchatWorld(options: WorldOptions = {}): Promise<Nymc
     random: (length) => new Uint8Array(randomBytes(length)),
     async reply(senderTag, text) {
       if (!takes(senderTag)) return false
-      said.push({ senderTag, text })
+      sent.push({ senderTag, text })
       return true
     },
     settings: { ...defaultNymchatSettings, ...options.settings },
   })
 
-  function takeSaid(): Said[] {
-    const all = said
-    said = []
+  function drainSent(): SentFrame[] {
+    const all = sent
+    sent = []
     return all
   }
 
@@ -134,12 +134,12 @@ export async function openNymchatWorld(options: WorldOptions = {}): Promise<Nymc
     replyKey,
     newest,
     faults,
-    async hand(frame, senderTag) {
+    async handleFrame(frame, senderTag) {
       const bytes = typeof frame === 'string' ? new Uint8Array(Buffer.from(frame)) : frame
       await server.handle(bytes, senderTag as SenderTag)
-      return takeSaid()
+      return drainSent()
     },
-    said: takeSaid,
-    close: () => closing.run(),
+    said: drainSent,
+    close: () => shutdown.run(),
   }
 }

@@ -13,10 +13,10 @@ import {
 import { parseJsonObject } from '../../proto/nymchat/json.js'
 import { pemOfKey } from '../../proto/nymchat/public-key.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
-import { chanceOf } from '../simulator/chance.js'
+import { createRandomStream } from '../simulator/chance.js'
 import { NymchatClient, newNymchatSigner, newNymchatTag } from './nymchat-client.js'
 import { FuzzFrames, type FuzzSender } from './nymchat-frames.js'
-import { type NymchatWorld, openNymchatWorld, type Said } from './nymchat-world.js'
+import { type NymchatWorld, openNymchatWorld, type SentFrame } from './nymchat-world.js'
 
 export interface FuzzOptions {
   readonly seed: number
@@ -54,9 +54,9 @@ export async function fuzzNymchat(options: FuzzOptions): Promise<FuzzSummary> {
 }
 
 async function fuzz(world: NymchatWorld, { seed, frames, onProgress }: FuzzOptions) {
-  const chance = chanceOf(seed, 'nymchat frames')
+  const chance = createRandomStream(seed, 'nymchat frames')
   const overheard: string[] = []
-  const users = new Users(world, overheard)
+  const users = new HonestUsers(world, overheard)
   await users.start()
   const { senders, owners, signers } = await openStrangers(world)
   const fuzzed = new FuzzFrames({
@@ -73,17 +73,17 @@ async function fuzz(world: NymchatWorld, { seed, frames, onProgress }: FuzzOptio
     const sender = chance.pick(senders)
     const { kind, bytes } = fuzzed.next(sender)
     const what = `frame ${i} of seed ${seed} (${kind}): ${preview(bytes)}`
-    const heard = heardOf(await world.hand(bytes, sender.tag), what, world)
-    const [answer, ...more] = heard.filter(({ reply }) => !isMessage(reply))
+    const replies = verifyReplies(await world.handleFrame(bytes, sender.tag), what, world)
+    const [answer, ...more] = replies.filter(({ reply }) => !isMessage(reply))
     if (more.length > 0) throw new Error(`More than one answer: ${what}`)
     if (answer !== undefined && answer.senderTag !== sender.tag) {
       throw new Error(`Somebody else was answered: ${what}`)
     }
-    const messages = heard.filter(({ reply }) => isMessage(reply))
-    for (const one of messages) users.expectRightful(one, senders, what)
+    const messages = replies.filter(({ reply }) => isMessage(reply))
+    for (const one of messages) users.assertLegitimate(one, senders, what)
     delivered += messages.length
-    if (answer !== undefined) noteChallenge(sender, answer.reply)
-    count(outcomes, kind, answer?.reply.content)
+    if (answer !== undefined) trackChallenge(sender, answer.reply)
+    countOutcome(outcomes, kind, answer?.reply.content)
     if (i % framesBetweenChecks > 0 && i < frames) continue
     await users.check(i)
     checks += 1
@@ -102,24 +102,24 @@ async function openStrangers(world: NymchatWorld) {
   const owners = senders
     .slice(0, names.length)
     .map(({ tag, signer }, i) => new NymchatClient(world, names[i] ?? '', { signer, tag }))
-  for (const owner of owners) expectSame(await owner.register(), 'success', owner.name)
+  for (const owner of owners) assertEqual(await owner.register(), 'success', owner.name)
   return { senders, owners, signers }
 }
 
-function noteChallenge(sender: FuzzSender, { action, context, content }: ReceivedReply): void {
+function trackChallenge(sender: FuzzSender, { action, context, content }: ReceivedReply): void {
   if (action === 'challenge') sender.challenge = { context, nonce: parseNonce(content) }
   if (action === 'challengeResponse') sender.challenge = undefined
 }
 
-interface Heard {
+interface ParsedReply {
   readonly senderTag: string
   readonly reply: ReceivedReply
 }
 
 /** Parses the frames that the server sent, and checks that it has signed each and reported no fault. */
-function heardOf(said: readonly Said[], what: string, world: NymchatWorld): Heard[] {
+function verifyReplies(sent: readonly SentFrame[], what: string, world: NymchatWorld): ParsedReply[] {
   if (world.faults.length > 0) throw new Error(`A fault: ${String(world.faults[0])}; ${what}`)
-  return said.map(({ senderTag, text }) => {
+  return sent.map(({ senderTag, text }) => {
     const reply = parseReply(text)
     const { content, signature } = reply
     if (!isSignedText(nodeSignatures, world.replyKey.publicKey, content, signature)) {
@@ -137,7 +137,7 @@ function preview(bytes: Uint8Array): string {
   return bytes.length <= 200 ? bytesToHex(bytes) : `${bytesToHex(bytes.subarray(0, 200))}..`
 }
 
-function count(
+function countOutcome(
   outcomes: Map<string, Map<string, number>>,
   kind: string,
   content: string | undefined,
@@ -149,7 +149,7 @@ function count(
 }
 
 /** Two ordinary users who must be unaffected by the fuzzing. At each check, one more user registers. */
-class Users {
+class HonestUsers {
   readonly #world: NymchatWorld
   readonly #overheard: string[]
   readonly #alice: NymchatClient
@@ -164,7 +164,7 @@ class Users {
 
   async start(): Promise<void> {
     for (const user of [this.#alice, this.#bob]) {
-      expectSame(await user.register(), 'success', `${user.name} registers`)
+      assertEqual(await user.register(), 'success', `${user.name} registers`)
     }
   }
 
@@ -173,8 +173,8 @@ class Users {
    * and no other tag may receive anything.
    * @throws Error otherwise
    */
-  expectRightful(
-    { senderTag, reply }: Heard,
+  assertLegitimate(
+    { senderTag, reply }: ParsedReply,
     strangers: readonly FuzzSender[],
     what: string,
   ): void {
@@ -195,24 +195,24 @@ class Users {
     const text = `round ${round}`
     const frame = alice.sending('bob', text)
     const forwarded = `{"sender": "alice", "body": "${text}"}`
-    const heard = (await alice.hand(frame)).map(({ senderTag }) => senderTag)
-    expectSame(heard.join(), [bob.tag, alice.tag].join(), `${text}: bob hears alice`)
+    const replies = (await alice.hand(frame)).map(({ senderTag }) => senderTag)
+    assertEqual(replies.join(), [bob.tag, alice.tag].join(), `${text}: bob hears alice`)
     this.#overheard.push(frame)
     if (this.#overheard.length > overheardMax) this.#overheard.shift()
     // Bob returns under a new tag. The last message pushed to him may not have arrived, so the server must send it
     // again.
     bob.tag = newNymchatTag()
     const waited = await bob.login()
-    expectSame(waited[0], 'success', `${text}: bob logs in`)
-    expectSame(waited.at(-1), forwarded, `${text}: bob gets his message again`)
+    assertEqual(waited[0], 'success', `${text}: bob logs in`)
+    assertEqual(waited.at(-1), forwarded, `${text}: bob gets his message again`)
     const found = `{"username": "alice", "publicKey": ${JSON.stringify(pemOfKey(alice.signer.publicKey))}}`
-    expectSame(await bob.ask(clientFrames.query('alice')), found, `${text}: bob looks alice up`)
+    assertEqual(await bob.ask(clientFrames.query('alice')), found, `${text}: bob looks alice up`)
     const newcomer = new NymchatClient(this.#world, `user-${round}`)
-    expectSame(await newcomer.register(), 'success', `${text}: somebody registers`)
+    assertEqual(await newcomer.register(), 'success', `${text}: somebody registers`)
   }
 }
 
-function expectSame(got: string | undefined, expected: string, what: string): void {
+function assertEqual(got: string | undefined, expected: string, what: string): void {
   if (got !== expected) throw new Error(`${what}: ${expected} was expected, and came ${got}`)
 }
 

@@ -43,7 +43,7 @@ export interface CheckedOptions {
   readonly limits: LocalnetLimits
 }
 
-const nodesOfAKindMax = 64
+const nodeCountMax = 64
 
 /**
  * Validates the options and fills in the defaults.
@@ -63,14 +63,14 @@ export function checkOptions(options: LocalnetOptions): CheckedOptions {
   if (!isIPv4(host) && !/^[a-z0-9:.-]+$/i.test(host)) {
     throw new OptionError('host', 'must be an address of this machine')
   }
-  const gateways = optionalCount('gateways', options.gateways)
-  const gatewayPort = port('gatewayPort', options.gatewayPort)
+  const gateways = checkOptionalCount('gateways', options.gateways)
+  const gatewayPort = checkPort('gatewayPort', options.gatewayPort)
   return {
     host,
-    apiPort: port('apiPort', options.apiPort),
+    apiPort: checkPort('apiPort', options.apiPort),
     gatewayPort,
     gateways,
-    mixesPerLayer: optionalCount('mixesPerLayer', options.mixesPerLayer),
+    mixesPerLayer: checkOptionalCount('mixesPerLayer', options.mixesPerLayer),
     meanDelayMs,
     loss,
     linkMs: profile.linkMs,
@@ -118,16 +118,16 @@ function checkTls({ certificate, key, hostname }: TlsOptions) {
   }
 }
 
-function port(name: 'apiPort' | 'gatewayPort', value = 0): number {
+function checkPort(name: 'apiPort' | 'gatewayPort', value = 0): number {
   if (Number.isInteger(value) && value >= 0 && value <= 65_535) return value
   throw new OptionError(name, 'must be a whole number from 0 to 65535')
 }
 
-function optionalCount(
+function checkOptionalCount(
   name: 'gateways' | 'mixesPerLayer',
   value: number | undefined,
 ): number | undefined {
   if (value === undefined) return undefined
-  if (Number.isInteger(value) && value >= 1 && value <= nodesOfAKindMax) return value
-  throw new OptionError(name, `must be a whole number from 1 to ${nodesOfAKindMax}`)
+  if (Number.isInteger(value) && value >= 1 && value <= nodeCountMax) return value
+  throw new OptionError(name, `must be a whole number from 1 to ${nodeCountMax}`)
 }

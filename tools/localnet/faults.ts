@@ -33,7 +33,7 @@ export interface LocalnetFaults {
   /** Keeps the current epoch schedule, and ignores the one that an external nym-api reports. */
   keepEpochs(): void
   /** Sets the fraction of packets that each link loses, from 0 to below 1. */
-  losePackets(part: number): void
+  losePackets(fraction: number): void
   /**
    * Drops selected packets among the next ones for this gateway's clients. Positions count from 0, and acks are not
    * counted. For tests.
@@ -49,7 +49,7 @@ export interface LocalnetFaults {
   startApi(): Promise<void>
 }
 
-export interface FaultParts {
+export interface FaultDeps {
   /**
    * Returns the gateway with this index.
    * @throws RangeError if it does not exist
@@ -62,13 +62,13 @@ export interface FaultParts {
   readonly api: { isAway: boolean }
   readonly storage: NetworkStorage
   /** Whether another program provides nym-api. Faults of nym-api cannot be injected then. */
-  readonly isApiElsewhere: boolean
+  readonly isApiExternal: boolean
 }
 
-export function createFaults(parts: FaultParts): LocalnetFaults {
-  const { gatewayAt, mixes, urlOf, epochs, router, api, storage } = parts
-  const expectOwnApi = () => {
-    if (parts.isApiElsewhere) throw new RangeError('the nym-api of this mixnet is another program')
+export function createFaults(deps: FaultDeps): LocalnetFaults {
+  const { gatewayAt, mixes, urlOf, epochs, router, api, storage } = deps
+  const assertOwnApi = () => {
+    if (deps.isApiExternal) throw new RangeError('the nym-api of this mixnet is another program')
   }
   return {
     endBandwidth: (index) => gatewayAt(index).gateway.door.endBandwidth(),
@@ -93,7 +93,7 @@ export function createFaults(parts: FaultParts): LocalnetFaults {
       gatewayAt(index).listing.isHidden = isHidden
     },
     ratePerformance(index, performance) {
-      expectOwnApi()
+      assertOwnApi()
       if (!(performance >= 0 && performance <= 1)) {
         throw new RangeError('performance must be a number from 0 to 1')
       }
@@ -101,7 +101,7 @@ export function createFaults(parts: FaultParts): LocalnetFaults {
       gatewayAt(index).listing.performance = Math.round(performance * 10_000) / 10_000
     },
     rotateKeys() {
-      expectOwnApi()
+      assertOwnApi()
       epochs.rotate()
       storage.state.epochs = epochs.origin
       // If saving fails, a restart merely returns to the previous rotation.
@@ -110,9 +110,9 @@ export function createFaults(parts: FaultParts): LocalnetFaults {
     keepEpochs() {
       epochs.isKept = true
     },
-    losePackets(part) {
-      if (!(part >= 0 && part < 1)) throw new RangeError('part must be a number from 0 to below 1')
-      router.loss = part
+    losePackets(fraction) {
+      if (!(fraction >= 0 && fraction < 1)) throw new RangeError('part must be a number from 0 to below 1')
+      router.loss = fraction
     },
     loseDeliveries(index, positions) {
       const { deliveries } = gatewayAt(index).gateway
@@ -126,7 +126,7 @@ export function createFaults(parts: FaultParts): LocalnetFaults {
       power.isOn = isOn
     },
     async stopApi() {
-      expectOwnApi()
+      assertOwnApi()
       api.isAway = true
     },
     async startApi() {

@@ -4,11 +4,11 @@ import { base58 } from '@scure/base'
 import type { NetworkView } from '../../proto/nym-api/documents.js'
 import { createApi } from './api/api.js'
 import type { DocumentServer } from './api/document-server.js'
-import { answerFaultRequest } from './api/fault-requests.js'
-import { createNodeInformation } from './api/node-information.js'
-import type { ReachedBy } from './api/reached-by.js'
+import { handleFaultRequest } from './api/fault-requests.js'
+import { createNodeInformationServer } from './api/node-information.js'
+import type { AdvertisedAddress } from './api/reached-by.js'
 import { type CheckedOptions, checkOptions, OptionError } from './checked-options.js'
-import { createFaults, type FaultParts, type LocalnetFaults } from './faults.js'
+import { createFaults, type FaultDeps, type LocalnetFaults } from './faults.js'
 import { Epochs } from './network/epochs.js'
 import { followEpochs } from './network/followed-epochs.js'
 import { ListenError, listen } from './network/listen.js'
@@ -80,21 +80,21 @@ export async function startLocalnet(options: LocalnetOptions = {}): Promise<Loca
   const storage = await openStorage(checked.dataDirectory, checked.limits)
   const closers: (() => Promise<void>)[] = [() => storage.close()]
   try {
-    return await startParts(checked, storage, clock, closers)
+    return await startComponents(checked, storage, clock, closers)
   } catch (error) {
     await closeAll(closers)
     throw error
   }
 }
 
-async function startParts(
+async function startComponents(
   options: CheckedOptions,
   storage: NetworkStorage,
   clock: () => number,
   closers: (() => Promise<void>)[],
 ): Promise<Localnet> {
   const { state } = storage
-  fitNetwork(state, options)
+  resizeNetwork(state, options)
   const epochs = new Epochs(clock, options.epochs, state.epochs)
   state.epochs = epochs.origin
   // Save the keys before any client can register, since a crash would otherwise lose them. The ports are saved below.
@@ -112,12 +112,12 @@ async function startParts(
     const followed = followEpochs(options.nymApi, epochs, storage)
     closers.push(() => followed.close())
     const running = () => (followed.areKnown ? nodes : [])
-    await openNodeInformation(state, running, epochs, options, closers)
+    await startNodeInformationServers(state, running, epochs, options, closers)
   }
-  const surroundings = { router, storage, options, epochs, clock }
-  for (const node of state.nodes) nodes.push(await startNode(node, surroundings))
+  const environment = { router, storage, options, epochs, clock }
+  for (const node of state.nodes) nodes.push(await startNode(node, environment))
   const gateways = nodes.filter((node): node is GatewayNode => node.gateway !== undefined)
-  await openGateways(gateways, options, closers)
+  await startGateways(gateways, options, closers)
 
   const counters = (): LocalnetCounters => ({
     inTransit: router.inTransit(),
@@ -125,7 +125,7 @@ async function startParts(
   })
   const nymApi = { isAway: false }
   const mixes = nodes.filter(({ gateway }) => gateway === undefined)
-  const isApiElsewhere = options.nymApi !== undefined
+  const isApiExternal = options.nymApi !== undefined
   const controls = createControls({
     options,
     storage,
@@ -134,9 +134,9 @@ async function startParts(
     epochs,
     router,
     api: nymApi,
-    isApiElsewhere,
+    isApiExternal,
   })
-  const view = (reached: ReachedBy) => viewNetwork(nodes, epochs, reached, options, clock())
+  const view = (reached: AdvertisedAddress) => buildNetworkView(nodes, epochs, reached, options, clock())
   const api = createApi({
     view,
     elsewhere: options.nymApi,
@@ -144,7 +144,7 @@ async function startParts(
     counters,
     delayMs: openingRoundTrips * options.accessMs,
     isAway: () => nymApi.isAway,
-    provoke: (request, response) => answerFaultRequest(request, response, controls),
+    handleFaultRequest: (request, response) => handleFaultRequest(request, response, controls),
     limits: options.limits,
   })
   const notices: string[] = []
@@ -157,7 +157,7 @@ async function startParts(
   return {
     apiUrl: `${origin}/api`,
     countersUrl: `${origin}/counters`,
-    nymNodes: isApiElsewhere
+    nymNodes: isApiExternal
       ? state.nodes.map(({ mixPort }) => `${urlHost(announcedHost(host))}:${mixPort}`)
       : [],
     seed,
@@ -171,7 +171,7 @@ async function startParts(
   }
 }
 
-async function openGateways(
+async function startGateways(
   gateways: readonly GatewayNode[],
   { gatewayPort }: CheckedOptions,
   closers: (() => Promise<void>)[],
@@ -180,7 +180,7 @@ async function openGateways(
     const chosen = gatewayPort > 0 ? gatewayPort + index : 0
     const ports = { ws: chosen > 0 ? chosen : state.gatewayPort, wss: state.gatewayTlsPort }
     const started = gateway.door.start(ports)
-    const { ws, wss } = await started.catch(chosen > 0 ? undefined : explainKeptPort)
+    const { ws, wss } = await started.catch(chosen > 0 ? undefined : throwSavedPortError)
     state.gatewayPort = ws
     // In a run without TLS, keep the saved TLS port for the next run with TLS.
     if (wss > 0) state.gatewayTlsPort = wss
@@ -193,7 +193,7 @@ function createControls({
   options,
   gateways,
   ...parts
-}: Omit<FaultParts, 'gatewayAt' | 'urlOf'> & {
+}: Omit<FaultDeps, 'gatewayAt' | 'urlOf'> & {
   readonly options: CheckedOptions
   readonly gateways: readonly GatewayNode[]
 }): Pick<Localnet, 'gateways' | 'faults' | 'stopGateway' | 'startGateway'> {
@@ -220,10 +220,10 @@ function createControls({
   }
 }
 
-function viewNetwork(
+function buildNetworkView(
   nodes: readonly RunningNode[],
   epochs: Epochs,
-  reached: ReachedBy,
+  reached: AdvertisedAddress,
   { tls }: CheckedOptions,
   nowMs: number,
 ): NetworkView {
@@ -238,7 +238,7 @@ function viewNetwork(
 }
 
 /** Starts an HTTP server at each node's mix port, through which the node describes itself. */
-async function openNodeInformation(
+async function startNodeInformationServers(
   state: NetworkState,
   nodes: () => readonly RunningNode[],
   epochs: Epochs,
@@ -246,7 +246,7 @@ async function openNodeInformation(
   closers: (() => Promise<void>)[],
 ): Promise<void> {
   for (const node of state.nodes) {
-    const information = createNodeInformation({
+    const information = createNodeInformationServer({
       node: () =>
         nodes().find((one) => one.state === node && one.isRunning() && !one.listing.isHidden),
       host: announcedHost(host),
@@ -254,7 +254,7 @@ async function openNodeInformation(
       epoch: () => epochs.current(),
       limits,
     })
-    node.mixPort = await listenNear(information, host, node.mixPort)
+    node.mixPort = await listenOnMixPort(information, host, node.mixPort)
     closers.push(() => information.close())
   }
 }
@@ -269,14 +269,14 @@ const mixPortAttempts = 50
  * @returns the port
  * @throws ListenError
  */
-async function listenNear(
+async function listenOnMixPort(
   { server }: DocumentServer,
   host: string,
-  keptPort: number,
+  savedPort: number,
 ): Promise<number> {
   const anyPort = () => randomInt(mixPorts.from, mixPorts.to)
   // Older versions never opened the mix port, and saved port numbers above the range.
-  const first = keptPort < mixPorts.to ? keptPort : anyPort()
+  const first = savedPort < mixPorts.to ? savedPort : anyPort()
   for (let attempt = 0, port = first; ; attempt++) {
     try {
       return await listen(server, host, port, 'a node')
@@ -292,13 +292,13 @@ async function listenNear(
  * Adds nodes until the network has the requested size. A saved network never shrinks, because clients are registered at
  * its gateways.
  */
-function fitNetwork(state: NetworkState, options: CheckedOptions): void {
-  const kept = { gateways: countGateways(state), mixes: countMixes(state, 1) }
-  const gateways = options.gateways ?? Math.max(kept.gateways, defaultCount)
-  const mixes = options.mixesPerLayer ?? Math.max(kept.mixes, defaultCount)
-  const least = (count: number) => `must be at least ${count}, as many as the data directory holds`
-  if (gateways < kept.gateways) throw new OptionError('gateways', least(kept.gateways))
-  if (mixes < kept.mixes) throw new OptionError('mixesPerLayer', least(kept.mixes))
+function resizeNetwork(state: NetworkState, options: CheckedOptions): void {
+  const saved = { gateways: countGateways(state), mixes: countMixes(state, 1) }
+  const gateways = options.gateways ?? Math.max(saved.gateways, defaultCount)
+  const mixes = options.mixesPerLayer ?? Math.max(saved.mixes, defaultCount)
+  const minimumMessage = (count: number) => `must be at least ${count}, as many as the data directory holds`
+  if (gateways < saved.gateways) throw new OptionError('gateways', minimumMessage(saved.gateways))
+  if (mixes < saved.mixes) throw new OptionError('mixesPerLayer', minimumMessage(saved.mixes))
   if (options.gatewayPort > 0 && options.gatewayPort + gateways > 65_536) {
     throw new OptionError('gatewayPort', 'must leave a port below 65536 for every gateway')
   }
@@ -313,17 +313,17 @@ function fitNetwork(state: NetworkState, options: CheckedOptions): void {
 async function listenApi(
   { server }: DocumentServer,
   { host, apiPort }: CheckedOptions,
-  keptPort: number,
+  savedPort: number,
   notices: string[],
 ): Promise<number> {
   const open = (port: number) => listen(server, host, port, 'the API')
-  if (apiPort > 0 || keptPort === 0) return open(apiPort)
+  if (apiPort > 0 || savedPort === 0) return open(apiPort)
   try {
-    return await open(keptPort)
+    return await open(savedPort)
   } catch (error) {
     if (!(error instanceof ListenError) || !error.isInUse) throw error
     const port = await open(0)
-    notices.push(`Another program uses port ${keptPort}, so nym-api is at port ${port} now.`)
+    notices.push(`Another program uses port ${savedPort}, so nym-api is at port ${port} now.`)
     return port
   }
 }
@@ -333,11 +333,11 @@ async function listenApi(
  * network cannot simply pick another port.
  * @throws always
  */
-function explainKeptPort(error: unknown): never {
+function throwSavedPortError(error: unknown): never {
   if (!(error instanceof ListenError) || !error.isInUse) throw error
-  const wayOut =
+  const advice =
     'its clients remember this port. End the program that uses it, or choose another with --gateway-port; the clients then need new identities'
-  throw new ListenError(`${error.message}; ${wayOut}`, { cause: error.cause })
+  throw new ListenError(`${error.message}; ${advice}`, { cause: error.cause })
 }
 
 /** Runs the closers in reverse order of starting. If one fails, the others still run. */

@@ -1,7 +1,7 @@
 import { base58 } from '@scure/base'
 import type { ListedNode } from '../../proto/nym-api/documents.js'
 import type { Epoch } from '../../proto/nym-api/epochs.js'
-import type { ReachedBy } from './api/reached-by.js'
+import type { AdvertisedAddress } from './api/reached-by.js'
 import type { CheckedOptions } from './checked-options.js'
 import { Gateway } from './gateway/gateway.js'
 import type { GatewayStore } from './gateway/gateway-store.js'
@@ -14,8 +14,8 @@ import {
 } from './network/counters.js'
 import type { Epochs } from './network/epochs.js'
 import { MixKeys } from './network/mix-keys.js'
-import { createNode } from './network/node.js'
-import type { Router, Transit } from './network/router.js'
+import { createMixNode } from './network/node.js'
+import type { Router, PacketInTransit } from './network/router.js'
 import { packetBytes } from './sphinx/constants.js'
 import type { FinalHop } from './sphinx/hop.js'
 import type { NodeState } from './store/network-state.js'
@@ -66,7 +66,7 @@ export interface RunningGateway {
 
 export type GatewayNode = RunningNode & { readonly gateway: RunningGateway }
 
-export interface NodeSurroundings {
+export interface NodeEnvironment {
   readonly router: Router
   readonly storage: NetworkStorage
   readonly options: CheckedOptions
@@ -77,9 +77,9 @@ export interface NodeSurroundings {
 /** Creates a node and attaches it to the router. A gateway does not listen for clients yet. */
 export async function startNode(
   state: NodeState,
-  surroundings: NodeSurroundings,
+  environment: NodeEnvironment,
 ): Promise<RunningNode> {
-  const { router, epochs, clock } = surroundings
+  const { router, epochs, clock } = environment
   const counters = createCounters(clock)
   const keys = new MixKeys(state.encryption, epochs)
   const listing = { isHidden: false, performance: 1 }
@@ -87,32 +87,32 @@ export async function startNode(
   if (state.kind === 'mix') {
     const power = { isOn: true }
     const isRunning = () => power.isOn
-    router.attach(state.mixPort, createNode({ ...parts, isRunning }))
+    router.attach(state.mixPort, createMixNode({ ...parts, isRunning }))
     return { state, counters, keys, listing, isRunning, power, gateway: undefined }
   }
-  const gateway = await createGateway(state, counters, surroundings)
-  const { door, deliveries } = gateway
-  const isRunning = () => door.isRunning()
-  const deliver = (final: FinalHop, transit: Transit) => {
+  const gateway = await createGateway(state, counters, environment)
+  const { door: server, deliveries } = gateway
+  const isRunning = () => server.isRunning()
+  const deliver = (final: FinalHop, transit: PacketInTransit) => {
     const isAck = transit.packet.length === packetBytes.ack
     if (!isAck && deliveries.toLose.includes(deliveries.count++)) counters.dropped('lost')
-    else door.deliver(final, transit)
+    else server.deliver(final, transit)
   }
-  router.attach(state.mixPort, createNode({ ...parts, isRunning, deliver }))
+  router.attach(state.mixPort, createMixNode({ ...parts, isRunning, deliver }))
   return { state, counters, keys, listing, isRunning, gateway }
 }
 
 async function createGateway(
   state: NodeState,
   counters: NodeCounters,
-  { router, storage, options, clock }: NodeSurroundings,
+  { router, storage, options, clock }: NodeEnvironment,
 ): Promise<RunningGateway> {
-  const own = { aheadMs: 0 }
-  const ownClock = () => clock() + own.aheadMs
+  const clockOffset = { aheadMs: 0 }
+  const ownClock = () => clock() + clockOffset.aheadMs
   const onFault = () => counters.dropped('queue-fault')
   const store = await storage.openGatewayStore(state.id, ownClock, onFault)
   const { limits, host, bandwidthMs, accessMs, tls } = options
-  const door = new Gateway({
+  const server = new Gateway({
     identity: state.signing,
     store,
     router,
@@ -124,7 +124,7 @@ async function createGateway(
     bandwidthMs,
     accessMs,
   })
-  return { door, store, clock: own, deliveries: { count: 0, toLose: [] } }
+  return { door: server, store, clock: clockOffset, deliveries: { count: 0, toLose: [] } }
 }
 
 export function reportNode({ state, counters, gateway }: RunningNode): NodeReport {
@@ -152,7 +152,7 @@ export function reportNode({ state, counters, gateway }: RunningNode): NodeRepor
 export function listNode(
   { state, keys, listing }: RunningNode,
   epoch: Epoch,
-  { ip, hostname }: ReachedBy,
+  { ip, hostname }: AdvertisedAddress,
   tlsHostname: string | undefined,
 ): ListedNode {
   const { id, kind, layer, signing, mixPort, gatewayPort, gatewayTlsPort } = state

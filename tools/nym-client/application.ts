@@ -1,5 +1,5 @@
 import { type RawData, WebSocket } from 'ws'
-import { type Answerer, CarrierError, type SenderTag } from '../../client/mixnet/carrier.js'
+import { type ServerTransport, CarrierError, type SenderTag } from '../../client/mixnet/carrier.js'
 import {
   decodeRequest,
   encodeResponse,
@@ -10,8 +10,8 @@ import {
   parseTextRequest,
 } from '../../client/mixnet/nym-client-frames.js'
 import { replySurbsMax } from '../../client/mixnet/settings.js'
-import { formMsMax, frameBytesMax, pendingRequestsMax, unreadBytesMax } from './limits.js'
-import type { Postbox } from './postbox.js'
+import { formatWaitMsMax, frameBytesMax, pendingRequestsMax, unreadBytesMax } from './limits.js'
+import type { IncomingQueue } from './postbox.js'
 
 /** The connection to the application at the other end of the websocket. */
 export interface Application {
@@ -21,18 +21,18 @@ export interface Application {
 }
 
 /** The codes of the native client's ErrorKind: MalformedRequest and Other. */
-const malformed = 4
-const other = 255
+const malformedRequestCode = 4
+const otherErrorCode = 255
 
 /** Serves one application until it disconnects: handles its requests in order, and pushes messages as they arrive. */
 export function createApplication(
   websocket: WebSocket,
-  carrier: Answerer,
-  postbox: Postbox,
+  carrier: ServerTransport,
+  queue: IncomingQueue,
 ): Application {
   // As in the native client, messages are pushed in the format (text or binary) of the last request. Queued messages
   // are held back until the first request shows the format, or until `formatWaitMsMax` has passed.
-  let speaksText: boolean | undefined
+  let usesText: boolean | undefined
   let tail = Promise.resolve()
   let pending = 0
 
@@ -41,29 +41,29 @@ export function createApplication(
     websocket.send(asText ? formatTextResponse(response) : encodeResponse(response), pushMessages)
   }
   const pushMessages = () => {
-    if (speaksText === undefined) return
+    if (usesText === undefined) return
     while (websocket.readyState === WebSocket.OPEN && websocket.bufferedAmount < unreadBytesMax) {
-      const frame = postbox.take()
+      const frame = queue.take()
       if (frame === undefined) return
       const { bytes: message, senderTag } = frame
       const response = { kind: 'received', message, ...(senderTag && { senderTag }) } as const
-      const content = speaksText ? formatTextResponse(response) : encodeResponse(response)
-      if (Buffer.byteLength(content) > frameBytesMax) postbox.dropped.oversized += 1
+      const content = usesText ? formatTextResponse(response) : encodeResponse(response)
+      if (Buffer.byteLength(content) > frameBytesMax) queue.dropped.oversized += 1
       else websocket.send(content, pushMessages)
     }
   }
-  const learnForm = (text: boolean) => {
-    clearTimeout(formTimer)
-    speaksText = text
+  const setFormat = (text: boolean) => {
+    clearTimeout(formatTimer)
+    usesText = text
     pushMessages()
   }
-  const formTimer = setTimeout(() => learnForm(false), formMsMax)
+  const formatTimer = setTimeout(() => setFormat(false), formatWaitMsMax)
   websocket.on('message', (data: RawData, isBinary) => {
-    learnForm(!isBinary)
+    setFormat(!isBinary)
     pending += 1
     if (pending >= pendingRequestsMax) websocket.pause()
     tail = tail.then(async () => {
-      const response = await answer(data as Buffer, isBinary, carrier)
+      const response = await handleFrame(data as Buffer, isBinary, carrier)
       if (response !== undefined) respond(response, !isBinary)
       pending -= 1
       if (websocket.isPaused && pending < pendingRequestsMax / 2) websocket.resume()
@@ -73,36 +73,36 @@ export function createApplication(
   websocket.on('error', () => {})
   const left = new Promise<void>((resolve) => {
     websocket.once('close', () => {
-      clearTimeout(formTimer)
-      postbox.reader = undefined
+      clearTimeout(formatTimer)
+      queue.reader = undefined
       resolve()
     })
   })
-  postbox.reader = pushMessages
+  queue.reader = pushMessages
   return { left, cutOff: () => websocket.terminate() }
 }
 
 /** Parses and performs one request. Any problem with it becomes an `error` response. */
-async function answer(
+async function handleFrame(
   frame: Buffer,
   isBinary: boolean,
-  carrier: Answerer,
+  carrier: ServerTransport,
 ): Promise<NymClientResponse | undefined> {
   try {
     if (frame.length > frameBytesMax) {
       const text = `a frame has at most ${frameBytesMax} bytes, this one has ${frame.length}`
-      return { kind: 'error', code: other, message: text }
+      return { kind: 'error', code: otherErrorCode, message: text }
     }
     const request = isBinary ? decodeRequest(frame) : parseTextRequest(frame.toString('utf8'))
     return await perform(request, carrier)
   } catch (error) {
-    return faultOf(error)
+    return errorResponseOf(error)
   }
 }
 
 async function perform(
   request: NymClientRequest,
-  carrier: Answerer,
+  carrier: ServerTransport,
 ): Promise<NymClientResponse | undefined> {
   switch (request.kind) {
     case 'selfAddress':
@@ -134,12 +134,12 @@ function queueLength(connectionId: bigint | undefined): NymClientResponse | unde
   return { kind: 'laneQueueLength', lane: connectionId, queueLength: 0n }
 }
 
-function faultOf(error: unknown): NymClientResponse {
+function errorResponseOf(error: unknown): NymClientResponse {
   if (error instanceof NymClientFrameError) {
     return { kind: 'error', code: error.code, message: error.message }
   }
   if (error instanceof CarrierError) {
-    const code = error.code === 'invalid-address' ? malformed : other
+    const code = error.code === 'invalid-address' ? malformedRequestCode : otherErrorCode
     return { kind: 'error', code, message: error.message }
   }
   throw error

@@ -30,4 +30,4 @@ export const unreadBytesMax = 4 * 1024 * 1024
 export const pendingRequestsMax = 64
 
 /** How long queued messages wait for the application's first request, which selects text or binary frames. */
-export const formMsMax = 500
+export const formatWaitMsMax = 500

@@ -1,13 +1,13 @@
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { WebSocketServer } from 'ws'
-import type { Answerer, CarrierState } from '../../client/mixnet/carrier.js'
+import type { ServerTransport, TransportState } from '../../client/mixnet/carrier.js'
 import { fileIdentityStore } from '../../client/mixnet/file-identity-store.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { listen } from '../localnet/network/listen.js'
 import { type Application, createApplication } from './application.js'
 import { incomingBytesMax, messageBytesMax } from './limits.js'
-import { type DroppedCounts, Postbox } from './postbox.js'
+import { type DroppedCounts, IncomingQueue } from './postbox.js'
 
 export interface NymClientWebsocketOptions {
   /** The base URL of nym-api. */
@@ -22,7 +22,7 @@ export interface NymClientWebsocketOptions {
   /** Enables Nym's cover traffic and delays, as on the public network. Leave it off for a local mixnet. */
   readonly coverTraffic?: boolean
   readonly connectTimeoutMs?: number
-  readonly onState?: (state: CarrierState) => void
+  readonly onState?: (state: TransportState) => void
 }
 
 export interface NymClientWebsocket {
@@ -44,18 +44,18 @@ const handshakeMsMax = 10_000
 
 /**
  * Starts a drop-in replacement for the native nym-client: the same websocket interface, on top of the WASM client.
- * @throws CarrierError as `openNymWasmCarrier` does, or ListenError if the port cannot be used
+ * @throws CarrierError as `openNymWasmTransport` does, or ListenError if the port cannot be used
  */
 export async function startNymClientWebsocket(
   options: NymClientWebsocketOptions,
 ): Promise<NymClientWebsocket> {
-  const postbox = new Postbox()
-  const carrier = await openCarrier(options, postbox)
+  const queue = new IncomingQueue()
+  const carrier = await openCarrier(options, queue)
   const host = options.host ?? '127.0.0.1'
-  const door = createDoor(carrier, postbox)
+  const listener = createWebsocketServer(carrier, queue)
   let port: number
   try {
-    port = await listen(door.server, host, options.port ?? defaultPort, 'the nym-client')
+    port = await listen(listener.server, host, options.port ?? defaultPort, 'the nym-client')
   } catch (error) {
     await carrier.close()
     throw error
@@ -64,17 +64,17 @@ export async function startNymClientWebsocket(
   return {
     url: `ws://${host}:${port}`,
     address: carrier.address,
-    dropped: postbox.dropped,
+    dropped: queue.dropped,
     close() {
-      closing ??= door.close().then(() => carrier.close())
+      closing ??= listener.close().then(() => carrier.close())
       return closing
     },
   }
 }
 
-function openCarrier(options: NymClientWebsocketOptions, postbox: Postbox): Promise<Answerer> {
+function openCarrier(options: NymClientWebsocketOptions, queue: IncomingQueue): Promise<ServerTransport> {
   const { apiUrl, dataDirectory, preferredGateway, connectTimeoutMs, onState } = options
-  return openNymWasmCarrier(
+  return openNymWasmTransport(
     {
       apiUrl,
       messageBytesMax,
@@ -85,7 +85,7 @@ function openCarrier(options: NymClientWebsocketOptions, postbox: Postbox): Prom
       ...(preferredGateway !== undefined && { preferredGateway }),
       ...(connectTimeoutMs !== undefined && { connectTimeoutMs }),
     },
-    { onFrame: (frame) => postbox.put(frame), ...(onState && { onState }) },
+    { onFrame: (frame) => queue.put(frame), ...(onState && { onState }) },
   )
 }
 
@@ -93,7 +93,7 @@ function openCarrier(options: NymClientWebsocketOptions, postbox: Postbox): Prom
  * Creates the websocket server. Like the native client, it accepts one application at a time and drops other
  * connections.
  */
-function createDoor(carrier: Answerer, postbox: Postbox) {
+function createWebsocketServer(carrier: ServerTransport, queue: IncomingQueue) {
   let application: Application | undefined
   const websockets = new WebSocketServer({
     noServer: true,
@@ -112,10 +112,10 @@ function createDoor(carrier: Answerer, postbox: Postbox) {
       return
     }
     websockets.handleUpgrade(request, socket, head, (websocket) => {
-      const entered = createApplication(websocket, carrier, postbox)
-      application = entered
-      void entered.left.then(() => {
-        if (application === entered) application = undefined
+      const connected = createApplication(websocket, carrier, queue)
+      application = connected
+      void connected.left.then(() => {
+        if (application === connected) application = undefined
       })
     })
   })

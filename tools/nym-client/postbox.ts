@@ -10,7 +10,7 @@ export interface DroppedCounts {
 }
 
 /** A bounded queue of mixnet messages that wait for the application. When it is full, the oldest are dropped. */
-export class Postbox {
+export class IncomingQueue {
   readonly dropped: DroppedCounts = { unread: 0, oversized: 0 }
   #frames: Frame[] = []
   #bytes = 0

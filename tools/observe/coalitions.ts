@@ -1,37 +1,37 @@
 /** Evaluates the timing attacks for each single node and each coalition of three nodes. All functions are pure. */
-import { type Conclusions, conclude } from './joins.js'
-import { type Guess, guess, type Play, plays, slowPlay, soonPlay, together } from './timing.js'
-import type { Done, VillageSeen } from './village.js'
-import type { Habit } from './villagers.js'
+import { type LinkedNames, linkNames } from './joins.js'
+import { type AttackScore, runTimingAttack, type TimingAttack, timingAttacks, wideWindowAttack, shortObservationAttack, mergeTimingData } from './timing.js'
+import type { ActivityCounts, SimulationResult } from './village.js'
+import type { UsagePattern } from './villagers.js'
 
-export interface PlayFindings {
+export interface AttackFindings {
   readonly play: string
   /** The score of the best single node. `three` is the score of the best three nodes together. */
-  readonly one: Guess
-  readonly three: Guess
+  readonly one: AttackScore
+  readonly three: AttackScore
 }
 
-export interface VillageFindings extends Done {
-  readonly habit: Habit
+export interface TimingFindings extends ActivityCounts {
+  readonly habit: UsagePattern
   /**
    * The number of contact pairs that all nodes together can identify from linkable identifiers alone, without timing.
    */
   readonly named: number
-  readonly plays: readonly PlayFindings[]
+  readonly plays: readonly AttackFindings[]
 }
 
-export function findingsOf(habit: Habit, village: VillageSeen): VillageFindings {
-  const { names, truth, done, nodes } = village
-  const best = (play: Play, size: number) =>
-    some(nodes, size)
-      .map((few) => guess(play, together(few), names, truth))
+export function evaluateTimingAttacks(habit: UsagePattern, observations: SimulationResult): TimingFindings {
+  const { names, truth, done, nodes } = observations
+  const best = (play: TimingAttack, size: number) =>
+    combinations(nodes, size)
+      .map((coalition) => runTimingAttack(play, mergeTimingData(coalition), names, truth))
       .reduce((a, b) => (b.right > a.right ? b : a))
-  const known: Conclusions = conclude(nodes.flatMap(({ facts }) => facts))
+  const known: LinkedNames = linkNames(nodes.flatMap(({ facts }) => facts))
   return {
     ...done,
     habit,
     named: known.named.size,
-    plays: plays.map((play) => ({ play: play.name, one: best(play, 1), three: best(play, 3) })),
+    plays: timingAttacks.map((play) => ({ play: play.name, one: best(play, 1), three: best(play, 3) })),
   }
 }
 
@@ -41,32 +41,32 @@ export function findingsOf(habit: Habit, village: VillageSeen): VillageFindings 
  * average, which reveals more: 4 to 12 of 20 pairs in a model without real clients. `minutesAttackShareMax` covers that
  * case.
  */
-export const shareInSeconds = 0.5
-const shareInMinutes = 0.75
+export const secondsAttackShareMax = 0.5
+const minutesAttackShareMax = 0.75
 /**
  * The largest share of group pairs that three nodes may guess. The envelopes of a group message are sent within ten
  * seconds, which eventually reveals all members. After 15 minutes the same model gives 16 to 19 of 30 pairs, and all 30
  * if the envelopes are sent at once.
  */
-const shareOfGroups = 0.8
+const groupShareMax = 0.8
 
 /**
  * Returns the attacks with which three nodes guess more pairs than allowed.
  * @param share Overrides `secondsAttackShareMax`.
  */
-export function tooMany(
-  { habit, plays }: Pick<VillageFindings, 'habit' | 'plays'>,
-  share = shareInSeconds,
-): PlayFindings[] {
+export function attacksOverLimit(
+  { habit, plays }: Pick<TimingFindings, 'habit' | 'plays'>,
+  share = secondsAttackShareMax,
+): AttackFindings[] {
   const shareOf = (play: string) => {
-    if (habit === 'groups') return play === soonPlay ? shareOfGroups : 1
-    return play === slowPlay ? shareInMinutes : share
+    if (habit === 'groups') return play === shortObservationAttack ? groupShareMax : 1
+    return play === wideWindowAttack ? minutesAttackShareMax : share
   }
   return plays.filter(({ play, three }) => three.right > shareOf(play) * three.pairs)
 }
 
 /** Returns all combinations of `size` items. */
-export function some<Item>(all: readonly Item[], size: number): Item[][] {
+export function combinations<Item>(all: readonly Item[], size: number): Item[][] {
   if (size === 0) return [[]]
-  return all.flatMap((one, i) => some(all.slice(i + 1), size - 1).map((rest) => [one, ...rest]))
+  return all.flatMap((one, i) => combinations(all.slice(i + 1), size - 1).map((rest) => [one, ...rest]))
 }

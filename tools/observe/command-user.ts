@@ -5,7 +5,7 @@ import type { Terminal } from '../../client/cli/terminal.js'
 import type { OpenCarrier } from '../../client/core/ports.js'
 import type { SimulatedTime } from '../year/simulated-time.js'
 
-export interface CommandUserParts {
+export interface CommandUserDeps {
   readonly time: SimulatedTime
   /** The user's data directory. */
   readonly folder: string
@@ -14,32 +14,32 @@ export interface CommandUserParts {
 }
 
 export class CommandUser {
-  readonly #parts: CommandUserParts
+  readonly #deps: CommandUserDeps
 
-  constructor(parts: CommandUserParts) {
-    this.#parts = parts
+  constructor(deps: CommandUserDeps) {
+    this.#deps = deps
   }
 
   /**
    * Runs a command.
    * @throws Error with the command's output if it fails
    */
-  async run(...words: readonly string[]): Promise<void> {
-    await this.expect([exitCodes.ok], ...words)
+  async run(...argv: readonly string[]): Promise<void> {
+    await this.expect([exitCodes.ok], ...argv)
   }
 
   /**
    * Runs a command, and returns its exit code.
    * @throws Error if the exit code is not among `expected`
    */
-  async expect(expected: readonly ExitCode[], ...words: readonly string[]): Promise<ExitCode> {
-    const { time, folder, openCarrier } = this.#parts
-    let said = ''
+  async expect(expected: readonly ExitCode[], ...argv: readonly string[]): Promise<ExitCode> {
+    const { time, folder, openCarrier } = this.#deps
+    let output = ''
     const terminal = this.#terminal((text) => {
-      said += text
+      output += text
     })
     const exitCode = await time.outcome(
-      runToExitCode(words, {
+      runToExitCode(argv, {
         env: { ROOKERY_HOME: folder },
         version: 'observed',
         signal: new AbortController().signal,
@@ -48,17 +48,17 @@ export class CommandUser {
       }),
     )
     if (expected.includes(exitCode)) return exitCode
-    throw new Error(`rookery ${words.join(' ')}: ${exitCode} ${said}`)
+    throw new Error(`rookery ${argv.join(' ')}: ${exitCode} ${output}`)
   }
 
-  #terminal(take: (text: string) => void): Terminal {
+  #terminal(onOutput: (text: string) => void): Terminal {
     return {
-      folder: this.#parts.folder,
-      write: take,
+      folder: this.#deps.folder,
+      write: onOutput,
       written: async () => {},
-      feedback: { write: take, isTTY: false },
+      feedback: { write: onOutput, isTTY: false },
       readAll: async () => '',
-      passphrase: async () => this.#parts.passphrase,
+      passphrase: async () => this.#deps.passphrase,
       screen: undefined,
     }
   }

@@ -8,8 +8,8 @@ import { ackBytes } from '../../client/mixnet/stream/push-routes.js'
 import { type TrafficMode, trafficModes } from '../../client/mixnet/traffic-modes.js'
 import { type GatewayEvent, watchGateways } from '../localnet/gateway/gateway-view.js'
 import { startLocalnet } from '../localnet/index.js'
-import { compareMinutes, type FeatureFindings, type Sighting } from './gateway-features.js'
-import type { GatewayUsersOptions, PlayedMinute } from './gateway-users.js'
+import { compareMinutes, type FeatureFindings, type FrameObservation } from './gateway-features.js'
+import type { GatewayUsersOptions, UserMinute } from './gateway-users.js'
 
 export interface GatewayFindings {
   readonly mode: TrafficMode
@@ -24,30 +24,30 @@ export async function observeGateway({
 }): Promise<GatewayFindings[]> {
   mkdirSync(options.directory, { recursive: true, mode: 0o700 })
   const network = await startLocalnet({ gateways: 1, loss: 0.005, seed: String(options.seed) })
-  const seen = new Map<string, Sighting[]>()
+  const framesByClient = new Map<string, FrameObservation[]>()
   const stopWatching = watchGateways((event) => {
-    const sightings = seen.get(event.client) ?? []
-    sightings.push(sightingOf(event))
-    seen.set(event.client, sightings)
+    const sightings = framesByClient.get(event.client) ?? []
+    sightings.push(toFrameObservation(event))
+    framesByClient.set(event.client, sightings)
   })
   const gateways = network.gateways.map(({ identity }) => identity)
-  const wishes: GatewayUsersOptions = {
+  const usersOptions: GatewayUsersOptions = {
     ...options,
     apiUrl: network.apiUrl,
     gateways,
     modes: trafficModes,
   }
-  const users = fork(new URL('./gateway-users.js', import.meta.url), [JSON.stringify(wishes)])
+  const users = fork(new URL('./gateway-users.js', import.meta.url), [JSON.stringify(usersOptions)])
   const failed = once(users, 'exit').then(([code]) => {
     throw new Error(`The process of the users has ended with ${code}.`)
   })
   try {
     const [played] = (await Promise.race([once(users, 'message', { signal }), failed])) as [
-      PlayedMinute[],
+      UserMinute[],
     ]
-    const withSightings = ({ client, fromMs, toMs, hasMessages }: PlayedMinute) => ({
+    const withSightings = ({ client, fromMs, toMs, hasMessages }: UserMinute) => ({
       hasMessages,
-      sightings: (seen.get(client) ?? []).filter(({ atMs }) => atMs >= fromMs && atMs < toMs),
+      sightings: (framesByClient.get(client) ?? []).filter(({ atMs }) => atMs >= fromMs && atMs < toMs),
     })
     return trafficModes.map((mode) => ({
       mode,
@@ -60,7 +60,7 @@ export async function observeGateway({
   }
 }
 
-export function sightingOf(event: GatewayEvent): Sighting {
+export function toFrameObservation(event: GatewayEvent): FrameObservation {
   const atMs = Date.now()
   if (event.kind !== 'received')
     return { atMs, kind: event.kind, form: event.kind === 'sent' ? `${event.bytes}` : '' }

@@ -8,21 +8,21 @@ import { syncBuiltinESMExports } from 'node:module'
 import type { SimulatedTime } from '../year/simulated-time.js'
 
 /** The `fs` functions to patch: those that file streams call, and the others that `rookery save` uses. */
-const withCallback = ['open', 'read', 'write', 'writev', 'close'] as const
-const withPromise = ['stat', 'link', 'rm', 'copyFile'] as const
+const callbackFunctions = ['open', 'read', 'write', 'writev', 'close'] as const
+const promiseFunctions = ['stat', 'link', 'rm', 'copyFile'] as const
 
-type Work = (...given: unknown[]) => unknown
+type FsFunction = (...args: unknown[]) => unknown
 
-export function waitForDisks({ awaiting }: Pick<SimulatedTime, 'awaiting'>): void {
-  for (const name of withCallback) {
-    const work = fs[name] as Work
+export function pauseClockDuringDiskIo({ awaiting }: Pick<SimulatedTime, 'awaiting'>): void {
+  for (const name of callbackFunctions) {
+    const original = fs[name] as FsFunction
     Object.assign(fs, {
-      [name](...given: unknown[]) {
-        const done = given.pop() as Work
+      [name](...args: unknown[]) {
+        const done = args.pop() as FsFunction
         void awaiting(
           () =>
             new Promise<void>((resolve) => {
-              work(...given, (...outcome: unknown[]) => {
+              original(...args, (...outcome: unknown[]) => {
                 resolve()
                 done(...outcome)
               })
@@ -31,9 +31,9 @@ export function waitForDisks({ awaiting }: Pick<SimulatedTime, 'awaiting'>): voi
       },
     })
   }
-  for (const name of withPromise) {
-    const work = promises[name] as (...given: unknown[]) => Promise<unknown>
-    Object.assign(promises, { [name]: (...given: unknown[]) => awaiting(() => work(...given)) })
+  for (const name of promiseFunctions) {
+    const original = promises[name] as (...args: unknown[]) => Promise<unknown>
+    Object.assign(promises, { [name]: (...args: unknown[]) => awaiting(() => original(...args)) })
   }
   syncBuiltinESMExports()
 }

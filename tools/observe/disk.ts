@@ -8,7 +8,7 @@ import type { Fact } from './joins.js'
 
 type Row = Readonly<Record<string, unknown>>
 
-export interface DiskRecord {
+export interface DiskFindings {
   /** The names and identifiers that each row links together. */
   readonly facts: readonly Fact[]
   /** The columns that reveal an activity count or an exact time for a named user. */
@@ -19,7 +19,7 @@ export interface DiskRecord {
  * Scans all tables of a node's databases.
  * @param names The usernames to look for.
  */
-export function readDisk(files: readonly string[], names: ReadonlySet<string>): DiskRecord {
+export function scanDatabases(files: readonly string[], names: ReadonlySet<string>): DiskFindings {
   const facts: Fact[] = []
   const exact = new Set<string>()
   for (const file of files) {
@@ -31,7 +31,7 @@ export function readDisk(files: readonly string[], names: ReadonlySet<string>): 
       for (const { name } of tables) {
         const rows = sql.prepare<[], Row>(`SELECT * FROM "${name}"`).all()
         facts.push(...rows.flatMap((row) => factOfRow(Object.values(row), names)))
-        for (const column of exactIn(name, rows, names)) exact.add(column)
+        for (const column of findRevealingColumns(name, rows, names)) exact.add(column)
       }
     } finally {
       sql.close()
@@ -40,39 +40,39 @@ export function readDisk(files: readonly string[], names: ReadonlySet<string>): 
   return { facts, exact: [...exact].sort() }
 }
 
-const ofWaiting = 'says what waits for somebody now, and goes with it'
-const isPublic = 'registrations are public'
-const ofMonth = 'a name may invite three friends a month'
-const ofPoll = 'polls are public, and name their organiser'
-const ofRow = 'numbers the rows of all names together'
+const pendingReason = 'says what waits for somebody now, and goes with it'
+const publicReason = 'registrations are public'
+const inviteQuotaReason = 'a name may invite three friends a month'
+const pollReason = 'polls are public, and name their organiser'
+const rowNumberReason = 'numbers the rows of all names together'
 
 /** The numeric columns that are allowed in a row with a username, each with its justification. */
-const allowed: Readonly<Record<string, string>> = {
-  'certificates.sequence': isPublic,
-  'certificates.stored_at_ms': isPublic,
-  'messages.message': ofRow,
-  'messages.bytes': ofWaiting,
-  'messages.stored_at_ms': ofWaiting,
-  'messages.expires_at_ms': ofWaiting,
-  'messages.waiting': ofWaiting,
-  'messages.lead_ms': ofWaiting,
-  'mailboxes.messages': ofWaiting,
-  'mailboxes.bytes': ofWaiting,
-  'queues.queue': ofRow,
-  'queues.waiting': ofWaiting,
-  'ring_numbers.is_due': ofWaiting,
-  'inviters.month': ofMonth,
-  'inviters.codes': ofMonth,
-  'polls.month': ofPoll,
-  'polls.last_day': ofPoll,
-  'polls.days_over': ofPoll,
-  'outbox.place': ofRow,
-  'outbox.bytes': ofWaiting,
-  'outbox.sent_at_ms': ofWaiting,
-  'outbox.expires_at_ms': ofWaiting,
+const allowedColumns: Readonly<Record<string, string>> = {
+  'certificates.sequence': publicReason,
+  'certificates.stored_at_ms': publicReason,
+  'messages.message': rowNumberReason,
+  'messages.bytes': pendingReason,
+  'messages.stored_at_ms': pendingReason,
+  'messages.expires_at_ms': pendingReason,
+  'messages.waiting': pendingReason,
+  'messages.lead_ms': pendingReason,
+  'mailboxes.messages': pendingReason,
+  'mailboxes.bytes': pendingReason,
+  'queues.queue': rowNumberReason,
+  'queues.waiting': pendingReason,
+  'ring_numbers.is_due': pendingReason,
+  'inviters.month': inviteQuotaReason,
+  'inviters.codes': inviteQuotaReason,
+  'polls.month': pollReason,
+  'polls.last_day': pollReason,
+  'polls.days_over': pollReason,
+  'outbox.place': rowNumberReason,
+  'outbox.bytes': pendingReason,
+  'outbox.sent_at_ms': pendingReason,
+  'outbox.expires_at_ms': pendingReason,
 }
 
-const beginAnywhere = new Set(['queues.last_place', 'key_packages.position'])
+const randomStartColumns = new Set(['queues.last_place', 'key_packages.position'])
 
 /** Numbers from 1 up to this are considered counters. */
 const countMax = 1_000_000
@@ -84,21 +84,21 @@ const hourMs = 3_600_000
  * Returns the columns of a table that hold a counter or an exact time in a row with a username, unless they are
  * allowed.
  */
-export function exactIn(table: string, rows: readonly Row[], names: ReadonlySet<string>): string[] {
+export function findRevealingColumns(table: string, rows: readonly Row[], names: ReadonlySet<string>): string[] {
   const named = rows.filter((row) =>
     Object.values(row).some((cell) => typeof cell === 'string' && names.has(cell)),
   )
   return Object.keys(named[0] ?? {}).flatMap((name) => {
     const column = `${table}.${name}`
-    if (column in allowed) return []
-    const telling = named.filter((row) => isExact(row[name])).length
+    if (column in allowedColumns) return []
+    const revealingCount = named.filter((row) => isCounterOrExactTime(row[name])).length
     // A counter that starts at a random value sometimes looks like a timestamp.
-    const isByChance = beginAnywhere.has(column) && telling <= named.length / 2
-    return telling === 0 || isByChance ? [] : [column]
+    const isByChance = randomStartColumns.has(column) && revealingCount <= named.length / 2
+    return revealingCount === 0 || isByChance ? [] : [column]
   })
 }
 
-function isExact(cell: unknown): boolean {
+function isCounterOrExactTime(cell: unknown): boolean {
   if (typeof cell !== 'number') return false
   const isTime = cell >= firstTimeMs && cell <= lastTimeMs
   return (cell >= 1 && cell <= countMax) || (isTime && cell % hourMs !== 0)
@@ -109,13 +109,13 @@ export function factOfRow(cells: readonly unknown[], names: ReadonlySet<string>)
   const texts = cells.filter((cell) => typeof cell === 'string')
   const [first, ...others] = texts.filter((text) => names.has(text))
   if (first === undefined) return []
-  const marks = cells.filter((cell) => cell instanceof Uint8Array).flatMap(markOf)
+  const marks = cells.filter((cell) => cell instanceof Uint8Array).flatMap(identifiersOf)
   if (others.length === 0) return marks.length === 0 ? [] : [{ marks, asked: [first] }]
   // Names in the same row are linked, no matter who caused the row to be written.
   return [{ marks: [...marks, `holder of ${first}`], own: first, asked: others }]
 }
 
-function markOf(bytes: Uint8Array): string[] {
+function identifiersOf(bytes: Uint8Array): string[] {
   if (bytes.length === ownerKeyBytes) return [`device ${bytesToHex(bytes)}`]
   return bytes.length === messageIdBytes ? [`message ${bytesToHex(bytes)}`] : []
 }

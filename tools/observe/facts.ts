@@ -3,89 +3,89 @@ import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { decodeRequest, protocolVersion, type RequestBody } from '../../proto/requests/requests.js'
 import type { Fact } from './joins.js'
-import type { Entry } from './record.js'
+import type { RecordingEntry } from './record.js'
 
 /** A timestamped event that was caused by a user or concerns one. */
-export interface Sighting {
+export interface UserEvent {
   readonly atMs: number
   readonly name: string
 }
 
-export interface SeenBallot {
+export interface ObservedBallot {
   readonly atMs: number
   readonly choice: number
 }
 
-export interface Seen {
+export interface NodeObservations {
   readonly facts: readonly Fact[]
   /** The envelopes by message id, each with its recipient and the time at which the node first saw it. */
-  readonly letters: ReadonlyMap<string, Sighting>
+  readonly letters: ReadonlyMap<string, UserEvent>
   /**
    * Envelopes whose sender tag shows that the recipient is also the sender. These are copies for the user's other
    * devices.
    */
-  readonly copies: readonly Sighting[]
-  readonly logins: readonly Sighting[]
+  readonly copies: readonly UserEvent[]
+  readonly logins: readonly UserEvent[]
   /** Fetch and acknowledge requests of logged-in users. */
-  readonly readings: readonly Sighting[]
+  readonly readings: readonly UserEvent[]
   /** Requests about a name, from any sender: lookups, requests for key packages, and queries for delivery status. */
-  readonly questions: readonly Sighting[]
+  readonly questions: readonly UserEvent[]
   /** File uploads, each with the name at whose home node the file is stored. */
-  readonly files: readonly Sighting[]
+  readonly files: readonly UserEvent[]
   /**
    * The starts of downloads of files that were uploaded here. Each has the name of the upload, because the downloader
    * is anonymous.
    */
-  readonly takes: readonly Sighting[]
+  readonly takes: readonly UserEvent[]
   /** The names that requested a ballot ticket. */
-  readonly draws: readonly Sighting[]
+  readonly draws: readonly UserEvent[]
   /** The ballots by their key, each with the time at which the node first saw it. */
-  readonly ballots: ReadonlyMap<string, SeenBallot>
+  readonly ballots: ReadonlyMap<string, ObservedBallot>
   /** The number of requests with a sender tag since the node last started, for comparison with the node's own count. */
   readonly requests: number
 }
 
-export function readEntries(entries: readonly Entry[]): Seen {
-  const reader = new Reader()
-  for (const entry of entries) reader.take(entry)
-  return reader
+export function collectObservations(entries: readonly RecordingEntry[]): NodeObservations {
+  const collector = new ObservationCollector()
+  for (const entry of entries) collector.take(entry)
+  return collector
 }
 
 /** Collects observations incrementally while a node runs, without keeping the frames. */
-export class Reader implements Seen {
+export class ObservationCollector implements NodeObservations {
   readonly facts: Fact[] = []
-  letters = new Map<string, Sighting>()
-  copies: Sighting[] = []
-  logins: Sighting[] = []
-  readings: Sighting[] = []
-  questions: Sighting[] = []
-  files: Sighting[] = []
-  takes: Sighting[] = []
-  readonly draws: Sighting[] = []
-  readonly ballots = new Map<string, SeenBallot>()
+  letters = new Map<string, UserEvent>()
+  copies: UserEvent[] = []
+  logins: UserEvent[] = []
+  readings: UserEvent[] = []
+  questions: UserEvent[] = []
+  files: UserEvent[] = []
+  takes: UserEvent[] = []
+  readonly draws: UserEvent[] = []
+  readonly ballots = new Map<string, ObservedBallot>()
   requests = 0
   /** The usernames by the sender tags with which they logged in. */
   readonly #names = new Map<string, string>()
-  readonly #known = new Set<string>()
+  readonly #factKeys = new Set<string>()
   /**
    * The uploads by file id: the name at whose home node the file is stored, and the sender tags that have downloaded
    * it.
    */
-  readonly #left = new Map<string, { readonly name: string; readonly takers: Set<string> }>()
+  readonly #uploads = new Map<string, { readonly name: string; readonly takers: Set<string> }>()
 
-  take(entry: Entry): void {
+  take(entry: RecordingEntry): void {
     if (entry.kind === 'start') this.requests = 0
-    if (entry.kind === 'peer') this.#takePeer(entry.atMs, entry.said)
+    if (entry.kind === 'peer') this.#handlePeerMessage(entry.atMs, entry.said)
     if (entry.kind !== 'frame') return
     const { atMs, tag } = entry
     const bytes = hexToBytes(entry.hex)
     if (bytes[0] !== protocolVersion) return
     if (tag !== undefined) this.requests += 1
-    const body = bodyOf(bytes)
+    const body = tryDecodeBody(bytes)
     if (body === undefined) return
-    this.#keep(factOf(body, tag))
-    this.#time(body, atMs, tag === undefined ? undefined : this.#names.get(tag))
-    this.#timeFile(body, atMs, tag)
+    this.#addFact(factOf(body, tag))
+    this.#recordRequestTime(body, atMs, tag === undefined ? undefined : this.#names.get(tag))
+    this.#recordFileTime(body, atMs, tag)
     if (body.kind === 'login' && tag !== undefined) this.#names.set(tag, body.name)
   }
 
@@ -106,25 +106,25 @@ export class Reader implements Seen {
    * Handles a message from another node. Such messages concern names and never reveal the requester, but a relayed
    * envelope has its message id.
    */
-  #takePeer(atMs: number, said: unknown): void {
-    const { kind, recipient, messageId } = said as Record<string, unknown>
+  #handlePeerMessage(atMs: number, message: unknown): void {
+    const { kind, recipient, messageId } = message as Record<string, unknown>
     if (kind !== 'relayed') return
     const id = messageId instanceof Uint8Array ? bytesToHex(messageId) : String(messageId)
-    this.#keep({ marks: [`message ${id}`], asked: [String(recipient)] })
-    this.#letter(id, { atMs, name: String(recipient) })
+    this.#addFact({ marks: [`message ${id}`], asked: [String(recipient)] })
+    this.#addEnvelope(id, { atMs, name: String(recipient) })
   }
 
   /** Stores a fact unless it is already known. Requests are retried, and the pings of each minute add nothing. */
-  #keep(fact: Fact): void {
+  #addFact(fact: Fact): void {
     const key = JSON.stringify(fact)
-    if (this.#known.has(key)) return
-    this.#known.add(key)
+    if (this.#factKeys.has(key)) return
+    this.#factKeys.add(key)
     this.facts.push(fact)
   }
 
-  #letter(id: string, letter: Sighting): boolean {
+  #addEnvelope(id: string, envelope: UserEvent): boolean {
     if (this.letters.has(id)) return false
-    this.letters.set(id, letter)
+    this.letters.set(id, envelope)
     return true
   }
 
@@ -132,11 +132,11 @@ export class Reader implements Seen {
    * Records the time of a request.
    * @param own The requester's name, if the requester is logged in.
    */
-  #time(body: RequestBody, atMs: number, own: string | undefined): void {
+  #recordRequestTime(body: RequestBody, atMs: number, own: string | undefined): void {
     switch (body.kind) {
       case 'send': {
         const { recipient: name, messageId } = body
-        const isNew = this.#letter(bytesToHex(messageId), { atMs, name })
+        const isNew = this.#addEnvelope(bytesToHex(messageId), { atMs, name })
         if (isNew && own === name) this.copies.push({ atMs, name })
         return
       }
@@ -168,13 +168,13 @@ export class Reader implements Seen {
   }
 
   /** Records the start of an upload or download. Files travel in chunks, and only the first chunk is of interest. */
-  #timeFile(body: RequestBody, atMs: number, tag = ''): void {
+  #recordFileTime(body: RequestBody, atMs: number, tag = ''): void {
     if (body.kind !== 'shelve' && body.kind !== 'take-piece') return
     const id = bytesToHex(body.fileId)
-    const file = this.#left.get(id)
+    const file = this.#uploads.get(id)
     if (body.kind === 'shelve') {
       if (file !== undefined) return
-      this.#left.set(id, { name: body.name, takers: new Set() })
+      this.#uploads.set(id, { name: body.name, takers: new Set() })
       this.files.push({ atMs, name: body.name })
     } else if (file !== undefined && !file.takers.has(tag)) {
       file.takers.add(tag)
@@ -183,7 +183,7 @@ export class Reader implements Seen {
   }
 }
 
-function bodyOf(bytes: Uint8Array): RequestBody | undefined {
+function tryDecodeBody(bytes: Uint8Array): RequestBody | undefined {
   try {
     return decodeRequest(bytes).body
   } catch (error) {
@@ -192,22 +192,22 @@ function bodyOf(bytes: Uint8Array): RequestBody | undefined {
   }
 }
 
-const deviceMark = (key: Uint8Array) => `device ${bytesToHex(key)}`
-const messageMark = (id: Uint8Array) => `message ${bytesToHex(id)}`
-const fileMark = (id: Uint8Array) => `file ${bytesToHex(id)}`
+const deviceIdentifier = (key: Uint8Array) => `device ${bytesToHex(key)}`
+const messageIdentifier = (id: Uint8Array) => `message ${bytesToHex(id)}`
+const fileIdentifier = (id: Uint8Array) => `file ${bytesToHex(id)}`
 
 function factOf(body: RequestBody, tag: string | undefined): Fact {
   const marks = tag === undefined ? [] : [`tag ${tag}`]
   switch (body.kind) {
     case 'register': {
       const { name, ownerKey, devices } = body.registration
-      return { marks: [...marks, ...[ownerKey, ...devices].map(deviceMark)], own: name }
+      return { marks: [...marks, ...[ownerKey, ...devices].map(deviceIdentifier)], own: name }
     }
     case 'login':
     case 'logout':
-      return { marks: [...marks, deviceMark(body.device)], own: body.name }
+      return { marks: [...marks, deviceIdentifier(body.device)], own: body.name }
     case 'draw-ballot':
-      return { marks: [...marks, deviceMark(body.device)], own: body.name }
+      return { marks: [...marks, deviceIdentifier(body.device)], own: body.name }
     case 'sign-ticket':
       return { marks, own: body.name }
     case 'cast-ballot':
@@ -218,16 +218,16 @@ function factOf(body: RequestBody, tag: string | undefined): Fact {
     case 'take-key-package':
       return { marks, asked: [body.name] }
     case 'shelve':
-      return { marks: [...marks, fileMark(body.fileId)], asked: [body.name] }
+      return { marks: [...marks, fileIdentifier(body.fileId)], asked: [body.name] }
     case 'take-piece':
     case 'shelf-state':
       // Only the sender and the recipients know a file's id, so it links them.
-      return { marks: [...marks, fileMark(body.fileId)] }
+      return { marks: [...marks, fileIdentifier(body.fileId)] }
     case 'status':
-      return { marks: [...marks, messageMark(body.messageId)], asked: [body.recipient] }
+      return { marks: [...marks, messageIdentifier(body.messageId)], asked: [body.recipient] }
     case 'send':
       return {
-        marks: [...marks, messageMark(body.messageId)],
+        marks: [...marks, messageIdentifier(body.messageId)],
         asked: [body.recipient],
         ...(body.order && { group: bytesToHex(body.order.group) }),
       }

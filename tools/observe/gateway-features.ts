@@ -3,7 +3,7 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import { bytesToNumberLE } from '@noble/curves/utils.js'
 
 /** One frame of a client, as its gateway sees it. */
-export interface Sighting {
+export interface FrameObservation {
   readonly atMs: number
   readonly kind: 'login' | 'sent' | 'ack' | 'message'
   /** The frame's size, plus the Sphinx version if the gateway is the last hop. */
@@ -14,7 +14,7 @@ export interface Sighting {
 
 export interface Minute {
   readonly hasMessages: boolean
-  readonly sightings: readonly Sighting[]
+  readonly sightings: readonly FrameObservation[]
 }
 
 export interface FeatureFindings {
@@ -31,14 +31,14 @@ export interface FeatureFindings {
  * The significance threshold. Across all features of two traffic modes, about one run in a hundred raises a false
  * alarm.
  */
-export const chanceMin = 0.001
+export const significanceLevel = 0.001
 
-type Feature = (sightings: readonly Sighting[]) => number
+type Feature = (sightings: readonly FrameObservation[]) => number
 
-const count = (sightings: readonly Sighting[], kind: Sighting['kind']): number =>
+const count = (sightings: readonly FrameObservation[], kind: FrameObservation['kind']): number =>
   sightings.filter((one) => one.kind === kind).length
 
-const hidden: Readonly<Record<string, Feature>> = {
+const hiddenFeatures: Readonly<Record<string, Feature>> = {
   logins: (all) => count(all, 'login'),
   'packets sent': (all) => count(all, 'sent'),
   'unevenness of the gaps': (all) => {
@@ -52,38 +52,38 @@ const hidden: Readonly<Record<string, Feature>> = {
     all.filter(({ head }) => head && isCurvePoint(head)).length,
 }
 
-const admitted: Readonly<Record<string, Feature>> = {
+const documentedFeatures: Readonly<Record<string, Feature>> = {
   'acks minus received packets': (all) => count(all, 'ack') - count(all, 'message'),
 }
 
 export function compareMinutes(minutes: readonly Minute[]): FeatureFindings[] {
-  return Object.entries({ ...hidden, ...admitted }).map(([feature, measure]) => {
+  return Object.entries({ ...hiddenFeatures, ...documentedFeatures }).map(([feature, measure]) => {
     const valuesOf = (hasMessages: boolean): number[] =>
       minutes
         .filter((one) => one.hasMessages === hasMessages)
         .map(({ sightings }) => measure(sightings))
-    const [some, none] = [valuesOf(true), valuesOf(false)]
-    const isAdmitted = feature in admitted
+    const [withMessages, withoutMessages] = [valuesOf(true), valuesOf(false)]
+    const isAdmitted = feature in documentedFeatures
     return {
       feature,
       isAdmitted,
-      meanWith: mean(some),
-      meanWithout: mean(none),
-      chance: chanceOf(some, none),
+      meanWith: mean(withMessages),
+      meanWithout: mean(withoutMessages),
+      chance: permutationPValue(withMessages, withoutMessages),
     }
   })
 }
 
 /** Returns the features that reveal the messages although the manual does not document that. */
-export function leaks(findings: readonly FeatureFindings[]): FeatureFindings[] {
-  return findings.filter(({ isAdmitted, chance }) => !isAdmitted && chance < chanceMin)
+export function findLeaks(findings: readonly FeatureFindings[]): FeatureFindings[] {
+  return findings.filter(({ isAdmitted, chance }) => !isAdmitted && chance < significanceLevel)
 }
 
 /** Returns the p-value of an exact two-sided permutation test of the difference of the means. */
-function chanceOf(some: readonly number[], none: readonly number[]): number {
-  const all = [...some, ...none]
-  const expected = mean(all) * some.length
-  const seen = Math.abs(mean(some) * some.length - expected)
+function permutationPValue(withMessages: readonly number[], withoutMessages: readonly number[]): number {
+  const all = [...withMessages, ...withoutMessages]
+  const expected = mean(all) * withMessages.length
+  const seen = Math.abs(mean(withMessages) * withMessages.length - expected)
   let [asLarge, total] = [0, 0]
   const choose = (from: number, left: number, sum: number): void => {
     if (left === 0) {
@@ -94,11 +94,11 @@ function chanceOf(some: readonly number[], none: readonly number[]): number {
     for (let at = from; at <= all.length - left; at++)
       choose(at + 1, left - 1, sum + (all[at] ?? 0))
   }
-  choose(0, some.length, 0)
+  choose(0, withMessages.length, 0)
   return asLarge / total
 }
 
-function gapsOf(sightings: readonly Sighting[]): number[] {
+function gapsOf(sightings: readonly FrameObservation[]): number[] {
   const times = sightings.filter(({ kind }) => kind === 'sent').map(({ atMs }) => atMs)
   return times.slice(1).map((atMs, i) => atMs - (times[i] ?? 0))
 }

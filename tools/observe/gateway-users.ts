@@ -10,8 +10,8 @@ import { contextOf } from '../../client/core/connect.js'
 import { TrafficControl, type TrafficMode } from '../../client/mixnet/traffic-modes.js'
 import { openNode } from '../../node/library.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { claimName, openConversing, openPerson } from '../people/person.js'
-import { seededChance } from '../year/seeded-chance.js'
+import { claimName, openPersonMessenger, openPerson } from '../people/person.js'
+import { createSeededRandom } from '../year/seeded-chance.js'
 
 export interface GatewayUsersOptions {
   readonly apiUrl: string
@@ -23,7 +23,7 @@ export interface GatewayUsersOptions {
 }
 
 /** One minute of one user, and whether the user sent messages in it. */
-export interface PlayedMinute {
+export interface UserMinute {
   readonly mode: TrafficMode
   /** The client's identity key in hexadecimal, as in `GatewayEvent`. */
   readonly client: string
@@ -43,7 +43,7 @@ const { apiUrl, gateways, directory, modes, minutes, seed } = JSON.parse(
   process.argv[2] ?? '',
 ) as GatewayUsersOptions
 process.once('disconnect', () => process.exit(1))
-const chance = seededChance(seed)
+const random = createSeededRandom(seed)
 const node = await openNode({
   data: join(directory, 'node'),
   mixnet: { kind: 'nym', apiUrl },
@@ -64,7 +64,7 @@ async function openUser(name: string, mode: TrafficMode) {
     person,
     contextOf(person.client).federation.newest.members.map(({ nodeKey }) => nodeKey),
   )
-  const messenger = await openConversing(person, {})
+  const messenger = await openPersonMessenger(person, {})
   setInterval(() => trafficControl.noteActivity(), marginMs)
   const client = bytesToHex(base58.decode(person.client.address.split('.')[0] ?? ''))
   return { mode, client, messenger, close: () => messenger.close().then(person.close) }
@@ -78,16 +78,16 @@ for (const [i, mode] of [...modes, ...modes].entries()) {
   writers.push(writer)
 }
 await pause(2 * marginMs)
-const played: PlayedMinute[] = []
+const userMinutes: UserMinute[] = []
 for (let minute = 0; minute < minutes; minute++) {
   const fromMs = Date.now()
   // Each traffic mode has two users, and in each minute exactly one of them sends messages.
-  const isFirstWriting = chance.oneIn(2)
+  const isFirstWriting = random.oneIn(2)
   const sends = writers.flatMap(({ mode, client, messenger }, i) => {
     const hasMessages = i < modes.length === isFirstWriting
-    played.push({ mode, client, fromMs, toMs: fromMs + minuteMs, hasMessages })
+    userMinutes.push({ mode, client, fromMs, toMs: fromMs + minuteMs, hasMessages })
     return Array.from({ length: hasMessages ? messagesPerMinute : 0 }, async () => {
-      await pause(chance.below(minuteMs - marginMs))
+      await pause(random.below(minuteMs - marginMs))
       await messenger.send('reader', 'Shall we meet at the station at five?')
     })
   })
@@ -95,4 +95,4 @@ for (let minute = 0; minute < minutes; minute++) {
 }
 await Promise.all([reader, ...writers].map((user) => user.close()))
 await node.close()
-process.send?.(played)
+process.send?.(userMinutes)

@@ -18,45 +18,45 @@ export interface Fact {
 }
 
 /** Two names in alphabetical order, separated by a space. */
-export type Pair = `${string} ${string}`
+export type NamePair = `${string} ${string}`
 
-export interface Conclusions {
+export interface LinkedNames {
   /** The contacts that the node can identify, with both names. */
-  readonly named: ReadonlySet<Pair>
+  readonly named: ReadonlySet<NamePair>
   /** Pairs of names that the same anonymous user asked for. They share a contact or are members of one group. */
-  readonly nameless: ReadonlySet<Pair>
+  readonly nameless: ReadonlySet<NamePair>
   /** The identifiers that were seen together with more than one name. */
   readonly crowdedMarks: readonly string[]
 }
 
-export function pairOf(a: string, b: string): Pair {
+export function pairOf(a: string, b: string): NamePair {
   return a < b ? `${a} ${b}` : `${b} ${a}`
 }
 
-export function conclude(facts: readonly Fact[]): Conclusions {
-  const people = joinMarks(facts)
-  const named = new Set<Pair>()
-  const nameless = new Set<Pair>()
+export function linkNames(facts: readonly Fact[]): LinkedNames {
+  const representativeOf = mergeIdentifiers(facts)
+  const named = new Set<NamePair>()
+  const nameless = new Set<NamePair>()
   const ownOfGroup = new Map<string, Set<string>>()
   const namesOfMark = new Map<string, Set<string>>()
-  const known = new Map<string, { own: Set<string>; asked: Set<string>; groups: Set<string> }>()
+  const profiles = new Map<string, { own: Set<string>; asked: Set<string>; groups: Set<string> }>()
   for (const { marks, own, asked = [], group } of facts) {
     const [first] = marks
     // Without an identifier, the fact cannot be attributed to a user.
     if (first === undefined) continue
-    const person = people(first)
-    const one = known.get(person) ?? { own: new Set(), asked: new Set(), groups: new Set() }
-    known.set(person, one)
-    if (own !== undefined) one.own.add(own)
-    for (const name of asked) one.asked.add(name)
-    if (group !== undefined) one.groups.add(group)
+    const person = representativeOf(first)
+    const profile = profiles.get(person) ?? { own: new Set(), asked: new Set(), groups: new Set() }
+    profiles.set(person, profile)
+    if (own !== undefined) profile.own.add(own)
+    for (const name of asked) profile.asked.add(name)
+    if (group !== undefined) profile.groups.add(group)
     for (const mark of marks) {
       const names = namesOfMark.get(mark) ?? new Set()
       namesOfMark.set(mark, names)
       for (const name of [...(own === undefined ? [] : [own]), ...asked]) names.add(name)
     }
   }
-  for (const { own, asked, groups } of known.values()) {
+  for (const { own, asked, groups } of profiles.values()) {
     for (const pair of pairsBetween(own, new Set([...own, ...asked]))) named.add(pair)
     if (own.size === 0) for (const pair of pairsBetween(asked, asked)) nameless.add(pair)
     for (const group of groups) {
@@ -70,7 +70,7 @@ export function conclude(facts: readonly Fact[]): Conclusions {
   return { named, nameless, crowdedMarks }
 }
 
-function pairsBetween(some: ReadonlySet<string>, others: ReadonlySet<string>): Pair[] {
+function pairsBetween(some: ReadonlySet<string>, others: ReadonlySet<string>): NamePair[] {
   return [...some].flatMap((a) => [...others].flatMap((b) => (a === b ? [] : [pairOf(a, b)])))
 }
 
@@ -78,7 +78,7 @@ function pairsBetween(some: ReadonlySet<string>, others: ReadonlySet<string>): P
  * Merges identifiers that occur together (union-find). Returns a function that maps all identifiers of one user to the
  * same representative.
  */
-function joinMarks(facts: readonly Fact[]): (mark: string) => string {
+function mergeIdentifiers(facts: readonly Fact[]): (mark: string) => string {
   const parents = new Map<string, string>()
   const find = (mark: string): string => {
     const parent = parents.get(mark)

@@ -5,26 +5,26 @@ import { join } from 'node:path'
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { tableLines } from '../../node/cli/table.js'
-import { interruptedExitCode, interruption } from '../cluster/interruption.js'
-import { randomSeed, runOptions } from '../soak/options.js'
-import { drawFrom } from '../soak/plan.js'
+import { formatTable } from '../../node/cli/table.js'
+import { interruptedExitCode, createInterruptSignal } from '../cluster/interruption.js'
+import { randomSeed, withRunOptions } from '../soak/options.js'
+import { createSeededRandomInt } from '../soak/plan.js'
 import { scratchFolder } from '../soak/scratch.js'
-import { showFault } from '../soak/verdict.js'
-import { narrator } from '../start/narrator.js'
-import { openPlace } from '../start/place.js'
-import { type PlayFindings, shareInSeconds, tooMany, type VillageFindings } from './coalitions.js'
+import { formatFault } from '../soak/verdict.js'
+import { createNarrator } from '../start/narrator.js'
+import { openWorkDirectory } from '../start/place.js'
+import { type AttackFindings, secondsAttackShareMax, attacksOverLimit, type TimingFindings } from './coalitions.js'
 import { type GatewayFindings, observeGateway } from './curious-gateway.js'
-import { chanceMin, type FeatureFindings, leaks } from './gateway-features.js'
+import { significanceLevel, type FeatureFindings, findLeaks } from './gateway-features.js'
 import { type NodeFindings, type Observation, observe } from './observe.js'
 import { observeTimes, observeVotes } from './times.js'
-import type { Guess } from './timing.js'
-import { habits } from './villagers.js'
-import { tooManyVotes, type VoteFindings, type VotePlay } from './votes.js'
+import type { AttackScore } from './timing.js'
+import { usagePatterns } from './villagers.js'
+import { voteAttacksOverLimit, type VoteFindings, type VoteAttackFindings } from './votes.js'
 
-const parts = ['names', 'times', 'votes', 'gateway'] as const
+const checkNames = ['names', 'times', 'votes', 'gateway'] as const
 
-const options = await runOptions(
+const options = await withRunOptions(
   yargs(hideBin(process.argv))
     .scriptName('npm run observe --')
     .usage(
@@ -34,7 +34,7 @@ const options = await runOptions(
         'than expected, and every message has arrived.',
     )
     .option('only', {
-      choices: parts,
+      choices: checkNames,
       requiresArg: true,
       describe: 'Check only this',
     })
@@ -59,7 +59,7 @@ const options = await runOptions(
     .option('share', {
       type: 'number',
       requiresArg: true,
-      default: shareInSeconds,
+      default: secondsAttackShareMax,
       describe:
         'Part of the contacts that three nodes may guess from what happens within seconds, 0 to 1; not for groups',
     })
@@ -74,7 +74,7 @@ const options = await runOptions(
   { users: 20, messages: 250 },
 ).parseAsync()
 
-const patienceMs = 240_000
+const timeoutMs = 240_000
 const faultsShown = 20
 /**
  * How long the gateway observes. With two users per mode this gives eight minutes with messages and eight without,
@@ -82,29 +82,29 @@ const faultsShown = 20
  */
 const watchedMinutes = 8
 
-const interrupted = interruption()
-const talk = (text: string): void => {
+const interrupted = createInterruptSignal()
+const log = (text: string): void => {
   process.stderr.write(`${text}\n`)
 }
-const place = openPlace(options.data, scratchFolder())
-process.once('exit', () => place.leave())
+const workDirectory = openWorkDirectory(options.data, scratchFolder())
+process.once('exit', () => workDirectory.leave())
 process.exit(await run())
 
 async function run(): Promise<number> {
   const { json, only, seed = randomSeed() } = options
   try {
-    const isAsked = (part: (typeof parts)[number]) => only === undefined || only === part
-    const named = isAsked('names') ? await observeNames(seed) : undefined
-    const guessed = isAsked('times') ? await observeGuesses(seed) : undefined
-    const votes = isAsked('votes') ? await observeVotes(villageOf(seed)) : undefined
-    const gateway = isAsked('gateway') ? await observeMinutes(seed) : undefined
+    const isSelected = (part: (typeof checkNames)[number]) => only === undefined || only === part
+    const named = isSelected('names') ? await runNamesCheck(seed) : undefined
+    const guessed = isSelected('times') ? await runTimingCheck(seed) : undefined
+    const votes = isSelected('votes') ? await observeVotes(simulationOptions(seed)) : undefined
+    const gateway = isSelected('gateway') ? await runGatewayCheck(seed) : undefined
     const isNamed = named?.nodes.some(
       ({ named, crowdedMarks, exact }) => named.size + crowdedMarks.length + exact.length,
     )
     const isGuessed = guessed?.some(
-      (village) => village.named > 0 || tooMany(village, options.share).length > 0,
+      (findings) => findings.named > 0 || attacksOverLimit(findings, options.share).length > 0,
     )
-    const isVoteKnown = votes !== undefined && votes.named + tooManyVotes(votes).length > 0
+    const isVoteKnown = votes !== undefined && votes.named + voteAttacksOverLimit(votes).length > 0
     const ok =
       !gateway?.some(isGatewayFault) &&
       !isNamed &&
@@ -113,7 +113,7 @@ async function run(): Promise<number> {
       (named?.run.faults.length ?? 0) === 0
     if (json) {
       const data = {
-        ...(named && dataOf(named)),
+        ...(named && namesResultToJson(named)),
         ...(guessed && { times: guessed }),
         votes,
         gateway,
@@ -121,10 +121,10 @@ async function run(): Promise<number> {
       process.stdout.write(`${JSON.stringify({ ok, seed, ...data })}\n`)
     } else {
       const lines = [
-        ...(named ? textOf(named) : []),
-        ...(guessed ?? []).flatMap(linesOf),
-        ...(votes ? linesOfVotes(votes) : []),
-        ...(gateway ?? []).flatMap(linesOfGateway),
+        ...(named ? formatNamesResult(named) : []),
+        ...(guessed ?? []).flatMap(formatTimingResult),
+        ...(votes ? formatVotesResult(votes) : []),
+        ...(gateway ?? []).flatMap(formatGatewayResult),
       ]
       process.stdout.write(`${lines.join('\n')}\n`)
     }
@@ -132,47 +132,47 @@ async function run(): Promise<number> {
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
     if (json) process.stdout.write(`${JSON.stringify({ ok: false, seed, error: reason })}\n`)
-    talk(interrupted.aborted ? 'Interrupted.' : reason)
+    log(interrupted.aborted ? 'Interrupted.' : reason)
     return interrupted.aborted ? interruptedExitCode : 1
   }
 }
 
-async function observeNames(seed: string): Promise<Observation> {
+async function runNamesCheck(seed: string): Promise<Observation> {
   const { users, messages, loss, meanDelayMs, careless } = options
-  const tells = narrator(talk)
-  tells.say(`${messages} messages among ${users} users, --seed ${seed}`)
+  const progress = createNarrator(log)
+  progress.say(`${messages} messages among ${users} users, --seed ${seed}`)
   const seen = await observe({
-    directory: place.path,
+    directory: workDirectory.path,
     users,
     messages,
     loss,
     seed,
     meanDelayMs,
-    patienceMs,
+    patienceMs: timeoutMs,
     careless,
     signal: interrupted,
-    tell: (line) => tells.tell('', line),
+    tell: (line) => progress.tell('', line),
   })
-  for (const fault of seen.run.faults.slice(0, faultsShown)) talk(showFault(fault))
+  for (const fault of seen.run.faults.slice(0, faultsShown)) log(formatFault(fault))
   return seen
 }
 
-function observeGuesses(seed: string): Promise<VillageFindings[]> {
+function runTimingCheck(seed: string): Promise<TimingFindings[]> {
   const { users, hours, texts } = options
-  const all = Object.keys(habits) as (keyof typeof habits)[]
-  talk(`${hours} hours of ${users} users, who write ${texts} texts an hour each, --seed ${seed}`)
-  return observeTimes({ ...villageOf(seed), habits: all })
+  const all = Object.keys(usagePatterns) as (keyof typeof usagePatterns)[]
+  log(`${hours} hours of ${users} users, who write ${texts} texts an hour each, --seed ${seed}`)
+  return observeTimes({ ...simulationOptions(seed), habits: all })
 }
 
-function observeMinutes(seed: string): Promise<GatewayFindings[]> {
-  talk(
+function runGatewayCheck(seed: string): Promise<GatewayFindings[]> {
+  log(
     `A gateway watches two users of each traffic mode for ${watchedMinutes} minutes, --seed ${seed}`,
   )
-  const directory = join(place.path, 'gateway')
+  const directory = join(workDirectory.path, 'gateway')
   return observeGateway({
     directory,
     minutes: watchedMinutes,
-    seed: villageOf(seed).seed,
+    seed: simulationOptions(seed).seed,
     signal: interrupted,
   })
 }
@@ -182,18 +182,18 @@ function observeMinutes(seed: string): Promise<GatewayFindings[]> {
  * which has no cover traffic. If it misses them there, its features prove nothing.
  */
 function isGatewayFault({ mode, features }: GatewayFindings): boolean {
-  return leaks(features).length > 0 !== (mode === 'save-data')
+  return findLeaks(features).length > 0 !== (mode === 'save-data')
 }
 
-function linesOfGateway({ mode, features }: GatewayFindings): string[] {
+function formatGatewayResult({ mode, features }: GatewayFindings): string[] {
   const verdict = ({ chance, isAdmitted }: FeatureFindings): string => {
-    if (chance >= chanceMin) return ''
+    if (chance >= significanceLevel) return ''
     return isAdmitted || mode === 'save-data' ? 'tells, as the manual says' : 'tells'
   }
   return [
     '',
     `Traffic mode ${mode}: a minute in use, as its gateway sees it.`,
-    ...tableLines<FeatureFindings>(
+    ...formatTable<FeatureFindings>(
       [
         ['measure', ({ feature }) => feature],
         ['five messages', ({ meanWith }) => meanWith.toFixed(2)],
@@ -206,19 +206,19 @@ function linesOfGateway({ mode, features }: GatewayFindings): string[] {
   ]
 }
 
-function villageOf(seed: string) {
+function simulationOptions(seed: string) {
   const { users, hours, texts } = options
   return {
     users,
     hours,
     texts,
-    seed: drawFrom(seed)(2 ** 32),
-    directory: join(place.path, 'times'),
+    seed: createSeededRandomInt(seed)(2 ** 32),
+    directory: join(workDirectory.path, 'times'),
     signal: interrupted,
   }
 }
 
-function dataOf({ truth, nodes, run }: Observation) {
+function namesResultToJson({ truth, nodes, run }: Observation) {
   return {
     contacts: truth.size,
     faults: run.faults.length,
@@ -231,8 +231,8 @@ function dataOf({ truth, nodes, run }: Observation) {
   }
 }
 
-function textOf({ truth, nodes }: Observation): string[] {
-  const lines = tableLines<NodeFindings>(
+function formatNamesResult({ truth, nodes }: Observation): string[] {
+  const lines = formatTable<NodeFindings>(
     [
       ['node', ({ node }) => node],
       ['requests', ({ requests }) => requests.recorded],
@@ -244,28 +244,28 @@ function textOf({ truth, nodes }: Observation): string[] {
     nodes,
   )
   const exact = new Set(nodes.flatMap((node) => node.exact))
-  const told = [...exact].map(
+  const diskWarnings = [...exact].map(
     (column) => `On disk, ${column} shows how often or exactly when names were active.`,
   )
-  return [`${truth.size} pairs of people are contacts.`, ...lines, ...told]
+  return [`${truth.size} pairs of people are contacts.`, ...lines, ...diskWarnings]
 }
 
-function showGuess({ right, wrong }: Guess): string {
+function formatScore({ right, wrong }: AttackScore): string {
   return `${right} right, ${wrong} wrong`
 }
 
-function linesOf(village: VillageFindings): string[] {
-  const { habit, texts, files, reactions, named, plays } = village
+function formatTimingResult(findings: TimingFindings): string[] {
+  const { habit, texts, files, reactions, named, plays } = findings
   const [{ three } = { three: undefined }] = plays
-  const bad = tooMany(village, options.share)
+  const bad = attacksOverLimit(findings, options.share)
   return [
     '',
-    `${texts} texts, ${files} of them with a file, and ${reactions} reactions; ${habits[habit]}. ${three?.pairs} pairs are contacts. Nodes know ${named} of them for certain.`,
-    ...tableLines<PlayFindings>(
+    `${texts} texts, ${files} of them with a file, and ${reactions} reactions; ${usagePatterns[habit]}. ${three?.pairs} pairs are contacts. Nodes know ${named} of them for certain.`,
+    ...formatTable<AttackFindings>(
       [
         ['guessed by', ({ play }) => play],
-        ['one node', ({ one }) => showGuess(one)],
-        ['three nodes', ({ three }) => showGuess(three)],
+        ['one node', ({ one }) => formatScore(one)],
+        ['three nodes', ({ three }) => formatScore(three)],
         ['by chance', ({ three }) => three.chance.toFixed(1)],
         ['', (play) => (bad.includes(play) ? 'too many' : '')],
       ],
@@ -274,16 +274,16 @@ function linesOf(village: VillageFindings): string[] {
   ]
 }
 
-function linesOfVotes(votes: VoteFindings): string[] {
+function formatVotesResult(votes: VoteFindings): string[] {
   const { named, plays } = votes
-  const bad = tooManyVotes(votes)
+  const bad = voteAttacksOverLimit(votes)
   return [
     '',
     `${plays[0]?.three.pairs} people vote in secret. Nodes know ${named} of the votes for certain.`,
-    ...tableLines<VotePlay>(
+    ...formatTable<VoteAttackFindings>(
       [
         ['guessed by', ({ play }) => play],
-        ['three nodes', ({ three }) => showGuess(three)],
+        ['three nodes', ({ three }) => formatScore(three)],
         ['by chance', ({ three }) => three.chance.toFixed(1)],
         ['', (play) => (bad.includes(play) ? 'too many' : '')],
       ],

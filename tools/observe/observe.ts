@@ -5,14 +5,14 @@ import type { Cluster } from '../cluster/cluster.js'
 import type { NodeOverview } from '../cluster/node-facts.js'
 import { type SoakPlan, userNames } from '../soak/plan.js'
 import { type SoakOptions, type SoakResult, soak } from '../soak/soak.js'
-import { type DiskRecord, readDisk } from './disk.js'
-import { readEntries, type Seen } from './facts.js'
-import { type Conclusions, conclude, type Pair, pairOf } from './joins.js'
-import { readRecord } from './record.js'
+import { type DiskFindings, scanDatabases } from './disk.js'
+import { collectObservations, type NodeObservations } from './facts.js'
+import { type LinkedNames, linkNames, type NamePair, pairOf } from './joins.js'
+import { readRecording } from './record.js'
 
 export type ObserveOptions = Omit<SoakOptions, 'recordsIn' | 'beforeEnd' | 'isLively'>
 
-export interface NodeFindings extends Conclusions {
+export interface NodeFindings extends LinkedNames {
   readonly node: string
   /** The columns on the node's disk that reveal an activity count or an exact time for a named user. */
   readonly exact: readonly string[]
@@ -31,7 +31,7 @@ export interface Observation {
    * The true contacts according to the plan, which the nodes do not know: pairs who write to each other or share a
    * group.
    */
-  readonly truth: ReadonlySet<Pair>
+  readonly truth: ReadonlySet<NamePair>
   readonly nodes: readonly NodeFindings[]
   readonly run: SoakResult
 }
@@ -39,14 +39,14 @@ export interface Observation {
 export async function observe(options: ObserveOptions): Promise<Observation> {
   const recordsIn = join(options.directory, 'records')
   mkdirSync(recordsIn, { recursive: true, mode: 0o700 })
-  let heard: readonly Heard[] = []
+  let nodeData: readonly NodeData[] = []
   const beforeEnd = async (cluster: Cluster) => {
-    heard = await hear(cluster, recordsIn, new Set(userNames(options.users)))
+    nodeData = await collectNodeData(cluster, recordsIn, new Set(userNames(options.users)))
   }
   const run = await soak({ ...options, recordsIn, beforeEnd, isLively: true })
   const truth = contactsOf(run.plan)
-  const nodes = heard.map(({ node, seen, disk, counted }) => ({
-    ...conclude([...seen.facts, ...disk.facts]),
+  const nodes = nodeData.map(({ node, seen, disk, counted }) => ({
+    ...linkNames([...seen.facts, ...disk.facts]),
     node,
     exact: disk.exact,
     filesTaken: seen.takes.length,
@@ -55,10 +55,10 @@ export async function observe(options: ObserveOptions): Promise<Observation> {
   return { truth, nodes, run }
 }
 
-interface Heard {
+interface NodeData {
   readonly node: string
-  readonly seen: Seen
-  readonly disk: DiskRecord
+  readonly seen: NodeObservations
+  readonly disk: DiskFindings
   readonly counted: readonly [number, number]
 }
 
@@ -67,31 +67,31 @@ function databasesIn(data: string): readonly string[] {
   return files.map((name) => join(data, name))
 }
 
-async function hear(
+async function collectNodeData(
   cluster: Cluster,
   recordsIn: string,
   names: ReadonlySet<string>,
-): Promise<Heard[]> {
+): Promise<NodeData[]> {
   const before = await cluster.overview()
   const seen = before.nodes.map(({ name, data }) => ({
-    seen: readEntries(readRecord(join(recordsIn, `${name}.jsonl`))),
-    disk: readDisk(databasesIn(data), names),
+    seen: collectObservations(readRecording(join(recordsIn, `${name}.jsonl`))),
+    disk: scanDatabases(databasesIn(data), names),
   }))
   const after = await cluster.overview()
   return before.nodes.map((node, i) => ({
     ...(seen[i] as (typeof seen)[number]),
     node: node.name,
-    counted: [requestsOf(node), requestsOf(after.nodes[i])],
+    counted: [requestCountOf(node), requestCountOf(after.nodes[i])],
   }))
 }
 
-function requestsOf(node: NodeOverview | undefined): number {
+function requestCountOf(node: NodeOverview | undefined): number {
   const { requests } = (node?.status ?? {}) as { readonly requests?: { readonly requests: number } }
   if (requests === undefined) throw new Error(`${node?.name} does not say how it is.`)
   return requests.requests
 }
 
-export function contactsOf({ users, groups }: SoakPlan): Set<Pair> {
+export function contactsOf({ users, groups }: SoakPlan): Set<NamePair> {
   const written = users.flatMap(({ name, texts }) =>
     texts.flatMap(({ kind, to }) => (kind === 'pair' ? [pairOf(name, to)] : [])),
   )

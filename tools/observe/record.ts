@@ -3,7 +3,7 @@ import { closeSync, openSync, readFileSync, writeSync } from 'node:fs'
 import type { NodeOptions } from '../../node/compose.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 
-export type Entry =
+export type RecordingEntry =
   /** The node has started, possibly after being killed. */
   | { readonly kind: 'start'; readonly atMs: number }
   | { readonly kind: 'frame'; readonly atMs: number; readonly tag?: string; readonly hex: string }
@@ -11,14 +11,14 @@ export type Entry =
   | { readonly kind: 'peer'; readonly atMs: number; readonly from: string; readonly said: unknown }
 
 /** Returns a function that appends an entry to `file`. It writes synchronously, because the node may be killed. */
-export function recordIn(file: string): (entry: Entry) => void {
+export function createRecordingWriter(file: string): (entry: RecordingEntry) => void {
   const descriptor = openSync(file, 'a', 0o600)
   process.once('exit', () => closeSync(descriptor))
   return (entry) => writeSync(descriptor, `${JSON.stringify(entry, hexOfBytes)}\n`)
 }
 
 /** Wraps a node's options so that the node passes everything that it receives to `write`. */
-export function recorded(options: NodeOptions, write: (entry: Entry) => void): NodeOptions {
+export function withRecording(options: NodeOptions, write: (entry: RecordingEntry) => void): NodeOptions {
   write({ kind: 'start', atMs: Date.now() })
   const peer = (from: string, said: unknown) =>
     write({ kind: 'peer', atMs: Date.now(), from, said })
@@ -62,8 +62,8 @@ function hexOfBytes(_key: string, value: unknown): unknown {
   return value instanceof Uint8Array ? bytesToHex(value) : value
 }
 
-export function readRecord(file: string): Entry[] {
+export function readRecording(file: string): RecordingEntry[] {
   const lines = readFileSync(file, 'utf8').split('\n')
   // A kill may have truncated the last line.
-  return lines.flatMap((line) => (line.endsWith('}') ? [JSON.parse(line) as Entry] : []))
+  return lines.flatMap((line) => (line.endsWith('}') ? [JSON.parse(line) as RecordingEntry] : []))
 }

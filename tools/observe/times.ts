@@ -5,18 +5,18 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import type { VillageFindings } from './coalitions.js'
-import type { VillageOptions } from './village.js'
-import type { Habit } from './villagers.js'
+import type { TimingFindings } from './coalitions.js'
+import type { SimulationOptions } from './village.js'
+import type { UsagePattern } from './villagers.js'
 import type { VoteFindings } from './votes.js'
 
-export type VillageWishes = Omit<VillageOptions, 'time' | 'tell' | 'habit'> & {
+export type SimulationProcessOptions = Omit<SimulationOptions, 'time' | 'tell' | 'habit'> & {
   /** The users' behaviour. With `votes`, they send no messages and all vote in a poll. */
-  readonly habit: Habit | 'votes'
+  readonly habit: UsagePattern | 'votes'
 }
 
-export interface TimesOptions extends Omit<VillageWishes, 'habit'> {
-  readonly habits: readonly Habit[]
+export interface TimingCheckOptions extends Omit<SimulationProcessOptions, 'habit'> {
+  readonly habits: readonly UsagePattern[]
   readonly signal: AbortSignal
 }
 
@@ -30,10 +30,10 @@ export function observeTimes({
   habits,
   signal,
   directory,
-  ...wishes
-}: TimesOptions): Promise<VillageFindings[]> {
+  ...options
+}: TimingCheckOptions): Promise<TimingFindings[]> {
   return Promise.all(
-    habits.map((habit) => findingsOf<VillageFindings>({ ...wishes, habit, directory }, signal)),
+    habits.map((habit) => runSimulationProcess<TimingFindings>({ ...options, habit, directory }, signal)),
   )
 }
 
@@ -43,15 +43,15 @@ export function observeTimes({
  */
 export function observeVotes({
   signal,
-  ...wishes
-}: Omit<TimesOptions, 'habits'>): Promise<VoteFindings> {
-  return findingsOf<VoteFindings>({ ...wishes, habit: 'votes' }, signal)
+  ...options
+}: Omit<TimingCheckOptions, 'habits'>): Promise<VoteFindings> {
+  return runSimulationProcess<VoteFindings>({ ...options, habit: 'votes' }, signal)
 }
 
-async function findingsOf<Findings>(wishes: VillageWishes, signal: AbortSignal): Promise<Findings> {
-  const directory = join(wishes.directory, wishes.habit)
+async function runSimulationProcess<Findings>(options: SimulationProcessOptions, signal: AbortSignal): Promise<Findings> {
+  const directory = join(options.directory, options.habit)
   mkdirSync(directory, { recursive: true, mode: 0o700 })
-  const child = spawn(process.execPath, [program, JSON.stringify({ ...wishes, directory })], {
+  const child = spawn(process.execPath, [program, JSON.stringify({ ...options, directory })], {
     stdio: ['ignore', 'pipe', 'inherit'],
     signal,
   })
@@ -61,5 +61,5 @@ async function findingsOf<Findings>(wishes: VillageWishes, signal: AbortSignal):
   })
   const [printed, exitCode] = await Promise.all([text(child.stdout), ended])
   if (exitCode === 0) return JSON.parse(printed)
-  throw new Error(`The village of ${wishes.habit} has ended with ${exitCode}.`)
+  throw new Error(`The village of ${options.habit} has ended with ${exitCode}.`)
 }

@@ -2,10 +2,10 @@
  * Timing attacks that guess who writes to whom. They rest on one idea: a user who is active whenever another user
  * receives a message is probably its sender. All functions are pure.
  */
-import type { Seen, Sighting } from './facts.js'
-import { type Pair, pairOf } from './joins.js'
+import type { NodeObservations, UserEvent } from './facts.js'
+import { type NamePair, pairOf } from './joins.js'
 
-export interface Guess {
+export interface AttackScore {
   /** The number of true contact pairs, which is also the number of guesses allowed. */
   readonly pairs: number
   /** The number of correct guesses. `wrong` counts the others. */
@@ -19,20 +19,20 @@ export interface Guess {
  * The time window around an event in which other events are correlated with it. With `fadeMs`, their weight decays
  * exponentially with distance.
  */
-export interface Window {
+export interface CorrelationWindow {
   readonly beforeMs: number
   readonly afterMs: number
   readonly fadeMs?: number
 }
 
 /** A timing attack: one way to guess contacts. */
-export interface Play {
+export interface TimingAttack {
   readonly name: string
   /** Selects the trigger events: actions of a user, or deliveries to one. */
-  readonly deeds: (seen: TimesSeen) => readonly Sighting[]
+  readonly triggers: (seen: TimingData) => readonly UserEvent[]
   /** Selects the events of other users to correlate with the triggers. Defaults to envelopes. */
-  readonly beside?: (seen: TimesSeen) => readonly Sighting[]
-  readonly window: Window
+  readonly beside?: (seen: TimingData) => readonly UserEvent[]
+  readonly window: CorrelationWindow
   /**
    * Limits the attack to this period after the first trigger, for attacks that would identify every pair given all the
    * data.
@@ -41,81 +41,81 @@ export interface Play {
 }
 
 /** The timing data of one node or of a coalition. */
-export type TimesSeen = Omit<Seen, 'facts' | 'requests' | 'draws' | 'ballots'>
+export type TimingData = Omit<NodeObservations, 'facts' | 'requests' | 'draws' | 'ballots'>
 
 const second = 1_000
 const minute = 60 * second
-const letters = (seen: TimesSeen) => [...seen.letters.values()]
-const files = (seen: TimesSeen) => seen.files
+const envelopesOf = (seen: TimingData) => [...seen.letters.values()]
+const uploadsOf = (seen: TimingData) => seen.files
 
-export const soonPlay = 'letters at one moment, in 15 min'
-export const slowPlay = 'letters within 20 min'
+export const shortObservationAttack = 'letters at one moment, in 15 min'
+export const wideWindowAttack = 'letters within 20 min'
 
 /** All timing attacks. Their windows assume an attacker who knows the client and how long it delays envelopes. */
-export const plays: readonly Play[] = [
+export const timingAttacks: readonly TimingAttack[] = [
   {
     name: 'letters beside copies',
-    deeds: ({ copies }) => copies,
+    triggers: ({ copies }) => copies,
     window: { beforeMs: 2 * second, afterMs: 2 * second },
   },
   {
     name: 'letters after logins',
-    deeds: ({ logins }) => logins,
+    triggers: ({ logins }) => logins,
     window: { beforeMs: 0, afterMs: 15 * second },
   },
   {
     name: 'questions after logins',
-    deeds: ({ logins }) => logins,
+    triggers: ({ logins }) => logins,
     beside: ({ questions }) => questions,
     window: { beforeMs: 0, afterMs: 15 * second },
   },
   {
     name: 'letters after reading',
-    deeds: ({ readings }) => readings,
+    triggers: ({ readings }) => readings,
     window: { beforeMs: 0, afterMs: 5 * second },
   },
   {
     name: 'letters after questions',
-    deeds: ({ questions }) => questions,
+    triggers: ({ questions }) => questions,
     window: { beforeMs: 0, afterMs: 5 * second },
   },
   {
     name: 'letters at one moment',
-    deeds: letters,
+    triggers: envelopesOf,
     window: { beforeMs: second, afterMs: second },
   },
   {
-    name: soonPlay,
-    deeds: letters,
+    name: shortObservationAttack,
+    triggers: envelopesOf,
     window: { beforeMs: second, afterMs: second },
     forMs: 15 * minute,
   },
   {
     name: 'letters within 10 s',
-    deeds: letters,
+    triggers: envelopesOf,
     window: { beforeMs: 10 * second, afterMs: 10 * second },
   },
   {
-    name: slowPlay,
-    deeds: letters,
+    name: wideWindowAttack,
+    triggers: envelopesOf,
     window: { beforeMs: 20 * minute, afterMs: 20 * minute, fadeMs: 10 * minute },
   },
   {
     name: 'files left after logins',
-    deeds: ({ logins }) => logins,
-    beside: files,
+    triggers: ({ logins }) => logins,
+    beside: uploadsOf,
     window: { beforeMs: 0, afterMs: 15 * second },
   },
   {
     // A group message goes to all members, while its file goes to a home node of one member.
     name: 'letters beside files',
-    deeds: files,
+    triggers: uploadsOf,
     window: { beforeMs: 10 * second, afterMs: 10 * second },
   },
   {
     // Recipients download a picture within a minute. They are other members of a group, or other devices of the sender.
     name: 'letters before files are taken',
-    deeds: ({ takes }) => takes,
+    triggers: ({ takes }) => takes,
     window: { beforeMs: minute, afterMs: 0 },
   },
 ]
@@ -123,12 +123,12 @@ export const plays: readonly Play[] = [
 /**
  * Merges the timing data of several nodes. An envelope counts once, at its earliest time, however many nodes saw it.
  */
-export function together(all: readonly TimesSeen[]): TimesSeen {
-  const letters = new Map<string, Sighting>()
+export function mergeTimingData(all: readonly TimingData[]): TimingData {
+  const letters = new Map<string, UserEvent>()
   for (const seen of all) {
-    for (const [id, letter] of seen.letters) {
+    for (const [id, envelope] of seen.letters) {
       const known = letters.get(id)
-      if (known === undefined || letter.atMs < known.atMs) letters.set(id, letter)
+      if (known === undefined || envelope.atMs < known.atMs) letters.set(id, envelope)
     }
   }
   return {
@@ -147,16 +147,16 @@ export function together(all: readonly TimesSeen[]): TimesSeen {
  * @param names All usernames, which are public.
  * @param truth The true contact pairs, used only for scoring.
  */
-export function guess(
-  { deeds, beside = letters, window, forMs = Number.POSITIVE_INFINITY }: Play,
-  seen: TimesSeen,
+export function runTimingAttack(
+  { triggers, beside = envelopesOf, window, forMs = Number.POSITIVE_INFINITY }: TimingAttack,
+  seen: TimingData,
   names: readonly string[],
-  truth: ReadonlySet<Pair>,
-): Guess {
-  const done = inOrder(deeds(seen))
-  const untilMs = (done[0]?.atMs ?? 0) + forMs
-  const early = (all: readonly Sighting[]) => all.filter(({ atMs }) => atMs <= untilMs)
-  const scores = scoresOf(oncePer(early(done)), early(inOrder(beside(seen))), window)
+  truth: ReadonlySet<NamePair>,
+): AttackScore {
+  const triggerEvents = sortByTime(triggers(seen))
+  const untilMs = (triggerEvents[0]?.atMs ?? 0) + forMs
+  const early = (all: readonly UserEvent[]) => all.filter(({ atMs }) => atMs <= untilMs)
+  const scores = scorePairs(mergeRepeatedEvents(early(triggerEvents)), early(sortByTime(beside(seen))), window)
   const known = new Set(names)
   const pairs = truth.size
   const best = [...scores]
@@ -168,7 +168,7 @@ export function guess(
   return { pairs, right, wrong: best.length - right, chance: pairs ** 2 / possible }
 }
 
-function inOrder(all: readonly Sighting[]): Sighting[] {
+function sortByTime(all: readonly UserEvent[]): UserEvent[] {
   return [...all].sort((a, b) => a.atMs - b.atMs)
 }
 
@@ -176,12 +176,12 @@ function inOrder(all: readonly Sighting[]): Sighting[] {
  * Events of one user that are at most this far apart count as one, since one action causes several requests to several
  * nodes.
  */
-const onceMs = second
+const mergeWindowMs = second
 
-function oncePer(all: readonly Sighting[]): Sighting[] {
+function mergeRepeatedEvents(all: readonly UserEvent[]): UserEvent[] {
   const lastMs = new Map<string, number>()
-  return inOrder(all).filter(({ atMs, name }) => {
-    const isNew = atMs - (lastMs.get(name) ?? Number.NEGATIVE_INFINITY) > onceMs
+  return sortByTime(all).filter(({ atMs, name }) => {
+    const isNew = atMs - (lastMs.get(name) ?? Number.NEGATIVE_INFINITY) > mergeWindowMs
     lastMs.set(name, atMs)
     return isNew
   })
@@ -192,12 +192,12 @@ function oncePer(all: readonly Sighting[]): Sighting[] {
  * the fewer there are, the more each gets. The points that a recipient would get by chance, given its share of all
  * envelopes, are subtracted.
  */
-function scoresOf(
-  deeds: readonly Sighting[],
-  letters: readonly Sighting[],
-  { beforeMs, afterMs, fadeMs = Number.POSITIVE_INFINITY }: Window,
-): ReadonlyMap<Pair, number> {
-  const scores = new Map<Pair, number>()
+function scorePairs(
+  triggers: readonly UserEvent[],
+  letters: readonly UserEvent[],
+  { beforeMs, afterMs, fadeMs = Number.POSITIVE_INFINITY }: CorrelationWindow,
+): ReadonlyMap<NamePair, number> {
+  const scores = new Map<NamePair, number>()
   const add = (a: string, b: string, points: number) => {
     const pair = pairOf(a, b)
     scores.set(pair, (scores.get(pair) ?? 0) + points)
@@ -205,15 +205,15 @@ function scoresOf(
   const shares = sharesOf(letters)
   const points = new Map<string, number>()
   let first = 0
-  for (const { atMs, name } of deeds) {
+  for (const { atMs, name } of triggers) {
     while ((letters[first]?.atMs ?? atMs) < atMs - beforeMs) first++
     const weights = new Map<string, number>()
     for (let i = first; i < letters.length; i++) {
-      const letter = letters[i] as Sighting
-      if (letter.atMs > atMs + afterMs) break
-      if (letter.name === name) continue
-      const weight = Math.exp(-Math.abs(letter.atMs - atMs) / fadeMs)
-      weights.set(letter.name, (weights.get(letter.name) ?? 0) + weight)
+      const envelope = letters[i] as UserEvent
+      if (envelope.atMs > atMs + afterMs) break
+      if (envelope.name === name) continue
+      const weight = Math.exp(-Math.abs(envelope.atMs - atMs) / fadeMs)
+      weights.set(envelope.name, (weights.get(envelope.name) ?? 0) + weight)
     }
     const all = [...weights.values()].reduce((sum, weight) => sum + weight, 0)
     if (all === 0) continue
@@ -229,7 +229,7 @@ function scoresOf(
   return scores
 }
 
-function sharesOf(letters: readonly Sighting[]): ReadonlyMap<string, number> {
+function sharesOf(letters: readonly UserEvent[]): ReadonlyMap<string, number> {
   const shares = new Map<string, number>()
   for (const { name } of letters) shares.set(name, (shares.get(name) ?? 0) + 1 / letters.length)
   return shares

@@ -4,16 +4,16 @@
  */
 import { randomBytes } from 'node:crypto'
 import { userNames } from '../soak/plan.js'
-import { type Chance, seededChance } from '../year/seeded-chance.js'
+import { type SeededRandom, createSeededRandom } from '../year/seeded-chance.js'
 import { hourMs, minuteMs, type SimulatedTime } from '../year/simulated-time.js'
-import { buildTown } from '../year/town.js'
-import { Reader, type Seen } from './facts.js'
-import { type Pair, pairOf } from './joins.js'
-import { recorded } from './record.js'
-import { circlesOf, type Habit, settlers, type Villager } from './villagers.js'
+import { startSimulatedFederation } from '../year/town.js'
+import { ObservationCollector, type NodeObservations } from './facts.js'
+import { type NamePair, pairOf } from './joins.js'
+import { withRecording } from './record.js'
+import { splitIntoGroups, type UsagePattern, userFactories, type SimulatedUser } from './villagers.js'
 
-export interface VillageOptions {
-  readonly habit: Habit
+export interface SimulationOptions {
+  readonly habit: UsagePattern
   readonly users: number
   readonly hours: number
   /** The average number of messages per user and hour. */
@@ -26,53 +26,53 @@ export interface VillageOptions {
 }
 
 /** Counts of the users' actions. */
-export interface Done {
+export interface ActivityCounts {
   readonly texts: number
   /** The number of messages with a file. */
   readonly files: number
   readonly reactions: number
 }
 
-export interface VillageSeen {
+export interface SimulationResult {
   readonly names: readonly string[]
   /** The true contact pairs. */
-  readonly truth: ReadonlySet<Pair>
-  readonly done: Done
+  readonly truth: ReadonlySet<NamePair>
+  readonly done: ActivityCounts
   /** Each node's observations. The timing data starts after all contacts have been established. */
-  readonly nodes: readonly Seen[]
+  readonly nodes: readonly NodeObservations[]
 }
 
-const nodes = 4
+const nodeCount = 4
 /** One message in this many has a file, and users try to download a file equally often. */
-const fileEach = 6
+const messagesPerFile = 6
 /** There is one reaction for this many messages. */
-const reactionEach = 3
+const messagesPerReaction = 3
 const fileSizes = [2_000, 20_000, 60_000] as const
 
-export async function live(options: VillageOptions): Promise<VillageSeen> {
+export async function simulateMessaging(options: SimulationOptions): Promise<SimulationResult> {
   const { habit, users, hours, texts, seed, directory, time, tell } = options
-  const readers = Array.from({ length: nodes }, () => new Reader())
-  let isWatched = true
-  const town = await buildTown(directory, nodes, time, (node, number) =>
-    recorded(node, (entry) => {
-      if (isWatched) readers[number - 1]?.take(entry)
+  const collectors = Array.from({ length: nodeCount }, () => new ObservationCollector())
+  let isRecording = true
+  const town = await startSimulatedFederation(directory, nodeCount, time, (node, number) =>
+    withRecording(node, (entry) => {
+      if (isRecording) collectors[number - 1]?.take(entry)
     }),
   )
   const names = userNames(users)
-  const people = await settlers[habit](town, names)
+  const people = await userFactories[habit](town, names)
   tell(`${habit}: ${users} people are there`)
   for (const { write, friends } of people) for (const to of friends) await write(to, 'hello')
   await settle(time)
   for (const { read } of people) await read?.()
   for (const { write, friends } of people) for (const to of friends) await write(to, 'hello again')
   await settle(time)
-  for (const reader of readers) reader.forgetTimes()
-  const done = await talk(people, { hours, texts, time, tell, chance: seededChance(seed) })
+  for (const reader of collectors) reader.forgetTimes()
+  const done = await runActivity(people, { hours, texts, time, tell, chance: createSeededRandom(seed) })
   // Stop recording: closing all clients one after the other is an artefact of the simulation.
-  isWatched = false
+  isRecording = false
   for (const person of people) await person.close()
   for (const node of town.nodes) await node.stop()
-  return { names, truth: truthOf(habit, people), done, nodes: readers }
+  return { names, truth: trueContactsOf(habit, people), done, nodes: collectors }
 }
 
 /** Advances the clock until the delayed traffic from establishing contacts has ended. */
@@ -83,67 +83,67 @@ async function settle(time: SimulatedTime): Promise<void> {
   }
 }
 
-interface Talk {
+interface ActivityOptions {
   readonly hours: number
   readonly texts: number
   readonly time: SimulatedTime
   readonly tell: (line: string) => void
-  readonly chance: Chance
+  readonly chance: SeededRandom
 }
 
 /**
  * Runs the users' actions at times that are chosen at random in advance. No user replies to another, so any timing
  * correlation is caused by the clients.
  */
-async function talk(
-  people: readonly Villager[],
-  { hours, texts, time, tell, chance }: Talk,
-): Promise<Done> {
+async function runActivity(
+  people: readonly SimulatedUser[],
+  { hours, texts, time, tell, chance }: ActivityOptions,
+): Promise<ActivityCounts> {
   const startMs = time.elapsedMs
-  const deeds: { readonly atMs: number; readonly deed: () => Promise<unknown> }[] = []
+  const actions: { readonly atMs: number; readonly deed: () => Promise<unknown> }[] = []
   const done = { texts: 0, files: 0, reactions: 0 }
-  const plan = (deed: () => Promise<unknown>) =>
-    deeds.push({ atMs: chance.below(hours * hourMs), deed })
+  const plan = (action: () => Promise<unknown>) =>
+    actions.push({ atMs: chance.below(hours * hourMs), deed: action })
   for (const person of people) {
     const { read, react } = person
     for (let i = 0; i < hours * texts; i++) {
       const to = chance.pick(person.friends) ?? ''
-      const file = chance.oneIn(fileEach) ? drawFile(chance) : undefined
+      const file = chance.oneIn(messagesPerFile) ? randomFile(chance) : undefined
       plan(() => person.write(to, `${person.name} ${i}`, file))
       done.texts += 1
       if (file !== undefined) done.files += 1
       if (read) plan(read)
-      if (chance.oneIn(fileEach)) plan(() => person.fetchFile(to))
-      if (react && chance.oneIn(reactionEach)) {
+      if (chance.oneIn(messagesPerFile)) plan(() => person.fetchFile(to))
+      if (react && chance.oneIn(messagesPerReaction)) {
         plan(async () => {
           if (await react(to, chance)) done.reactions += 1
         })
       }
     }
   }
-  let toldHours = 0
-  for (const { atMs, deed } of deeds.sort((a, b) => a.atMs - b.atMs)) {
+  let loggedHours = 0
+  for (const { atMs, deed: action } of actions.sort((a, b) => a.atMs - b.atMs)) {
     await time.pass(Math.max(0, startMs + atMs - time.elapsedMs))
-    await deed()
+    await action()
     const passed = Math.floor((time.elapsedMs - startMs) / hourMs)
-    if (passed > toldHours) tell(`${passed} of ${hours} hours`)
-    toldHours = passed
+    if (passed > loggedHours) tell(`${passed} of ${hours} hours`)
+    loggedHours = passed
   }
   await time.pass(Math.max(0, startMs + hours * hourMs - time.elapsedMs))
   return done
 }
 
 /** Returns a random file. Half of the files begin like a JPEG, so that clients download them automatically. */
-function drawFile(chance: Chance): Uint8Array {
+function randomFile(chance: SeededRandom): Uint8Array {
   const content = new Uint8Array(randomBytes(chance.pick(fileSizes) ?? 0))
   if (chance.oneIn(2)) content.set([0xff, 0xd8, 0xff])
   return content
 }
 
-function truthOf(habit: Habit, people: readonly Villager[]): Set<Pair> {
+function trueContactsOf(habit: UsagePattern, people: readonly SimulatedUser[]): Set<NamePair> {
   const pairs = (some: readonly string[]) =>
     some.flatMap((a, i) => some.slice(i + 1).map((b) => pairOf(a, b)))
   const names = people.map(({ name }) => name)
-  if (habit === 'groups') return new Set(circlesOf(names).flatMap(pairs))
+  if (habit === 'groups') return new Set(splitIntoGroups(names).flatMap(pairs))
   return new Set(people.flatMap(({ name, friends }) => friends.map((one) => pairOf(name, one))))
 }

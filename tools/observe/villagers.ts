@@ -7,21 +7,21 @@ import { exitCodes } from '../../client/cli/exit-codes.js'
 import '../../client/cli/messaging/save.js'
 import type { Message } from '../../client/messaging/events.js'
 import { type Device, passphrase } from '../year/device.js'
-import { say } from '../year/files.js'
-import type { Chance } from '../year/seeded-chance.js'
+import { sendToNameOrGroup } from '../year/files.js'
+import type { SeededRandom } from '../year/seeded-chance.js'
 import { minuteMs } from '../year/simulated-time.js'
-import type { Town } from '../year/town.js'
+import type { SimulatedFederation } from '../year/town.js'
 import { CommandUser } from './command-user.js'
 
-export const habits = {
+export const usagePatterns = {
   devices: 'everybody has two devices, which stay open',
   looks: 'everybody has two devices, and looks at the second one now and then',
   commands: 'everybody runs one command at a time: rookery send, inbox and save',
   groups: 'everybody writes in a group of four',
 } as const
-export type Habit = keyof typeof habits
+export type UsagePattern = keyof typeof usagePatterns
 
-export interface Villager {
+export interface SimulatedUser {
   readonly name: string
   /** The user's recipients: names or group keys. */
   readonly friends: readonly string[]
@@ -32,7 +32,7 @@ export interface Villager {
    * Reacts to one of the latest messages in a conversation. Absent if the user's client cannot react.
    * @returns whether there was a message
    */
-  react?(from: string, chance: Chance): Promise<boolean>
+  react?(from: string, chance: SeededRandom): Promise<boolean>
   /**
    * Downloads the newest file in a conversation.
    * @returns whether there was one
@@ -44,51 +44,51 @@ export interface Villager {
 const groupSize = 4
 const emojis = ['👍', '❤️', '😂', '🎉'] as const
 /** The number of recent messages that a user considers for reactions and downloads. */
-const lastMax = 8
+const recentMessagesMax = 8
 
-export const settlers: Readonly<
-  Record<Habit, (town: Town, names: readonly string[]) => Promise<Villager[]>>
+export const userFactories: Readonly<
+  Record<UsagePattern, (town: SimulatedFederation, names: readonly string[]) => Promise<SimulatedUser[]>>
 > = {
-  devices: (town, names) => withTwoDevices(town, names, { looks: false }),
-  looks: (town, names) => withTwoDevices(town, names, { looks: true }),
+  devices: (town, names) => createUsersWithTwoDevices(town, names, { looks: false }),
+  looks: (town, names) => createUsersWithTwoDevices(town, names, { looks: true }),
   async commands(town, names) {
-    const people: Villager[] = []
+    const people: SimulatedUser[] = []
     for (const [i, name] of names.entries()) {
-      const device = await newcomer(town, name)
+      const device = await registerUser(town, name)
       await device.close()
-      people.push({ name, friends: neighbours(names, i), ...byCommands(town, device) })
+      people.push({ name, friends: neighbours(names, i), ...commandLineActions(town, device) })
     }
     return people
   },
   async groups(town, names) {
     const devices = new Map<string, Device>()
-    for (const name of names) devices.set(name, await newcomer(town, name))
-    const people: Villager[] = []
-    for (const circle of circlesOf(names)) {
-      const [maker = '', ...others] = circle
-      const { key } = await (devices.get(maker) as Device).do((rookery) =>
-        rookery.groups.create(`of ${maker}`, others),
+    for (const name of names) devices.set(name, await registerUser(town, name))
+    const people: SimulatedUser[] = []
+    for (const members of splitIntoGroups(names)) {
+      const [creator = '', ...others] = members
+      const { key } = await (devices.get(creator) as Device).do((rookery) =>
+        rookery.groups.create(`of ${creator}`, others),
       )
       await town.time.pass(minuteMs)
-      for (const name of circle) {
-        people.push({ name, friends: [key], ...byProgram(devices.get(name) as Device) })
+      for (const name of members) {
+        people.push({ name, friends: [key], ...runningClientActions(devices.get(name) as Device) })
       }
     }
     return people
   },
 }
 
-type Acts = Omit<Villager, 'name' | 'friends'>
+type UserActions = Omit<SimulatedUser, 'name' | 'friends'>
 
 /** Returns the actions of a user whose client keeps running. */
-function byProgram(device: Device): Acts {
+function runningClientActions(device: Device): UserActions {
   const lastFrom = async (to: string): Promise<readonly Message[]> => {
     const conversation = to.length >= 32 ? to : `@${to}`
-    const last = await device.do((rookery) => rookery.history(conversation, { limit: lastMax }))
+    const last = await device.do((rookery) => rookery.history(conversation, { limit: recentMessagesMax }))
     return last.filter(({ kind, direction }) => kind === 'text' && direction === 'in')
   }
   return {
-    write: (to, text, file) => device.do((rookery) => say(rookery, to, text, file)),
+    write: (to, text, file) => device.do((rookery) => sendToNameOrGroup(rookery, to, text, file)),
     async react(from, chance) {
       const message = chance.pick(await lastFrom(from))
       const emoji = chance.pick(emojis) ?? ''
@@ -109,7 +109,7 @@ function byProgram(device: Device): Acts {
   }
 }
 
-function byCommands({ time, network }: Town, { folder }: Device): Acts {
+function commandLineActions({ time, network }: SimulatedFederation, { folder }: Device): UserActions {
   const openCarrier: ConstructorParameters<typeof CommandUser>[0]['openCarrier'] = (events) =>
     network.open(events)
   const user = new CommandUser({ time, folder, passphrase, openCarrier })
@@ -135,20 +135,20 @@ function byCommands({ time, network }: Town, { folder }: Device): Acts {
  * @param looks Whether the user also looks at the second device, which then asks the first for the messages that were
  *   written there.
  */
-async function withTwoDevices(
-  town: Town,
+async function createUsersWithTwoDevices(
+  town: SimulatedFederation,
   names: readonly string[],
   { looks }: { readonly looks: boolean },
-): Promise<Villager[]> {
-  const people: Villager[] = []
+): Promise<SimulatedUser[]> {
+  const people: SimulatedUser[] = []
   for (const [i, name] of names.entries()) {
-    const first = await newcomer(town, name)
+    const first = await registerUser(town, name)
     const second = await addDevice(town, first, name)
     const look = () => second.do(async (rookery) => (await rookery.messenger()).attend())
     people.push({
       name,
       friends: neighbours(names, i),
-      ...byProgram(first),
+      ...runningClientActions(first),
       ...(looks && { read: look }),
       async close() {
         await first.close()
@@ -165,28 +165,28 @@ function neighbours(names: readonly string[], at: number): string[] {
   return [names[(at + 1) % length] ?? '', names[(at + length - 1) % length] ?? '']
 }
 
-export function circlesOf(names: readonly string[]): string[][] {
-  const circles: string[][] = []
-  for (let i = 0; i < names.length; i += groupSize) circles.push(names.slice(i, i + groupSize))
-  return circles.filter(({ length }) => length > 1)
+export function splitIntoGroups(names: readonly string[]): string[][] {
+  const groups: string[][] = []
+  for (let i = 0; i < names.length; i += groupSize) groups.push(names.slice(i, i + groupSize))
+  return groups.filter(({ length }) => length > 1)
 }
 
-async function newcomer(town: Town, name: string): Promise<Device> {
-  const device = await opened(town, name)
+async function registerUser(town: SimulatedFederation, name: string): Promise<Device> {
+  const device = await openDevice(town, name)
   await device.do((rookery) => rookery.register(name))
   return device
 }
 
 /** Opens a device that downloads pictures automatically, as the chat page does. */
-async function opened(town: Town, name: string): Promise<Device> {
+async function openDevice(town: SimulatedFederation, name: string): Promise<Device> {
   const device = town.device(name, 'sqlite')
   device.fetchesPictures = true
   await device.open()
   return device
 }
 
-async function addDevice(town: Town, first: Device, name: string): Promise<Device> {
-  const device = await opened(town, name)
+async function addDevice(town: SimulatedFederation, first: Device, name: string): Promise<Device> {
+  const device = await openDevice(town, name)
   const code = await device.do((rookery) => rookery.devices.request(name))
   await first.do((rookery) => rookery.devices.add(code))
   await device.do(async (rookery) => {

@@ -2,39 +2,39 @@
  * Timing attacks on polls: nodes match ballots to voters by when tickets are issued and ballots arrive. All functions
  * are pure.
  */
-import { some } from './coalitions.js'
-import type { Seen, SeenBallot, Sighting } from './facts.js'
-import { conclude } from './joins.js'
-import type { Guess } from './timing.js'
+import { combinations } from './coalitions.js'
+import type { NodeObservations, ObservedBallot, UserEvent } from './facts.js'
+import { linkNames } from './joins.js'
+import type { AttackScore } from './timing.js'
 
-export interface VotesSeen {
+export interface VotingResult {
   /** The true choice of each name. */
   readonly truth: ReadonlyMap<string, number>
-  readonly nodes: readonly Seen[]
+  readonly nodes: readonly NodeObservations[]
 }
 
-export interface VotePlay {
+export interface VoteAttackFindings {
   readonly play: string
   /** The score of the best three nodes together: the names whose choice they guess. */
-  readonly three: Guess
+  readonly three: AttackScore
 }
 
 export interface VoteFindings {
   /** The number of ballots that the nodes can link to a name from identifiers alone, without timing. */
   readonly named: number
-  readonly plays: readonly VotePlay[]
+  readonly plays: readonly VoteAttackFindings[]
 }
 
 /**
  * The largest share of votes that three nodes may guess. With ten choices, chance gives one in ten. Among 20 voters,
  * chance gives more than eight correct guesses in one run of two thousand.
  */
-export const shareOfVotes = 0.4
+export const voteShareMax = 0.4
 
-type Plan = (draws: readonly Sighting[], ballots: readonly SeenBallot[]) => Map<string, number>
+type VoteAttack = (draws: readonly UserEvent[], ballots: readonly ObservedBallot[]) => Map<string, number>
 
 /** The attacks by name. Each returns a guessed choice for each voter. */
-const plans: Readonly<Record<string, Plan>> = {
+const voteAttacks: Readonly<Record<string, VoteAttack>> = {
   'who draws first votes first': (draws, ballots) =>
     new Map(draws.flatMap(({ name }, i) => pairOf(name, ballots[i]))),
   'a ballot is of who drew last': (draws, ballots) => {
@@ -49,29 +49,29 @@ const plans: Readonly<Record<string, Plan>> = {
   },
 }
 
-function pairOf(name: string, ballot: SeenBallot | undefined): [string, number][] {
+function pairOf(name: string, ballot: ObservedBallot | undefined): [string, number][] {
   return ballot === undefined ? [] : [[name, ballot.choice]]
 }
 
-export function voteFindings({ truth, nodes }: VotesSeen): VoteFindings {
-  const best = (plan: Plan) =>
-    some(nodes, 3)
-      .map((few) => guessVotes(plan, few, truth))
+export function evaluateVoteAttacks({ truth, nodes }: VotingResult): VoteFindings {
+  const best = (attack: VoteAttack) =>
+    combinations(nodes, 3)
+      .map((coalition) => guessVotes(attack, coalition, truth))
       .reduce((a, b) => (b.right > a.right ? b : a))
   return {
-    named: conclude(nodes.flatMap(({ facts }) => facts)).named.size,
-    plays: Object.entries(plans).map(([play, plan]) => ({ play, three: best(plan) })),
+    named: linkNames(nodes.flatMap(({ facts }) => facts)).named.size,
+    plays: Object.entries(voteAttacks).map(([play, attack]) => ({ play, three: best(attack) })),
   }
 }
 
-function guessVotes(plan: Plan, nodes: readonly Seen[], truth: ReadonlyMap<string, number>): Guess {
-  const draws = new Map<string, Sighting>()
-  const ballots = new Map<string, SeenBallot>()
+function guessVotes(attack: VoteAttack, nodes: readonly NodeObservations[], truth: ReadonlyMap<string, number>): AttackScore {
+  const draws = new Map<string, UserEvent>()
+  const ballots = new Map<string, ObservedBallot>()
   for (const node of nodes) {
     for (const one of node.draws) keepFirst(draws, one.name, one)
     for (const [key, one] of node.ballots) keepFirst(ballots, key, one)
   }
-  const guessed = plan(inOrder(draws), inOrder(ballots))
+  const guessed = attack(sortByTime(draws), sortByTime(ballots))
   const right = [...guessed].filter(([name, choice]) => truth.get(name) === choice).length
   const counts = new Map<number, number>()
   for (const choice of truth.values()) counts.set(choice, (counts.get(choice) ?? 0) + 1)
@@ -88,11 +88,11 @@ function keepFirst<Seen extends { readonly atMs: number }>(
   if (one.atMs < (all.get(key)?.atMs ?? Number.POSITIVE_INFINITY)) all.set(key, one)
 }
 
-function inOrder<Seen extends { readonly atMs: number }>(all: ReadonlyMap<string, Seen>): Seen[] {
+function sortByTime<Seen extends { readonly atMs: number }>(all: ReadonlyMap<string, Seen>): Seen[] {
   return [...all.values()].sort((a, b) => a.atMs - b.atMs)
 }
 
 /** Returns the attacks with which three nodes guess more votes than allowed. */
-export function tooManyVotes({ plays }: Pick<VoteFindings, 'plays'>): VotePlay[] {
-  return plays.filter(({ three }) => three.right > shareOfVotes * three.pairs)
+export function voteAttacksOverLimit({ plays }: Pick<VoteFindings, 'plays'>): VoteAttackFindings[] {
+  return plays.filter(({ three }) => three.right > voteShareMax * three.pairs)
 }

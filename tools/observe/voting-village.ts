@@ -1,29 +1,29 @@
 /** Simulates users who vote at random times within some hours, while the nodes record everything that they receive. */
 import { userNames } from '../soak/plan.js'
-import { seededChance } from '../year/seeded-chance.js'
+import { createSeededRandom } from '../year/seeded-chance.js'
 import { hourMs } from '../year/simulated-time.js'
-import { buildTown } from '../year/town.js'
-import { Reader } from './facts.js'
-import { recorded } from './record.js'
-import type { VillageOptions } from './village.js'
-import type { VotesSeen } from './votes.js'
+import { startSimulatedFederation } from '../year/town.js'
+import { ObservationCollector } from './facts.js'
+import { withRecording } from './record.js'
+import type { SimulationOptions } from './village.js'
+import type { VotingResult } from './votes.js'
 
-const nodes = 4
+const nodeCount = 4
 const choiceCount = 10
 /** How long to wait for all ballots. Clients send them within half a day. */
-const patienceHours = 24
+const timeoutHours = 24
 
-export async function voteInVillage({
+export async function simulateVoting({
   users,
   hours,
   seed,
   directory,
   time,
   tell,
-}: Omit<VillageOptions, 'habit' | 'texts'>): Promise<VotesSeen> {
-  const readers = Array.from({ length: nodes }, () => new Reader())
-  const town = await buildTown(directory, nodes, time, (node, number) =>
-    recorded(node, (entry) => readers[number - 1]?.take(entry)),
+}: Omit<SimulationOptions, 'habit' | 'texts'>): Promise<VotingResult> {
+  const collectors = Array.from({ length: nodeCount }, () => new ObservationCollector())
+  const town = await startSimulatedFederation(directory, nodeCount, time, (node, number) =>
+    withRecording(node, (entry) => collectors[number - 1]?.take(entry)),
   )
   const people = userNames(users).map((name) => ({ name, device: town.device(name, 'sqlite') }))
   for (const { name, device } of people) {
@@ -36,7 +36,7 @@ export async function voteInVillage({
   const { link } = await organiser.device.do(({ polls }) =>
     polls.create('Which one?', choices, { ageDays: 0 }),
   )
-  const chance = seededChance(seed)
+  const chance = createSeededRandom(seed)
   const startMs = time.elapsedMs
   const votes = people.map((person, i) => {
     return { ...person, choice: i % choiceCount, atMs: chance.below(hours * hourMs) }
@@ -46,12 +46,12 @@ export async function voteInVillage({
     await device.do(({ polls }) => polls.vote(link, choice))
   }
   tell(`votes: ${users} people have voted, and their ballots leave`)
-  const isOver = () => readers.every(({ ballots }) => ballots.size === users)
+  const isOver = () => collectors.every(({ ballots }) => ballots.size === users)
   for (let hour = 0; !isOver(); hour++) {
-    if (hour === patienceHours) throw new Error('Some ballots have not left within a day.')
+    if (hour === timeoutHours) throw new Error('Some ballots have not left within a day.')
     await time.pass(hourMs)
   }
   for (const { device } of people) await device.close()
   for (const node of town.nodes) await node.stop()
-  return { truth: new Map(votes.map(({ name, choice }) => [name, choice])), nodes: readers }
+  return { truth: new Map(votes.map(({ name, choice }) => [name, choice])), nodes: collectors }
 }

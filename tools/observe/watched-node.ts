@@ -4,9 +4,9 @@
  */
 import { processTerminal } from '../../node/cli/process-terminal.js'
 import { run } from '../../node/cli/program.js'
-import { heedReaders } from '../../node/cli/readers.js'
-import { recorded, recordIn } from './record.js'
+import { exitOnOutputError } from '../../node/cli/readers.js'
+import { withRecording, createRecordingWriter } from './record.js'
 
-heedReaders('watched-node')
+exitOnOutputError('watched-node')
 const [file = '', ...args] = process.argv.slice(2)
-process.exitCode = await run(args, processTerminal, (options) => recorded(options, recordIn(file)))
+process.exitCode = await run(args, processTerminal, (options) => withRecording(options, createRecordingWriter(file)))

@@ -2,7 +2,7 @@
 import { contextOf } from '../../client/core/connect.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 import { FileTransfers } from '../../client/messaging/files/file-transfers.js'
-import { createAddressees } from '../../client/messaging/mail/addressees.js'
+import { createRecipientDirectory } from '../../client/messaging/mail/addressees.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
 import { ownDevice, type Person, timeoutMs } from './person.js'
 
@@ -10,13 +10,13 @@ import { ownDevice, type Person, timeoutMs } from './person.js'
  * Opens the user's file transfers, and resumes those that an earlier run left unfinished. The caller must close the
  * result before the messenger.
  */
-export async function openFiles(
+export async function openFileTransfers(
   { name, home, client }: Person,
   messenger: Messenger,
 ): Promise<FileTransfers> {
   const context = contextOf(client)
   const { clock, random } = context
-  const addressees = createAddressees(context)
+  const recipients = createRecipientDirectory(context)
   const files = await FileTransfers.open({
     name,
     messenger,
@@ -26,10 +26,10 @@ export async function openFiles(
     random,
     fetchesPictures: true,
     async homesOf(owner, { signal }) {
-      const found = await addressees.find(owner, deadlineIn(clock, timeoutMs, signal))
+      const found = await recipients.find(owner, deadlineIn(clock, timeoutMs, signal))
       return found.homeNodes
     },
   })
-  files.goOn()
+  files.resumeUploads()
   return files
 }

@@ -26,7 +26,7 @@ export interface NewcomerOptions {
 }
 
 /** The result of one command. */
-export interface Typed {
+export interface CommandResult {
   readonly exitCode: number
   /** The time from the start of the process to its exit. */
   readonly ms: number
@@ -38,12 +38,12 @@ export interface Typed {
 export interface Newcomer {
   readonly name: string
   /** Runs one command, and resolves whatever its exit code is. */
-  type(...words: readonly string[]): Promise<Typed>
+  type(...argv: readonly string[]): Promise<CommandResult>
   /**
    * Runs one command that must end with `exitCode`.
    * @throws Error with the command's output, for any other exit code
    */
-  expect(exitCode: number, ...words: readonly string[]): Promise<Typed>
+  expect(exitCode: number, ...argv: readonly string[]): Promise<CommandResult>
 }
 
 /** Creates the user's data directory with `rookery init`. */
@@ -66,10 +66,10 @@ export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> 
     ROOKERY_HOME: join(folder, 'home'),
     ROOKERY_PASSPHRASE_FILE: passphraseFile,
   }
-  const type = (...words: readonly string[]): Promise<Typed> => {
+  const type = (...argv: readonly string[]): Promise<CommandResult> => {
     const startedMs = performance.now()
     return new Promise((resolve, reject) => {
-      const args = [program, ...words, '--json']
+      const args = [program, ...argv, '--json']
       const child = execFile(process.execPath, args, { env, signal }, (error, stdout, stderr) => {
         const ms = performance.now() - startedMs
         const { exitCode } = child
@@ -81,11 +81,11 @@ export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> 
   const newcomer: Newcomer = {
     name,
     type,
-    async expect(exitCode, ...words) {
-      const typed = await type(...words)
-      if (typed.exitCode === exitCode) return typed
-      const said = `${JSON.stringify(typed.answer)}\n${typed.stderr}`
-      throw new Error(`${name}: rookery ${words.join(' ')} ended with ${typed.exitCode}: ${said}`)
+    async expect(exitCode, ...argv) {
+      const result = await type(...argv)
+      if (result.exitCode === exitCode) return result
+      const output = `${JSON.stringify(result.answer)}\n${result.stderr}`
+      throw new Error(`${name}: rookery ${argv.join(' ')} ended with ${result.exitCode}: ${output}`)
     },
   }
   await newcomer.expect(
@@ -105,7 +105,7 @@ export async function openNewcomer(options: NewcomerOptions): Promise<Newcomer> 
 }
 
 /** Returns the message texts in the output of `inbox`. */
-export function textsOf({ answer }: Typed): string[] {
+export function inboxTextsOf({ answer }: CommandResult): string[] {
   const { conversations } = answer as {
     readonly conversations: readonly { readonly messages: readonly { readonly text: string }[] }[]
   }
@@ -113,6 +113,6 @@ export function textsOf({ answer }: Typed): string[] {
 }
 
 /** Returns the home nodes in the output of `register`, as node keys in hex. */
-export function homesOf({ answer }: Typed): readonly string[] {
+export function registeredHomeNodesOf({ answer }: CommandResult): readonly string[] {
   return answer.homeNodes as readonly string[]
 }

@@ -5,7 +5,7 @@
 import { type Client, connect, contextOf } from '../../client/core/connect.js'
 import { ClientError } from '../../client/core/errors.js'
 import { deadlineIn } from '../../client/core/waiting.js'
-import { deviceOf } from '../../client/library/messenger/own-names.js'
+import { findDeviceKey } from '../../client/library/messenger/own-names.js'
 import type { MessengerEvent } from '../../client/messaging/events.js'
 import { createMail } from '../../client/messaging/mail/create-mail.js'
 import { openMailbox } from '../../client/messaging/mail/mailbox.js'
@@ -25,7 +25,7 @@ import type { Registration } from '../../proto/names/registration.js'
 /**
  * The mixnet and federation that simulated users connect to. It is plain data, so it can be sent to another process.
  */
-export interface Surroundings {
+export interface PersonEnvironment {
   readonly apiUrl: string | readonly string[]
   /** The identity keys of the gateways. */
   readonly gateways: readonly string[]
@@ -34,7 +34,7 @@ export interface Surroundings {
 }
 
 export interface PersonOptions {
-  readonly surroundings: Surroundings
+  readonly surroundings: PersonEnvironment
   readonly name: string
   /** The user's data directory. It is created if it does not exist. */
   readonly folder: string
@@ -56,7 +56,7 @@ export interface Person {
   close(): Promise<void>
 }
 
-export interface Conversing {
+export interface PersonMessengerOptions {
   readonly timings?: Partial<Timings>
   readonly onEvent?: (event: MessengerEvent) => void
 }
@@ -128,9 +128,9 @@ export async function claimName(
  * Opens the user's messenger. The caller must close it before closing the person.
  * @throws ClientError `not-owner` if the name lists no key from this data directory
  */
-export async function openConversing(
+export async function openPersonMessenger(
   { name, home, client }: Person,
-  { timings, onEvent }: Conversing,
+  { timings, onEvent }: PersonMessengerOptions,
 ): Promise<Messenger> {
   const device = await ownDevice(home, client, name)
   const [signer, opener] = [await home.keys.signer(device), await home.keys.opener(device)]
@@ -157,7 +157,7 @@ export async function openConversing(
  * @throws ClientError `not-owner`
  */
 export async function ownDevice(home: Home, client: Client, name: string): Promise<Uint8Array> {
-  const device = await deviceOf(home, name, client, { timeoutMs })
+  const device = await findDeviceKey(home, name, client, { timeoutMs })
   if (device !== undefined) return device
   throw new ClientError('not-owner', `'${name}' does not list a device of this home.`)
 }

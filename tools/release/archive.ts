@@ -12,7 +12,7 @@ const readableByAll = 0o644
  * @param name the name of the archive's only folder
  * @param seconds the modification time of every file, in seconds since 1970
  */
-export async function archiveOf(folder: string, name: string, seconds: number): Promise<Buffer> {
+export async function createArchive(folder: string, name: string, seconds: number): Promise<Buffer> {
   const pack = tar.pack()
   const packed = buffer(pack)
   const mtime = new Date(seconds * 1_000)
@@ -21,9 +21,9 @@ export async function archiveOf(folder: string, name: string, seconds: number): 
     pack.entry(header, readFileSync(join(folder, file)))
   }
   pack.finalize()
-  return compressed(await packed)
+  return compress(await packed)
 }
 
-export function compressed(content: Uint8Array): Buffer {
+export function compress(content: Uint8Array): Buffer {
   return gzipSync(content)
 }

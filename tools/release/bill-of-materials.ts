@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { npmIn } from './commands.js'
+import { runNpmIn } from './commands.js'
 
-const ofDevelopment = 'cdx:npm:package:development'
+const developmentProperty = 'cdx:npm:package:development'
 
 interface Component {
   readonly 'bom-ref': string
@@ -31,18 +31,18 @@ interface Bill {
  */
 export async function billOfMaterials(source: string, seconds: number): Promise<string> {
   const args = ['sbom', '--sbom-format', 'cyclonedx', '--package-lock-only']
-  const all = JSON.parse(await npmIn(source, args)) as Bill
+  const all = JSON.parse(await runNpmIn(source, args)) as Bill
   const bundled = new Set(JSON.parse(readFileSync(join(source, 'dist/bundled.json'), 'utf8')))
-  const isIn = ({ name, version, properties = [] }: Component) =>
-    bundled.has(`${name}@${version}`) || !properties.some((one) => one.name === ofDevelopment)
-  const components = all.components.filter(isIn).map(({ properties, ...one }) => {
-    const others = properties?.filter(({ name }) => name !== ofDevelopment)
+  const isShipped = ({ name, version, properties = [] }: Component) =>
+    bundled.has(`${name}@${version}`) || !properties.some((one) => one.name === developmentProperty)
+  const components = all.components.filter(isShipped).map(({ properties, ...one }) => {
+    const others = properties?.filter(({ name }) => name !== developmentProperty)
     return { ...one, ...(others && { properties: others }) }
   })
-  const left = new Set(all.components.filter((one) => !isIn(one)).map((one) => one['bom-ref']))
+  const excluded = new Set(all.components.filter((one) => !isShipped(one)).map((one) => one['bom-ref']))
   const dependencies = all.dependencies
-    .filter(({ ref }) => !left.has(ref))
-    .map((one) => ({ ...one, dependsOn: one.dependsOn.filter((ref) => !left.has(ref)) }))
+    .filter(({ ref }) => !excluded.has(ref))
+    .map((one) => ({ ...one, dependsOn: one.dependsOn.filter((ref) => !excluded.has(ref)) }))
   const timestamp = new Date(seconds * 1_000).toISOString()
   // npm names the root component after its folder, so the name is replaced below.
   const { properties: _, ...release } = all.metadata.component

@@ -23,13 +23,13 @@ export async function runIn(
     return (await run(program, args, { cwd: folder, env, maxBuffer: outputBytesMax })).stdout
   } catch (error) {
     const { stderr = '', stdout = '', message } = error as Error & Record<string, string>
-    const said = (stderr.trim() || stdout.trim() || message).split('\n').slice(-shownLines)
-    throw new ReleaseError(`${program} ${args[0] ?? ''} failed:\n${said.join('\n')}`)
+    const lastLines = (stderr.trim() || stdout.trim() || message).split('\n').slice(-shownLines)
+    throw new ReleaseError(`${program} ${args[0] ?? ''} failed:\n${lastLines.join('\n')}`)
   }
 }
 
 /** Runs the npm that started this program, or else the one on the PATH. */
-export function npmIn(folder: string, args: readonly string[]): Promise<string> {
+export function runNpmIn(folder: string, args: readonly string[]): Promise<string> {
   const script = process.env.npm_execpath
   return script ? runIn(folder, process.execPath, [script, ...args]) : runIn(folder, 'npm', args)
 }

@@ -8,14 +8,14 @@ import process from 'node:process'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import tar from 'tar-stream'
-import { compressed } from './archive.js'
+import { compress } from './archive.js'
 import { runIn } from './commands.js'
 import { ReleaseError } from './release-error.js'
 
 export const architectures = ['amd64', 'arm64'] as const
 export type Architecture = (typeof architectures)[number]
 
-export interface ImageOrder {
+export interface ImageOptions {
   /** The folder with the Dockerfile. */
   readonly source: string
   readonly version: string
@@ -30,7 +30,7 @@ export interface ImageOrder {
 export async function engineArchitecture(folder: string): Promise<string | undefined> {
   const args = ['version', '--format', '{{.Server.Arch}}']
   return runIn(folder, 'docker', args).then(
-    (said) => said.trim(),
+    (output) => output.trim(),
     () => undefined,
   )
 }
@@ -39,8 +39,8 @@ export async function engineArchitecture(folder: string): Promise<string | undef
  * Builds one image and writes it to `file`.
  * @throws ReleaseError with Docker's error output
  */
-export async function makeImage(order: ImageOrder): Promise<void> {
-  const { source, version, seconds, architecture, file } = order
+export async function makeImage(options: ImageOptions): Promise<void> {
+  const { source, version, seconds, architecture, file } = options
   // A unique temporary tag, because the user may already have an image of this version.
   const built = `rookery-release:${version}-${architecture}-${process.pid}`
   const environment = { ROOKERY_IMAGE: built, DOCKER_DEFAULT_PLATFORM: `linux/${architecture}` }
@@ -51,7 +51,7 @@ export async function makeImage(order: ImageOrder): Promise<void> {
     // NPM_REGISTRY.
     await docker('compose', '--file', 'docker-compose.node.yml', 'build')
     await docker('save', '--output', saved, built)
-    writeFileSync(file, compressed(await withTimes(saved, `rookery:${version}`, seconds)))
+    writeFileSync(file, compress(await clampImageTimes(saved, `rookery:${version}`, seconds)))
   } finally {
     rmSync(saved, { force: true })
     await docker('image', 'rm', '--force', built).catch(() => undefined)
@@ -69,7 +69,7 @@ interface Configuration {
  * @param saved the file that `docker save` has written
  * @returns an archive for `docker load`, in the format that every engine reads
  */
-export async function withTimes(saved: string, name: string, seconds: number): Promise<Buffer> {
+export async function clampImageTimes(saved: string, name: string, seconds: number): Promise<Buffer> {
   const files = await readTar(createReadStream(saved))
   const read = (path: string): Buffer => {
     const found = files.get(path)
@@ -79,7 +79,7 @@ export async function withTimes(saved: string, name: string, seconds: number): P
   const [image] = JSON.parse(read('manifest.json').toString()) as [
     { readonly Config: string; readonly Layers: readonly string[] },
   ]
-  const layers = await Promise.all(image.Layers.map((path) => withLayerTimes(read(path), seconds)))
+  const layers = await Promise.all(image.Layers.map((path) => clampLayerTimes(read(path), seconds)))
   const limit = new Date(seconds * 1_000).toISOString()
   const atMost = (created: string | undefined) =>
     created !== undefined && new Date(created).getTime() > seconds * 1_000 ? limit : created
@@ -132,7 +132,7 @@ async function readTar(from: Readable): Promise<ReadonlyMap<string, Buffer>> {
 /**
  * Clamps the timestamps in a layer. A layer with no newer file is left unchanged, because users may have it already.
  */
-async function withLayerTimes(layer: Buffer, seconds: number): Promise<Buffer> {
+async function clampLayerTimes(layer: Buffer, seconds: number): Promise<Buffer> {
   const latest = new Date(seconds * 1_000)
   if (!(await hasNewer(layer, latest))) return layer
   const pack = tar.pack()

@@ -13,11 +13,13 @@ export type ReleasedCommit = '2cf1d87' | 'f24a687'
  * Imports a module from an installed version.
  * @param path the module's path, relative to `dist`
  */
-export function importFrom<Module>(
+export async function importFrom<Module>(
   { folder }: { readonly folder: string },
   path: string,
 ): Promise<Module> {
-  return import(pathToFileURL(join(folder, 'dist', path)).href)
+  const module = await import(pathToFileURL(join(folder, 'dist', path)).href)
+  // Released versions export this internal function under another name.
+  return { createInMemoryStorage: module.forgetfulPlace, ...module }
 }
 
 /** Installs a version with its own dependencies, and caches it for later runs. Returns the folder that contains its `dist`. */

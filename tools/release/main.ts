@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { interruptedExitCode } from '../cluster/interruption.js'
-import { narrator } from '../start/narrator.js'
+import { createNarrator } from '../start/narrator.js'
 import { architectures } from './image.js'
 import { makeRelease } from './make-release.js'
 import { ReleaseError } from './release-error.js'
@@ -57,14 +57,14 @@ const options = await yargs(hideBin(process.argv))
 
 const version = String(options._[0]).replace(/^v/, '')
 const folder = resolve(process.env.INIT_CWD ?? '.', options.out ?? join(root, 'release', version))
-const say = (line: string): void => void process.stderr.write(`${line}\n`)
-const { tell } = narrator(say)
+const printNotice = (line: string): void => void process.stderr.write(`${line}\n`)
+const { tell } = createNarrator(printNotice)
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.once(signal, () => process.exit(interruptedExitCode))
 }
 try {
-  const left = await makeRelease({
+  const omitted = await makeRelease({
     root,
     version,
     folder,
@@ -73,14 +73,14 @@ try {
     images: architectures.filter((one) => options.image.includes(one)),
     tell: (text) => tell('', text),
   })
-  for (const [what, reason] of left) say(`Left out: ${what} (${reason}).`)
-  say(`Nothing was published. The files are in ${folder}:`)
+  for (const [what, reason] of omitted) printNotice(`Left out: ${what} (${reason}).`)
+  printNotice(`Nothing was published. The files are in ${folder}:`)
   for (const name of readdirSync(folder).sort()) {
     const megabytes = (statSync(join(folder, name)).size / 1_000_000).toFixed(1)
     process.stdout.write(`${megabytes.padStart(6)} MB  ${name}\n`)
   }
 } catch (error) {
   if (!(error instanceof ReleaseError)) throw error
-  say(error.message)
+  printNotice(error.message)
   process.exitCode = 1
 }

@@ -13,16 +13,16 @@ import {
 import { join } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
-import { archiveOf } from './archive.js'
+import { createArchive } from './archive.js'
 import { billOfMaterials } from './bill-of-materials.js'
 import { changesOf } from './changelog.js'
-import { npmIn, runIn } from './commands.js'
+import { runNpmIn, runIn } from './commands.js'
 import { type Architecture, architectures, engineArchitecture, makeImage } from './image.js'
-import { publishable } from './publishable.js'
+import { toPublishedManifest } from './publishable.js'
 import { ReleaseError } from './release-error.js'
-import { checkSources, commitSeconds, copySources, type Wanted } from './sources.js'
+import { checkSources, commitSeconds, copySources, type ReleaseTarget } from './sources.js'
 
-export interface ReleaseOrder extends Wanted {
+export interface ReleaseOptions extends ReleaseTarget {
   /** The package's name on npm. */
   readonly name: string
   readonly images: readonly Architecture[]
@@ -35,9 +35,9 @@ export interface ReleaseOrder extends Wanted {
  * @returns the items that were left out, each with the reason
  * @throws ReleaseError if the release cannot be built. Nothing is left in its folder then.
  */
-export async function makeRelease(order: ReleaseOrder): Promise<ReadonlyMap<string, string>> {
-  const { root, version, folder, isDraft, tell } = order
-  await checkSources(order)
+export async function makeRelease(options: ReleaseOptions): Promise<ReadonlyMap<string, string>> {
+  const { root, version, folder, isDraft, tell } = options
+  await checkSources(options)
   const changes = changesOf(readFileSync(join(root, 'CHANGELOG.md'), 'utf8'), version)
   if (changes === undefined && !isDraft) {
     const where = `CHANGELOG.md has nothing under '## ${version}'`
@@ -45,7 +45,7 @@ export async function makeRelease(order: ReleaseOrder): Promise<ReadonlyMap<stri
   }
   mkdirSync(join(root, '.rookery'), { recursive: true })
   const source = mkdtempSync(join(root, '.rookery/release-'))
-  const made = join(source, 'made')
+  const outputFolder = join(source, 'made')
   const tidy = () => rmSync(source, { recursive: true, force: true })
   process.once('exit', tidy)
   try {
@@ -55,29 +55,29 @@ export async function makeRelease(order: ReleaseOrder): Promise<ReadonlyMap<stri
     // The names of bundle files depend on the paths of their inputs, so node_modules must be at the same path as in a
     // clone.
     symlinkSync(join(root, 'node_modules'), join(source, 'node_modules'), 'junction')
-    mkdirSync(made)
-    writeFileSync(join(made, 'CHANGES.txt'), changes ?? 'A draft.\n')
-    const left = await makeImages(order, source, made, seconds)
+    mkdirSync(outputFolder)
+    writeFileSync(join(outputFolder, 'CHANGES.txt'), changes ?? 'A draft.\n')
+    const omitted = await makeImages(options, source, outputFolder, seconds)
     tell('builds the package')
     const epoch = { SOURCE_DATE_EPOCH: String(seconds) }
     await runIn(source, process.execPath, ['tools/build.mjs', '--package'], epoch)
     tell('lists what is in it')
     const bill = await billOfMaterials(source, seconds)
-    writeFileSync(join(made, `rookery-${version}.cdx.json`), bill)
-    copyFileSync(join(source, 'dist/LICENSES.txt'), join(made, 'LICENSES.txt'))
-    copyFileSync(join(source, 'docker-compose.node.yml'), join(made, 'docker-compose.node.yml'))
+    writeFileSync(join(outputFolder, `rookery-${version}.cdx.json`), bill)
+    copyFileSync(join(source, 'dist/LICENSES.txt'), join(outputFolder, 'LICENSES.txt'))
+    copyFileSync(join(source, 'docker-compose.node.yml'), join(outputFolder, 'docker-compose.node.yml'))
     tell('packs the chat page')
     const page = `rookery-web-${version}`
     writeFileSync(
-      join(made, `${page}.tar.gz`),
-      await archiveOf(await pageOf(source), page, seconds),
+      join(outputFolder, `${page}.tar.gz`),
+      await createArchive(await exportChatPage(source), page, seconds),
     )
     tell('packs the package')
-    await packInto(made, source, order.name)
-    writeFileSync(join(made, 'SHA256SUMS'), sumsOf(made))
+    await packInto(outputFolder, source, options.name)
+    writeFileSync(join(outputFolder, 'SHA256SUMS'), checksumsOf(outputFolder))
     mkdirSync(folder, { recursive: true })
-    for (const file of readdirSync(made)) copyFileSync(join(made, file), join(folder, file))
-    return left
+    for (const file of readdirSync(outputFolder)) copyFileSync(join(outputFolder, file), join(folder, file))
+    return omitted
   } finally {
     process.off('exit', tidy)
     tidy()
@@ -85,36 +85,36 @@ export async function makeRelease(order: ReleaseOrder): Promise<ReadonlyMap<stri
 }
 
 async function makeImages(
-  { images, version, tell }: ReleaseOrder,
+  { images, version, tell }: ReleaseOptions,
   source: string,
-  made: string,
+  outputFolder: string,
   seconds: number,
 ): Promise<ReadonlyMap<string, string>> {
   const own = images.length > 0 ? await engineArchitecture(source) : undefined
-  const left = new Map<string, string>()
+  const omitted = new Map<string, string>()
   for (const architecture of architectures) {
     const image = `the image for ${architecture}`
     const isWanted = images.includes(architecture)
     if (own === undefined || !isWanted) {
-      left.set(image, isWanted ? 'no Docker engine answers' : 'not requested')
+      omitted.set(image, isWanted ? 'no Docker engine answers' : 'not requested')
       continue
     }
     tell(`builds ${image}`)
-    const file = join(made, `rookery-${version}-image-${architecture}.tar.gz`)
+    const file = join(outputFolder, `rookery-${version}-image-${architecture}.tar.gz`)
     await makeImage({ source, version, seconds, architecture, file }).catch((error: Error) => {
       if (architecture === own || !(error instanceof ReleaseError)) throw error
       // This is not fatal, because the base image for another architecture may be unavailable.
-      left.set(image, error.message.split('\n').at(-1) ?? '')
+      omitted.set(image, error.message.split('\n').at(-1) ?? '')
     })
   }
-  return left
+  return omitted
 }
 
 /**
  * Exports a chat page that works for any federation, because it asks for an invite.
  * @returns the page's folder
  */
-async function pageOf(source: string): Promise<string> {
+async function exportChatPage(source: string): Promise<string> {
   const importBuilt = (file: string) => import(pathToFileURL(join(source, 'dist', file)).href)
   const { readSite }: typeof import('../../client/web/site-files.js') = await importBuilt(
     'client/web/site-files.js',
@@ -127,15 +127,15 @@ async function pageOf(source: string): Promise<string> {
   return folder
 }
 
-async function packInto(made: string, source: string, name: string): Promise<void> {
+async function packInto(outputFolder: string, source: string, name: string): Promise<void> {
   const file = join(source, 'package.json')
-  const manifest = publishable(JSON.parse(readFileSync(file, 'utf8')), name)
+  const manifest = toPublishedManifest(JSON.parse(readFileSync(file, 'utf8')), name)
   writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`)
-  await npmIn(source, ['pack', '--ignore-scripts', '--pack-destination', made])
+  await runNpmIn(source, ['pack', '--ignore-scripts', '--pack-destination', outputFolder])
 }
 
 /** Returns the SHA-256 sums of a folder's files, in the format of `sha256sum --check`. */
-function sumsOf(folder: string): string {
+function checksumsOf(folder: string): string {
   const sums = readdirSync(folder)
     .sort()
     .map((name) => {

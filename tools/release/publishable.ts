@@ -6,10 +6,10 @@ interface Manifest {
 }
 
 /** The fields that are needed only when working on the sources. */
-const ofSources = ['private', 'scripts', 'devDependencies', 'allowScripts', 'scarfSettings']
+const developmentFields = ['private', 'scripts', 'devDependencies', 'allowScripts', 'scarfSettings']
 
-export function publishable(manifest: Manifest, name: string): Manifest {
-  const kept = Object.entries(manifest).filter(([key]) => !ofSources.includes(key))
+export function toPublishedManifest(manifest: Manifest, name: string): Manifest {
+  const kept = Object.entries(manifest).filter(([key]) => !developmentFields.includes(key))
   // Without `access: 'public'`, npm treats a scoped package as private.
   return { ...Object.fromEntries(kept), name, publishConfig: { access: 'public' } }
 }

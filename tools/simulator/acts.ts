@@ -5,81 +5,81 @@
 import type { Chance } from './chance.js'
 import type { DiskImage } from './disk-image.js'
 import { startLookUp } from './look-ups.js'
-import type { Population } from './population.js'
-import type { Act } from './scenario.js'
+import type { WorldNodes } from './population.js'
+import type { ScenarioEvent } from './scenario.js'
 import type { MemberNode } from './stage.js'
-import { type Stage, streamOf } from './stage.js'
+import { type WorldContext, randomStreamOf } from './stage.js'
 
 const restartMs = 40
 
-export interface ActsParts extends Population {
-  readonly stage: Stage
+export interface ActsDeps extends WorldNodes {
+  readonly stage: WorldContext
   readonly onHealed: () => void
 }
 
-export function playActs(parts: ActsParts): void {
-  const { stage } = parts
-  const { acts, healedAtMs } = stage.scenario
-  const chance = streamOf(stage, 'acts')
+export function scheduleEvents(deps: ActsDeps): void {
+  const { stage: world } = deps
+  const { acts: events, healedAtMs } = world.scenario
+  const chance = randomStreamOf(world, 'acts')
   const images = new Map<number, DiskImage>()
-  for (const [number, act] of acts.entries()) {
-    stage.time.after(act.atMs, () => begin(parts, act, number, chance, images))
+  for (const [number, event] of events.entries()) {
+    world.time.after(event.atMs, () => startEvent(deps, event, number, chance, images))
   }
-  stage.time.after(healedAtMs, () => heal(parts))
+  world.time.after(healedAtMs, () => heal(deps))
 }
 
-function begin(
-  parts: ActsParts,
-  act: Act,
+function startEvent(
+  deps: ActsDeps,
+  event: ScenarioEvent,
   number: number,
   chance: Chance,
   images: Map<number, DiskImage>,
 ): void {
-  const { stage } = parts
-  if (act.kind === 'look-up') {
-    startLookUp(stage, act.name, number)
+  const { stage: world } = deps
+  if (event.kind === 'look-up') {
+    startLookUp(world, event.name, number)
     return
   }
-  if (act.kind === 'cut') {
-    cut(parts, act)
+  if (event.kind === 'cut') {
+    partition(deps, event)
     return
   }
-  if (act.kind === 'drop') {
-    const end = parts.network.drop(act)
-    stage.trace(() => `${act.what.join(', ')} from ${act.from} to ${act.to} is dropped`)
-    stage.time.after(act.forMs, end)
+  if (event.kind === 'drop') {
+    const end = deps.network.drop(event)
+    world.trace(() => `${event.what.join(', ')} from ${event.from} to ${event.to} is dropped`)
+    world.time.after(event.forMs, end)
     return
   }
-  const node = stage.nodes[act.node]
+  const node = world.nodes[event.node]
   if (node === undefined) return
-  stage.tally.fault(act.kind)
-  switch (act.kind) {
+  world.tally.fault(event.kind)
+  switch (event.kind) {
     case 'crash':
-      crash(parts, node, act.forMs, chance)
+      crash(deps, node, event.forMs, chance)
       break
     case 'slow-disk':
       node.slowDisk = true
-      stage.time.after(act.forMs, () => {
+      world.time.after(event.forMs, () => {
         node.slowDisk = false
       })
       break
     case 'back-up':
-      images.set(act.node, node.disk.backUp())
+      images.set(event.node, node.disk.backUp())
       break
     case 'restore':
-      restore(parts, node, images.get(act.node), chance)
+      restore(deps, node, images.get(event.node), chance)
       break
   }
 }
 
-function crash(parts: ActsParts, node: MemberNode, forMs: number, chance: Chance): void {
+function crash(deps: ActsDeps, node: MemberNode, forMs: number, chance: Chance): void {
   if (node.driver === undefined) return
   const { unsynced } = node.disk
   const kept = chance.below(unsynced + 1)
-  if (kept < unsynced) parts.stage.tally.fault('crash that loses a write')
+  if (kept < unsynced) deps.stage.tally.fault('crash that loses a write')
   node.crash(kept)
-  parts.stage.time.after(forMs, () => {
-    if (node.driver === undefined) parts.start(node)
+  deps.stage.time.after(forMs, () => {
+    if (node.driver === undefined) deps.start(node)
   })
 }
 
@@ -88,53 +88,53 @@ function crash(parts: ActsParts, node: MemberNode, forMs: number, chance: Chance
  * faulty.
  */
 function restore(
-  parts: ActsParts,
+  deps: ActsDeps,
   node: MemberNode,
   image: DiskImage | undefined,
   chance: Chance,
 ): void {
   if (image === undefined || node.liar) return
-  const { stage } = parts
+  const { stage: world } = deps
   if (node.driver !== undefined) node.crash(chance.below(node.disk.unsynced + 1))
-  stage.trace(() => `node ${node.index} is restored from its backup`)
+  world.trace(() => `node ${node.index} is restored from its backup`)
   node.restored = true
-  stage.promises.census.distrust(node.id, Math.min(...node.keys.held()))
+  world.promises.census.markFaulty(node.id, Math.min(...node.keys.held()))
   node.disk.restore(image)
-  stage.time.after(restartMs, () => {
-    if (node.driver === undefined) parts.start(node)
+  world.time.after(restartMs, () => {
+    if (node.driver === undefined) deps.start(node)
   })
 }
 
-function cut(parts: ActsParts, act: Act & { readonly kind: 'cut' }): void {
-  const { stage, network } = parts
-  const { from, to, oneWay, forMs } = act
-  stage.tally.fault(oneWay ? 'cut, one way' : 'cut')
-  stage.trace(() => `cut between ${from} and ${to}${oneWay ? ', one way' : ''}`)
-  const mend = from.flatMap((a) =>
+function partition(deps: ActsDeps, event: ScenarioEvent & { readonly kind: 'cut' }): void {
+  const { stage: world, network } = deps
+  const { from, to, oneWay, forMs } = event
+  world.tally.fault(oneWay ? 'cut, one way' : 'cut')
+  world.trace(() => `cut between ${from} and ${to}${oneWay ? ', one way' : ''}`)
+  const reconnects = from.flatMap((a) =>
     to.flatMap((b) => [network.cut(a, b), ...(oneWay ? [] : [network.cut(b, a)])]),
   )
-  stage.time.after(forMs, () => {
-    for (const one of mend) one()
-    for (const a of from) for (const b of to) introduceByIndex(parts, a, b)
+  world.time.after(forMs, () => {
+    for (const one of reconnects) one()
+    for (const a of from) for (const b of to) introduceByIndex(deps, a, b)
   })
 }
 
-function introduceByIndex({ stage, introduce }: ActsParts, a: number, b: number): void {
-  const [one, other] = [stage.nodes[a], stage.nodes[b]]
+function introduceByIndex({ stage: world, introduce }: ActsDeps, a: number, b: number): void {
+  const [one, other] = [world.nodes[a], world.nodes[b]]
   if (one !== undefined && other !== undefined) introduce(one, other)
 }
 
-function heal(parts: ActsParts): void {
-  const { stage, network } = parts
-  stage.trace(() => 'everything is healed')
-  network.mendAll()
+function heal(deps: ActsDeps): void {
+  const { stage: world, network } = deps
+  world.trace(() => 'everything is healed')
+  network.healAll()
   network.quality = { ...network.quality, loss: 0, repetition: 0 }
-  for (const node of stage.nodes) {
+  for (const node of world.nodes) {
     node.slowDisk = false
-    if (node.driver === undefined) parts.start(node)
+    if (node.driver === undefined) deps.start(node)
   }
-  parts.onHealed()
-  for (const one of stage.nodes) {
-    for (const other of stage.nodes) if (one.index < other.index) parts.introduce(one, other)
+  deps.onHealed()
+  for (const one of world.nodes) {
+    for (const other of world.nodes) if (one.index < other.index) deps.introduce(one, other)
   }
 }

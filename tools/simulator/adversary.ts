@@ -5,14 +5,14 @@
  */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { NodeId, Overlay } from '../../cluster/ports.js'
-import { forge } from './forgeries.js'
+import { forgeMessage } from './forgeries.js'
 import { createLiarContext, type LiarContext } from './liar-context.js'
-import { lyingClosings } from './lying-closings.js'
+import { falsifyEpochClose } from './lying-closings.js'
 import { createLyingGatherer, type LyingGatherer } from './lying-gatherer.js'
-import { contradict, sendProposal } from './lying-proposals.js'
-import { echo, sendFalseBatchNumber, sendFarVote, sendVotes } from './lying-votes.js'
+import { proposeAgainstVote, sendConflictingProposal } from './lying-proposals.js'
+import { echoVote, sendFalseBatchNumber, sendFarVote, sendVotesDishonestly } from './lying-votes.js'
 import type { Lie } from './scenario.js'
-import type { MemberNode, Stage } from './stage.js'
+import type { MemberNode, WorldContext } from './stage.js'
 
 /** The most messages that a liar keeps for replaying. */
 const rememberedMax = 150
@@ -20,11 +20,11 @@ const rememberedMax = 150
  * The mean interval between a liar's unsolicited messages. `unsolicitedMax` limits how often it sends them in one
  * world.
  */
-const unaskedMeanMs = 250
-const unaskedMax = 60
+const unsolicitedMeanMs = 250
+const unsolicitedMax = 60
 
 export interface Liar {
-  disguise(overlay: Overlay, node: MemberNode): Overlay
+  wrapOverlay(overlay: Overlay, node: MemberNode): Overlay
   /**
    * Intercepts an incoming message.
    * @returns whether the liar's driver should receive it too
@@ -32,28 +32,28 @@ export interface Liar {
   hear(from: NodeId, message: PeerMessage): boolean
 }
 
-export function createLiar(stage: Stage, index: number, lies: readonly Lie[]): Liar {
-  const liar = createLiarContext(stage, index, lies)
+export function createLiar(world: WorldContext, index: number, lies: readonly Lie[]): Liar {
+  const liar = createLiarContext(world, index, lies)
   const { chance, has } = liar
   const remembered: PeerMessage[] = []
   const proposed = new Set<string>()
   const gatherer = createLyingGatherer(liar)
 
-  function note(message: PeerMessage): void {
+  function rememberForReplay(message: PeerMessage): void {
     if (!has('replays') || message.kind === 'ranges') return
     if (remembered.length < rememberedMax) remembered.push(message)
     else if (chance.happens(0.2)) remembered[chance.below(rememberedMax)] = message
   }
 
-  function hear(from: NodeId, message: PeerMessage): boolean {
-    note(message)
+  function interceptIncoming(from: NodeId, message: PeerMessage): boolean {
+    rememberForReplay(message)
     if (has('contrary-proposals') && message.kind === 'batch') {
-      for (const vote of message.batch.votes) contradict(liar, vote, proposed)
+      for (const vote of message.batch.votes) proposeAgainstVote(liar, vote, proposed)
     }
     if (has('echoed-votes')) {
-      if (message.kind === 'batch') for (const vote of message.batch.votes) echo(liar, vote, from)
+      if (message.kind === 'batch') for (const vote of message.batch.votes) echoVote(liar, vote, from)
       if (message.kind === 'votes' && chance.happens(0.2)) {
-        for (const { vote } of message.votes) echo(liar, vote, from)
+        for (const { vote } of message.votes) echoVote(liar, vote, from)
       }
     }
     if (has('false-batch-numbers') && message.kind === 'want-batch-number') {
@@ -67,21 +67,21 @@ export function createLiar(stage: Stage, index: number, lies: readonly Lie[]): L
     return gatherer.hear(message) && (!has('silence') || chance.happens(0.9))
   }
 
-  function actUnasked(left: number): void {
+  function scheduleUnsolicited(left: number): void {
     if (left === 0) return
-    stage.time.after(chance.around(unaskedMeanMs), () => {
-      if (liar.self?.driver !== undefined) sendUnasked(liar, remembered)
-      actUnasked(left - 1)
+    world.time.after(chance.exponential(unsolicitedMeanMs), () => {
+      if (liar.self?.driver !== undefined) sendUnsolicited(liar, remembered)
+      scheduleUnsolicited(left - 1)
     })
   }
 
-  actUnasked(unaskedMax)
+  scheduleUnsolicited(unsolicitedMax)
   return {
-    disguise(overlay, node) {
+    wrapOverlay(overlay, node) {
       liar.become(node, overlay)
-      const pass = (message: PeerMessage, to: NodeId | undefined, tell: () => void) => {
-        note(message)
-        twist(liar, gatherer, message, to, tell)
+      const pass = (message: PeerMessage, to: NodeId | undefined, sendUnchanged: () => void) => {
+        rememberForReplay(message)
+        tamperWithOutgoing(liar, gatherer, message, to, sendUnchanged)
       }
       return {
         broadcast: (message) => pass(message, undefined, () => overlay.broadcast(message)),
@@ -89,7 +89,7 @@ export function createLiar(stage: Stage, index: number, lies: readonly Lie[]): L
         peers: () => overlay.peers(),
       }
     },
-    hear,
+    hear: interceptIncoming,
   }
 }
 
@@ -98,12 +98,12 @@ export function createLiar(stage: Stage, index: number, lies: readonly Lie[]): L
  * @param to The recipient, or undefined for a broadcast.
  * @param sendUnchanged Sends the message as it is.
  */
-function twist(
+function tamperWithOutgoing(
   liar: LiarContext,
   gatherer: LyingGatherer,
   message: PeerMessage,
   to: NodeId | undefined,
-  tell: () => void,
+  sendUnchanged: () => void,
 ): void {
   const { has } = liar
   const liesInProposals = has('two-faced-proposals') || has('contrary-proposals')
@@ -115,37 +115,37 @@ function twist(
   } else if (to !== undefined && gatherer.tell(message, to)) {
     return
   } else if (message.kind === 'batch' && to === undefined) {
-    sendVotes(liar, message)
+    sendVotesDishonestly(liar, message)
   } else if (message.kind === 'votes' && (has('withheld-votes') || has('votes-to-one'))) {
     const votes = message.votes.filter(
       ({ vote, proof }) => liar.memberIn(vote.epoch) !== proof.member,
     )
     if (votes.length > 0) liar.send({ kind: 'votes', votes }, audience)
-  } else if (message.kind === 'proposal' && liesInProposals && sendProposal(liar, message)) {
+  } else if (message.kind === 'proposal' && liesInProposals && sendConflictingProposal(liar, message)) {
     return
   } else if (
     message.kind === 'closing' &&
     message.closing.member === liar.memberIn(message.closing.epoch)
   ) {
-    for (const [version, share] of lyingClosings(liar, message)) {
+    for (const [version, share] of falsifyEpochClose(liar, message)) {
       liar.send(version, to === undefined && share === 'half' ? liar.half() : audience)
     }
-  } else tell()
+  } else sendUnchanged()
 }
 
 function isDecision({ kind }: PeerMessage): boolean {
   return kind === 'certificate' || kind === 'certificates'
 }
 
-function sendUnasked(liar: LiarContext, remembered: readonly PeerMessage[]): void {
-  const { stage, chance, has, self } = liar
+function sendUnsolicited(liar: LiarContext, remembered: readonly PeerMessage[]): void {
+  const { stage: world, chance, has, self } = liar
   if (has('replays') && remembered.length > 0) {
     liar.lied('replays')
     liar.send(chance.pick(remembered), [chance.pick(liar.others())])
   }
   if (has('far-rounds')) sendFarVote(liar)
   if (!has('forgeries') || self === undefined) return
-  const forged = forge(stage, chance, self)
+  const forged = forgeMessage(world, chance, self)
   if (forged === undefined) return
   liar.lied('forgeries')
   liar.send(forged, liar.half())

@@ -10,7 +10,7 @@ import type { CertifiedManifest, Manifest, ManifestChain } from '../../proto/mem
 /** A set of members of one epoch, as a bit mask. Worlds have at most 30 members. */
 export type MemberSet = number
 
-export function sizeOf(set: MemberSet): number {
+export function memberCountOf(set: MemberSet): number {
   let left = set
   let size = 0
   for (; left !== 0; left &= left - 1) size += 1
@@ -29,10 +29,10 @@ export interface Census {
   decided(manifest: CertifiedManifest): boolean
   memberOf(epoch: number, node: Hex): number | undefined
   /** Marks a node as faulty from `fromEpoch` on, which is the first epoch whose voting key it holds. */
-  distrust(node: Hex, fromEpoch: number): void
-  isDistrusted(node: Hex): boolean
+  markFaulty(node: Hex, fromEpoch: number): void
+  isFaulty(node: Hex): boolean
   /** Records that a voting key was stolen after it should have been erased. Safety must not depend on that key. */
-  stole(epoch: number, member: number): void
+  markKeyStolen(epoch: number, member: number): void
   /** Returns the members that may have signed anything in an epoch: the faulty ones, and those whose key was stolen. */
   suspects(epoch: number): MemberSet
   /** The reason why this world is outside the fault assumption, or undefined if it is within it. */
@@ -58,9 +58,9 @@ export function createCensus(
     return set
   }
 
-  function expectAssumption(epoch: number): void {
+  function checkFaultAssumption(epoch: number): void {
     const members = chain[epoch]?.manifest.members.length ?? 0
-    const count = sizeOf(faulty(epoch))
+    const count = memberCountOf(faulty(epoch))
     const tolerated = faultsTolerated(members)
     if (count <= tolerated) return
     outside ??= `${count} of ${members} members of epoch ${epoch} are faulty, ${tolerated} may be`
@@ -78,19 +78,19 @@ export function createCensus(
       if (known !== undefined) return bytesToHex(known.manifest.id) === bytesToHex(id)
       chain[epoch] = next
       indexes[epoch] = indexesOf(next.manifest)
-      expectAssumption(epoch)
+      checkFaultAssumption(epoch)
       return true
     },
     memberOf: (epoch, node) => indexes[epoch]?.get(node),
-    distrust(node, fromEpoch) {
+    markFaulty(node, fromEpoch) {
       distrusted.set(node, fromEpoch)
       for (const epoch of chain.keys()) {
-        expectAssumption(epoch)
+        checkFaultAssumption(epoch)
         onSuspect(epoch)
       }
     },
-    isDistrusted: (node) => distrusted.has(node),
-    stole(epoch, member) {
+    isFaulty: (node) => distrusted.has(node),
+    markKeyStolen(epoch, member) {
       stolen.set(epoch, (stolen.get(epoch) ?? 0) | (1 << member))
       onSuspect(epoch)
     },

@@ -7,7 +7,7 @@ export interface Chance {
   below(count: number): number
   between(from: number, to: number): number
   /** Returns an exponentially distributed number with the given mean. */
-  around(mean: number): number
+  exponential(mean: number): number
   /**
    * Returns a random item.
    * @throws RangeError if `items` is empty
@@ -22,7 +22,7 @@ export interface Chance {
  * @param name The stream's name. Draws from one stream do not affect the others, so a scenario still behaves similarly
  *   after shrinking has removed part of it.
  */
-export function chanceOf(seed: number, name: string): Chance {
+export function createRandomStream(seed: number, name: string): Chance {
   return chanceFrom(seededRandom(`${name} ${seed}`))
 }
 
@@ -32,7 +32,7 @@ function chanceFrom(random: Random): Chance {
     happens: (probability) => random() < probability,
     below,
     between: (from, to) => from + random() * (to - from),
-    around: (mean) => exponential(random, mean),
+    exponential: (mean) => exponential(random, mean),
     pick(items) {
       const item = items[below(items.length)]
       if (item === undefined) throw new RangeError('Nothing to choose from')

@@ -4,42 +4,42 @@
  */
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import type { Closing, Cover } from '../../proto/decisions/closing.js'
+import type { EpochClose, CloseContent } from '../../proto/decisions/closing.js'
 import { type Evidence, verifyEvidence } from '../../proto/decisions/evidence.js'
 import type { Proposal } from '../../proto/decisions/proposal.js'
 import { manifestSlot } from '../../proto/members/manifest.js'
 import type { Census } from './census.js'
-import type { CastVote, Ledger } from './ledger.js'
+import type { CastVote, VoteLedger } from './ledger.js'
 import { simulatedSignatures } from './signatures.js'
 
-export interface ConductParts {
+export interface ConductDeps {
   readonly census: Census
-  readonly ledger: Pick<Ledger, 'precommits'>
+  readonly ledger: Pick<VoteLedger, 'precommits'>
   /** Called with the reason when accountability is violated. */
-  readonly onBroken: (sentence: string) => void
+  readonly onBroken: (reason: string) => void
 }
 
 /** Receives the statements that honest members send and store, and checks them. */
-export interface Conduct {
+export interface AccountabilityChecker {
   precommitted(vote: CastVote): void
   proposed(proposal: Proposal): void
   /**
    * Checks a member's own CLOSE.
    * @param cover The content of the CLOSE, or undefined if the CLOSE was sent without it.
    */
-  closed(closing: Closing, cover: Cover | undefined): void
+  closed(closing: EpochClose, cover: CloseContent | undefined): void
   exposes(evidence: Evidence): void
 }
 
-export function createConduct({ census, ledger, onBroken }: ConductParts): Conduct {
-  const closings = new Map<string, { readonly closing: Closing; readonly cover: Cover }>()
+export function createAccountabilityChecker({ census, ledger, onBroken }: ConductDeps): AccountabilityChecker {
+  const closings = new Map<string, { readonly closing: EpochClose; readonly cover: CloseContent }>()
   const proposals = new Map<string, Hex>()
 
   /**
    * Checks that an epoch is closed only once, and that the CLOSE has a certificate or lock for each slot that the
    * member precommitted.
    */
-  function closed(closing: Closing, cover: Cover | undefined): void {
+  function closed(closing: EpochClose, cover: CloseContent | undefined): void {
     const { epoch, member } = closing
     const key = `${epoch} ${member}`
     const earlier = closings.get(key)?.closing
@@ -52,11 +52,11 @@ export function createConduct({ census, ledger, onBroken }: ConductParts): Condu
     if (cover === undefined) return
     closings.set(key, { closing, cover })
     for (const [slot, round] of ledger.precommits(epoch, member)) {
-      expectCovered(slot, round, closing, cover)
+      checkPrecommitIsInClose(slot, round, closing, cover)
     }
   }
 
-  function expectCovered(slot: Hex, round: number, closing: Closing, cover: Cover): void {
+  function checkPrecommitIsInClose(slot: Hex, round: number, closing: EpochClose, cover: CloseContent): void {
     const { epoch, member, federationId } = closing
     if (slot === bytesToHex(manifestSlot(federationId, epoch + 1))) return
     if ([...cover.certified].some((one) => bytesToHex(one.slot) === slot)) return
@@ -72,7 +72,7 @@ export function createConduct({ census, ledger, onBroken }: ConductParts): Condu
     precommitted({ slot, epoch, round, value, member }) {
       const closing = closings.get(`${epoch} ${member}`)
       if (closing === undefined || value === undefined) return
-      expectCovered(slot, round, closing.closing, closing.cover)
+      checkPrecommitIsInClose(slot, round, closing.closing, closing.cover)
     },
     proposed({ slot, epoch, round, member, bytes }) {
       const key = `${bytesToHex(slot)} ${epoch} ${round} ${member}`
@@ -84,7 +84,7 @@ export function createConduct({ census, ledger, onBroken }: ConductParts): Condu
     closed,
     exposes(evidence) {
       const { nodeKey, epoch, kind } = verifyEvidence(evidence, census.chain, simulatedSignatures)
-      if (census.isDistrusted(bytesToHex(nodeKey))) return
+      if (census.isFaulty(bytesToHex(nodeKey))) return
       onBroken(`Evidence (${kind}, epoch ${epoch}) exposes an honest member.`)
     },
   }

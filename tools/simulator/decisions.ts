@@ -6,8 +6,8 @@ import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { nameSlot, type Registration } from '../../proto/names/registration.js'
-import type { Registry } from './registry.js'
-import type { Vouching } from './vouching.js'
+import type { ClaimRegistry } from './registry.js'
+import type { VoucherIssuer } from './vouching.js'
 
 export interface Decision {
   readonly value: Hex
@@ -15,21 +15,21 @@ export interface Decision {
   readonly round: number
 }
 
-export interface DecisionsParts {
-  readonly registry: Registry
+export interface DecisionsDeps {
+  readonly registry: ClaimRegistry
   readonly quarantineMs: number
   readonly manifestOf: (epoch: number) => Manifest | undefined
-  readonly vouching: Vouching
+  readonly vouching: VoucherIssuer
   /** Returns the world's true time, as opposed to any member's clock. */
   readonly nowMs: () => number
-  readonly onBroken: (promise: 'agreement' | 'validity', sentence: string) => void
+  readonly onBroken: (promise: 'agreement' | 'validity', reason: string) => void
   readonly onDecided: (slot: Hex, round: number, epoch: number) => void
 }
 
 /** Whether a claim returns a name to its most recent owner. */
-export function isComingBack(
+export function isReturningOwner(
   { previous, ownerKey }: Registration,
-  registry: Pick<Registry, 'claim'>,
+  registry: Pick<ClaimRegistry, 'claim'>,
 ): boolean {
   const before = previous && registry.claim(bytesToHex(previous))
   return before?.kind === 'registration' && equalBytes(before.registration.ownerKey, ownerKey)
@@ -38,14 +38,14 @@ export function isComingBack(
 /** The highest rate of a member's clock, relative to the world's true time. */
 const clockRateMax = 1.03
 
-export class Decisions {
-  readonly #parts: DecisionsParts
+export class DecisionChecker {
+  readonly #deps: DecisionsDeps
   readonly #bySlot = new Map<Hex, Decision>()
   /** The decided registration for each voucher number and epoch. */
   readonly #vouchedFor = new Map<string, Hex>()
 
-  constructor(parts: DecisionsParts) {
-    this.#parts = parts
+  constructor(deps: DecisionsDeps) {
+    this.#deps = deps
   }
 
   get bySlot(): ReadonlyMap<Hex, Decision> {
@@ -57,7 +57,7 @@ export class Decisions {
   }
 
   onCertifiable(slot: Hex, value: Hex, epoch: number, round: number): void {
-    const { registry, onBroken, onDecided } = this.#parts
+    const { registry, onBroken, onDecided } = this.#deps
     const known = this.#bySlot.get(slot)
     if (known !== undefined) {
       if (known.value === value) return
@@ -76,8 +76,8 @@ export class Decisions {
         `${value.slice(0, 6)} of slot ${slot.slice(0, 6)} is certified: ${fault}.`,
       )
     }
-    this.#expectQuarantine(slot, value)
-    this.#expectVoucher(value, epoch)
+    this.#checkQuarantine(slot, value)
+    this.#checkVoucher(value, epoch)
     onDecided(slot, round, epoch)
   }
 
@@ -85,8 +85,8 @@ export class Decisions {
    * Checks that a retired name does not go to a different owner before its quarantine is over. No later policy shortens
    * the quarantine.
    */
-  #expectQuarantine(slot: Hex, value: Hex): void {
-    const { registry, quarantineMs, nowMs, onBroken } = this.#parts
+  #checkQuarantine(slot: Hex, value: Hex): void {
+    const { registry, quarantineMs, nowMs, onBroken } = this.#deps
     const claim = registry.claim(value)
     if (claim?.kind !== 'registration' || claim.registration.action !== 'claim') return
     const { federationId, name, sequence, ownerKey } = claim.registration
@@ -109,11 +109,11 @@ export class Decisions {
    * Checks that an owner's first registration of a name has a member's voucher, if names were by invitation in every
    * epoch that could vote on it. Also checks that no voucher number yields two names within one epoch.
    */
-  #expectVoucher(value: Hex, epoch: number): void {
-    const { registry, manifestOf, vouching, onBroken } = this.#parts
+  #checkVoucher(value: Hex, epoch: number): void {
+    const { registry, manifestOf, vouching, onBroken } = this.#deps
     const claim = registry.claim(value)
     if (claim?.kind !== 'registration' || claim.registration.action !== 'claim') return
-    if (isComingBack(claim.registration, registry)) return
+    if (isReturningOwner(claim.registration, registry)) return
     for (let one = claim.registration.epoch; one <= epoch; one++) {
       if (manifestOf(one)?.policy.isByInvitation !== true) return
     }
@@ -137,7 +137,7 @@ export class Decisions {
    * certified.
    */
   onLostEpoch(epoch: number): void {
-    const { registry } = this.#parts
+    const { registry } = this.#deps
     for (const slot of registry.slots()) {
       const decision = this.#bySlot.get(slot)
       if (decision === undefined) continue

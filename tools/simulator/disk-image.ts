@@ -1,5 +1,5 @@
 /** A snapshot of a member's disk, and how writes change it. */
-import type { BatchNumber, CoveredClosing, StoredCertificate, Writes } from '../../cluster/ports.js'
+import type { BatchNumber, CloseWithContent, StoredCertificate, Writes } from '../../cluster/ports.js'
 import type { RangeSet } from '../../cluster/rules/range-set.js'
 import type { Hex, Slot } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -12,7 +12,7 @@ export interface DiskImage {
   readonly certificates: Map<Hex, StoredCertificate>
   manifests: readonly CertifiedManifest[]
   readonly slots: Map<Hex, Slot>
-  readonly closings: Map<number, CoveredClosing[]>
+  readonly closings: Map<number, CloseWithContent[]>
   /** The pages of certified slots that are written ahead of a CLOSE, by epoch and member. */
   readonly coverPages: Map<string, readonly CertifiedSlot[]>
   readonly batchNumbers: Map<string, BatchNumber>
@@ -25,7 +25,7 @@ export interface DiskImage {
   ranges: RangeSet | undefined
 }
 
-export function newImage(genesis: CertifiedManifest | undefined): DiskImage {
+export function createImage(genesis: CertifiedManifest | undefined): DiskImage {
   return {
     certificates: new Map(),
     manifests: genesis === undefined ? [] : [genesis],
@@ -41,7 +41,7 @@ export function newImage(genesis: CertifiedManifest | undefined): DiskImage {
   }
 }
 
-export function copyOf(image: DiskImage): DiskImage {
+export function copyImage(image: DiskImage): DiskImage {
   return {
     certificates: new Map(image.certificates),
     manifests: image.manifests,
@@ -62,8 +62,8 @@ export function copyOf(image: DiskImage): DiskImage {
  * @param nodeKey The node that owns the disk. Only its own votes and proposals are stored.
  * @throws Error for a manifest out of order, or a second value for a certified slot
  */
-export function apply(image: DiskImage, writes: Writes, nodeKey: Uint8Array): void {
-  expectFitting(image, writes)
+export function applyWrites(image: DiskImage, writes: Writes, nodeKey: Uint8Array): void {
+  assertConsistent(image, writes)
   for (const one of writes.batchNumbers) {
     const key = batchKey(one.epoch, one.member)
     if (one.number > (image.batchNumbers.get(key)?.number ?? 0)) image.batchNumbers.set(key, one)
@@ -102,7 +102,7 @@ export function apply(image: DiskImage, writes: Writes, nodeKey: Uint8Array): vo
   image.vouchers.push(...(writes.vouchers?.taken ?? []))
 }
 
-function expectFitting(image: DiskImage, { manifests, certificates }: Writes): void {
+function assertConsistent(image: DiskImage, { manifests, certificates }: Writes): void {
   for (const [i, { manifest }] of manifests.entries()) {
     const next = image.manifests.length + i
     if (manifest.epoch !== next) throw new Error(`Manifest ${manifest.epoch} instead of ${next}`)

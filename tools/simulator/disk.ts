@@ -8,9 +8,9 @@ import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
 import type { CertifiedSlot } from '../../proto/decisions/closing.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
-import { apply, batchKey, copyOf, type DiskImage, newImage } from './disk-image.js'
+import { applyWrites, batchKey, copyImage, type DiskImage, createImage } from './disk-image.js'
 
-export interface DiskParts {
+export interface DiskDeps {
   readonly nodeKey: Uint8Array
   /** The genesis to start with. If undefined, the disk starts empty and the genesis is the first manifest written. */
   readonly genesis: CertifiedManifest | undefined
@@ -37,7 +37,7 @@ export interface Disk extends MemberStore {
   restore(image: DiskImage): void
 }
 
-interface Pending {
+interface PendingCommit {
   readonly writes: Writes
   /**
    * Undefined for a commit that may be lost. Such a commit is synced together with the next one that must be durable.
@@ -45,49 +45,49 @@ interface Pending {
   readonly onDurable: (() => void) | undefined
 }
 
-export function createDisk(parts: DiskParts): Disk {
-  const { nodeKey } = parts
-  let durable = newImage(parts.genesis)
-  let seen = newImage(parts.genesis)
-  let pending: Pending[] = []
-  let callOffSync: (() => void) | undefined
+export function createDisk(deps: DiskDeps): Disk {
+  const { nodeKey } = deps
+  let durable = createImage(deps.genesis)
+  let visible = createImage(deps.genesis)
+  let pending: PendingCommit[] = []
+  let cancelSync: (() => void) | undefined
 
   function commit(writes: Writes, onDurable: () => void): void {
-    apply(seen, writes, nodeKey)
+    applyWrites(visible, writes, nodeKey)
     if (writes.mayBeLost === true) {
       pending.push({ writes, onDurable: undefined })
       onDurable()
       return
     }
     pending.push({ writes, onDurable })
-    if (callOffSync === undefined) startSync()
+    if (cancelSync === undefined) startSync()
   }
 
   /** Starts the next sync. Commits become durable one at a time, in order. */
   function startSync(): void {
-    const ms = parts.syncMs()
+    const ms = deps.syncMs()
     if (ms !== undefined) {
-      callOffSync = parts.after(ms, sync)
+      cancelSync = deps.after(ms, sync)
       return
     }
-    callOffSync = () => {}
+    cancelSync = () => {}
     sync()
   }
 
   function sync(): void {
-    callOffSync = undefined
-    const vital = pending.findIndex((one) => one.onDurable !== undefined)
-    const synced = pending.splice(0, vital + 1)
+    cancelSync = undefined
+    const firstRequired = pending.findIndex((one) => one.onDurable !== undefined)
+    const synced = pending.splice(0, firstRequired + 1)
     for (const { writes } of synced) {
-      apply(durable, writes, nodeKey)
-      parts.onDurable(writes)
+      applyWrites(durable, writes, nodeKey)
+      deps.onDurable(writes)
     }
     if (pending.some((one) => one.onDurable !== undefined)) startSync()
     synced.at(-1)?.onDurable?.()
   }
 
   return {
-    ...readsOf(() => seen),
+    ...createReadMethods(() => visible),
     commit,
     get durable() {
       return durable
@@ -96,25 +96,25 @@ export function createDisk(parts: DiskParts): Disk {
       return pending.length
     },
     crash(kept) {
-      callOffSync?.()
-      callOffSync = undefined
+      cancelSync?.()
+      cancelSync = undefined
       for (const { writes } of pending.slice(0, kept)) {
-        apply(durable, writes, nodeKey)
-        parts.onDurable(writes)
+        applyWrites(durable, writes, nodeKey)
+        deps.onDurable(writes)
       }
       pending = []
-      seen = copyOf(durable)
+      visible = copyImage(durable)
     },
-    backUp: () => copyOf(durable),
+    backUp: () => copyImage(durable),
     restore(image) {
-      durable = copyOf(image)
-      seen = copyOf(image)
+      durable = copyImage(image)
+      visible = copyImage(image)
     },
   }
 }
 
 /** Returns the store's read methods, which always read the current image. */
-function readsOf(
+function createReadMethods(
   image: () => DiskImage,
 ): Omit<MemberStore, 'commit'> & Pick<Disk, 'certifiedSlots'> {
   const ranges: RangeSet = {

@@ -1,7 +1,7 @@
 /** Targeted message loss: removes selected kinds of messages on their way to selected nodes. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { type ProvenVote, standingVotes, type Vote } from '../../proto/decisions/votes.js'
+import { type ProvenVote, provenVotesOf, type Vote } from '../../proto/decisions/votes.js'
 import { manifestSlot } from '../../proto/members/manifest.js'
 import { verified } from '../../proto/signatures/signatures.js'
 
@@ -29,11 +29,11 @@ export function withoutDropped(
     case 'batch': {
       const { votes } = message.batch
       if (!votes.some((vote) => dropped.has(kindOfVote(vote)))) return message
-      return votesLeft(standingVotes(verified(message.batch)), dropped)
+      return remainingVotes(provenVotesOf(verified(message.batch)), dropped)
     }
     case 'votes':
       if (!message.votes.some(({ vote }) => dropped.has(kindOfVote(vote)))) return message
-      return votesLeft(message.votes, dropped)
+      return remainingVotes(message.votes, dropped)
     case 'polka':
       return dropped.has('name-prevotes') ? undefined : message
     case 'claim':
@@ -53,7 +53,7 @@ export function withoutDropped(
   }
 }
 
-function votesLeft(
+function remainingVotes(
   votes: readonly ProvenVote[],
   dropped: ReadonlySet<DroppedKind>,
 ): PeerMessage | undefined {
@@ -62,13 +62,13 @@ function votesLeft(
 }
 
 /** A cache of the manifest slots of the most recent world, by the epoch that decides them. */
-let known: { readonly federationId: Uint8Array; readonly slots: Uint8Array[] } | undefined
+let manifestSlotCache: { readonly federationId: Uint8Array; readonly slots: Uint8Array[] } | undefined
 
 function kindOfVote({ federationId, epoch, slot, phase }: Vote): DroppedKind {
-  if (known === undefined || !equalBytes(known.federationId, federationId)) {
-    known = { federationId, slots: [] }
+  if (manifestSlotCache === undefined || !equalBytes(manifestSlotCache.federationId, federationId)) {
+    manifestSlotCache = { federationId, slots: [] }
   }
-  known.slots[epoch] ??= manifestSlot(federationId, epoch + 1)
-  if (equalBytes(slot, known.slots[epoch])) return 'manifest-votes'
+  manifestSlotCache.slots[epoch] ??= manifestSlot(federationId, epoch + 1)
+  if (equalBytes(slot, manifestSlotCache.slots[epoch])) return 'manifest-votes'
   return phase === 'prevote' ? 'name-prevotes' : 'name-precommits'
 }

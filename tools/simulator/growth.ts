@@ -9,7 +9,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { createDriver } from '../../cluster/driver.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Driver, DriverSettings, NodeId } from '../../cluster/ports.js'
-import { openClaim } from '../../cluster/slots/signature-checks.js'
+import { validateClaim } from '../../cluster/slots/signature-checks.js'
 import { decodePeerMessage, encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import { topicOf } from '../../cluster/wire/topics.js'
 import { nodeEd25519Signer, nodeP256Signer, nodeSignatures } from '../../node/keys/signatures.js'
@@ -26,7 +26,7 @@ import { type Registration, signRegistration } from '../../proto/names/registrat
 import { p256PrivateKey } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { createDisk } from './disk.js'
-import { beginningMs, nameOfNode } from './node-identity.js'
+import { worldStartMs, nameOfNode } from './node-identity.js'
 import { createVirtualTime, type VirtualTime } from './virtual-time.js'
 
 const cores = 2
@@ -35,7 +35,7 @@ const messageMs = 1.2
 const linkMs = 0.3
 const eventsMax = 100_000_000
 
-export interface GrowthPlan {
+export interface GrowthOptions {
   readonly members: number
   /** The number of registrations. They run one after the other, each submitted to the next member. */
   readonly registrations: number
@@ -43,7 +43,7 @@ export interface GrowthPlan {
 }
 
 /** The cost of one registration, summed over all members. */
-export interface Growth {
+export interface RegistrationCost {
   /** The number of messages between members. */
   readonly messages: number
   readonly bytes: number
@@ -53,7 +53,7 @@ export interface Growth {
   readonly latencyMs: number
 }
 
-export function measureGrowth(plan: GrowthPlan): Growth {
+export function measureGrowth(plan: GrowthOptions): RegistrationCost {
   const { members, registrations } = plan
   const federation = new Federation(plan, createVirtualTime(eventsMax))
   const { messages, bytes } = federation
@@ -73,7 +73,7 @@ export function measureGrowth(plan: GrowthPlan): Growth {
 }
 
 /** The federation counts as idle after this long without a message. Undecided slots would be resent sooner. */
-const restMs = 6_000
+const idleMs = 6_000
 const registrationMsMax = 60_000
 
 class Federation {
@@ -87,10 +87,10 @@ class Federation {
   readonly #owner = nodeP256Signer(p256PrivateKey(new Uint8Array(48).fill(7)))
   #names = 0
 
-  constructor({ members, settings }: GrowthPlan, time: VirtualTime) {
+  constructor({ members, settings }: GrowthOptions, time: VirtualTime) {
     const signers = Array.from({ length: members }, (_, i) => signersOf(i))
     this.#time = time
-    this.#genesis = foundedBy(signers)
+    this.#genesis = createGenesis(signers)
     this.#ids = signers.map(({ node }) => bytesToHex(node.publicKey))
     this.#drivers = signers.map(({ node, voting }, self) =>
       createDriver({
@@ -107,7 +107,7 @@ class Federation {
           peers: () => this.#ids.filter((_, i) => i !== self),
         },
         timers: {
-          now: () => Math.floor(beginningMs + time.nowMs),
+          now: () => Math.floor(worldStartMs + time.nowMs),
           after: time.after,
           defer: (run) => time.after(0, run),
         },
@@ -129,12 +129,12 @@ class Federation {
    * Registers a new name through the given member.
    * @returns the latency in ms
    */
-  register(door: number): number {
+  register(member: number): number {
     const startedMs = this.#time.nowMs
     const claim = { kind: 'registration', registration: this.#newRegistration() } as const
     const parts = { chain: [this.#genesis], signatures: nodeSignatures } as const
     let outcome: string | undefined
-    this.#drivers[door]?.submit(openClaim(claim, undefined, parts), (answer) => {
+    this.#drivers[member]?.submit(validateClaim(claim, undefined, parts), (answer) => {
       outcome = answer.outcome
     })
     while (outcome === undefined && this.#time.nowMs - startedMs < registrationMsMax) {
@@ -147,7 +147,7 @@ class Federation {
   rest(): void {
     for (let before = -1; before !== this.messages; ) {
       before = this.messages
-      this.#time.runUntil(this.#time.nowMs + restMs)
+      this.#time.runUntil(this.#time.nowMs + idleMs)
     }
   }
 
@@ -165,7 +165,7 @@ class Federation {
         ownerKey: this.#owner.publicKey,
         devices: [],
         homeNodes: [],
-        issuedAtMs: beginningMs,
+        issuedAtMs: worldStartMs,
         nonce: sha256(asciiBytes(name)).slice(0, 16),
       },
       this.#owner,
@@ -187,7 +187,7 @@ class Federation {
     const encoded = encodePeerMessage(message)
     this.messages += 1
     this.bytes += encoded.length
-    this.#time.after(linkMs, () => this.#work(() => this.#receive(from, to, encoded, topic)))
+    this.#time.after(linkMs, () => this.#runOnCore(() => this.#receive(from, to, encoded, topic)))
   }
 
   #receive(from: number, to: number, encoded: Uint8Array, topic: string | undefined): void {
@@ -198,7 +198,7 @@ class Federation {
   }
 
   /** Runs `run` after occupying the core that is free first for `messageMs`. */
-  #work(run: () => void): void {
+  #runOnCore(run: () => void): void {
     const freeAtMs = Math.min(...this.#freeAtMs)
     const doneAtMs = Math.max(this.#time.nowMs, freeAtMs) + messageMs
     this.#freeAtMs[this.#freeAtMs.indexOf(freeAtMs)] = doneAtMs
@@ -217,7 +217,7 @@ function signersOf(index: number): MemberSigners {
   return { node: signer('node key'), voting: signer('voting key') }
 }
 
-function foundedBy(signers: readonly MemberSigners[]): CertifiedManifest {
+function createGenesis(signers: readonly MemberSigners[]): CertifiedManifest {
   const bytes = encodeManifest({
     epoch: 0,
     members: signers.map(({ node, voting }) => ({

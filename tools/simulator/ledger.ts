@@ -5,7 +5,7 @@
  */
 import type { Hex } from '../../cluster/rules/slot.js'
 import type { Phase } from '../../proto/decisions/votes.js'
-import { type Census, type MemberSet, sizeOf } from './census.js'
+import { type Census, type MemberSet, memberCountOf } from './census.js'
 
 export interface CastVote {
   readonly slot: Hex
@@ -18,7 +18,7 @@ export interface CastVote {
   readonly member: number
 }
 
-export interface LedgerParts {
+export interface LedgerDeps {
   readonly census: Census
   /** Called for each slot and value that can be certified, possibly more than once. */
   readonly onCertifiable: (slot: Hex, value: Hex, epoch: number, round: number) => void
@@ -28,7 +28,7 @@ export interface LedgerParts {
   readonly onLostEpoch: (epoch: number) => void
 }
 
-export interface Ledger {
+export interface VoteLedger {
   cast(vote: CastVote): void
   /** Records that the vote, or a lock or certificate that contains it, is on its member's disk. */
   durable(vote: CastVote): void
@@ -44,7 +44,7 @@ export interface Ledger {
 }
 
 /** The precommits for one value in one round of a slot. */
-interface Count {
+interface PrecommitCount {
   readonly slot: Hex
   readonly value: Hex
   readonly epoch: number
@@ -53,13 +53,13 @@ interface Count {
   durable: MemberSet
 }
 
-export function createLedger(parts: LedgerParts): Ledger {
-  const { census } = parts
+export function createVoteLedger(deps: LedgerDeps): VoteLedger {
+  const { census } = deps
   const votes = new Map<string, Hex | undefined>()
-  const counts = new Map<string, Count>()
+  const counts = new Map<string, PrecommitCount>()
   const highest = new Map<string, Map<Hex, number>>()
 
-  function countOf(slot: Hex, epoch: number, round: number, value: Hex): Count {
+  function countOf(slot: Hex, epoch: number, round: number, value: Hex): PrecommitCount {
     const key = `${slot} ${epoch} ${round} ${value}`
     const known = counts.get(key)
     if (known !== undefined) return known
@@ -68,11 +68,11 @@ export function createLedger(parts: LedgerParts): Ledger {
     return count
   }
 
-  function weigh({ slot, value, epoch, round, cast }: Count): void {
+  function checkCertifiable({ slot, value, epoch, round, cast }: PrecommitCount): void {
     const quorum = census.manifest(epoch)?.quorum
     if (quorum === undefined || cast === 0) return
-    if (sizeOf(cast | census.suspects(epoch)) >= quorum) {
-      parts.onCertifiable(slot, value, epoch, round)
+    if (memberCountOf(cast | census.suspects(epoch)) >= quorum) {
+      deps.onCertifiable(slot, value, epoch, round)
     }
   }
 
@@ -81,18 +81,18 @@ export function createLedger(parts: LedgerParts): Ledger {
     const key = `${slot} ${epoch} ${round} ${phase} ${member}`
     if (votes.has(key)) {
       const earlier = votes.get(key)
-      if (earlier !== value) parts.onTwoVotes(vote, earlier)
+      if (earlier !== value) deps.onTwoVotes(vote, earlier)
       return
     }
     votes.set(key, value)
     if (phase !== 'precommit' || value === undefined) return
-    noteHighest(vote, slot)
+    recordHighestRound(vote, slot)
     const count = countOf(slot, epoch, round, value)
     count.cast |= 1 << member
-    weigh(count)
+    checkCertifiable(count)
   }
 
-  function noteHighest({ epoch, round, member }: CastVote, slot: Hex): void {
+  function recordHighestRound({ epoch, round, member }: CastVote, slot: Hex): void {
     const key = `${epoch} ${member}`
     const rounds = highest.get(key) ?? new Map<Hex, number>()
     rounds.set(slot, Math.max(round, rounds.get(slot) ?? 0))
@@ -117,8 +117,8 @@ export function createLedger(parts: LedgerParts): Ledger {
     },
     recount(epoch) {
       const quorum = census.manifest(epoch)?.quorum ?? Number.POSITIVE_INFINITY
-      if (sizeOf(census.suspects(epoch)) >= quorum) parts.onLostEpoch(epoch)
-      for (const count of counts.values()) if (count.epoch === epoch) weigh(count)
+      if (memberCountOf(census.suspects(epoch)) >= quorum) deps.onLostEpoch(epoch)
+      for (const count of counts.values()) if (count.epoch === epoch) checkCertifiable(count)
     },
     precommits: (epoch, member) => highest.get(`${epoch} ${member}`) ?? new Map(),
   }

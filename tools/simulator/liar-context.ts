@@ -7,10 +7,10 @@ import type { Chance } from './chance.js'
 import { voteAs } from './own-votes.js'
 import type { Lie } from './scenario.js'
 import type { MemberNode } from './stage.js'
-import { type Stage, streamOf } from './stage.js'
+import { type WorldContext, randomStreamOf } from './stage.js'
 
 export interface LiarContext {
-  readonly stage: Stage
+  readonly stage: WorldContext
   readonly chance: Chance
   readonly lies: readonly Lie[]
   /** The liar's node. Undefined until it has started for the first time. */
@@ -32,19 +32,19 @@ export interface LiarContext {
   become(node: MemberNode, overlay: Overlay): void
 }
 
-export function createLiarContext(stage: Stage, index: number, lies: readonly Lie[]): LiarContext {
-  const chance = streamOf(stage, `liar ${index}`)
+export function createLiarContext(world: WorldContext, index: number, lies: readonly Lie[]): LiarContext {
+  const chance = randomStreamOf(world, `liar ${index}`)
   // Liars collude with all claimants, so they know every claim.
-  const { census, registry } = stage.promises
+  const { census, registry } = world.promises
   let out: Overlay | undefined
   let self: MemberNode | undefined
 
   function others(): NodeId[] {
-    return stage.nodes.filter((node) => node.index !== index).map(({ id }) => id)
+    return world.nodes.filter((node) => node.index !== index).map(({ id }) => id)
   }
 
   return {
-    stage,
+    stage: world,
     chance,
     lies,
     others,
@@ -52,7 +52,7 @@ export function createLiarContext(stage: Stage, index: number, lies: readonly Li
       return self
     },
     has: (lie) => lies.includes(lie),
-    lied: (lie) => stage.tally.fault(`lie: ${lie}`),
+    lied: (lie) => world.tally.fault(`lie: ${lie}`),
     send(message, to) {
       Object.freeze(message)
       for (const one of to) out?.send(one, message)
@@ -68,7 +68,7 @@ export function createLiarContext(stage: Stage, index: number, lies: readonly Li
       const nil = rivals.length === 0 || (value !== undefined && chance.happens(0.2))
       return nil ? undefined : hexToBytes(chance.pick(rivals))
     },
-    sign: (vote) => self && voteAs(stage, self, vote),
+    sign: (vote) => self && voteAs(world, self, vote),
     become(node, overlay) {
       self = node
       out = overlay

@@ -9,14 +9,14 @@ import type { Manifest } from '../../proto/members/manifest.js'
 import type { Chance } from './chance.js'
 import { describeKnown } from './describe.js'
 import type { MemberNode } from './stage.js'
-import { type Stage, streamOf } from './stage.js'
+import { type WorldContext, randomStreamOf } from './stage.js'
 
 const mixnetMeanMs = 80
 /**
  * The number of manifests that a client tries. It starts again when a member reports a newer epoch, and gives up after
  * this many.
  */
-const manifestsTried = 3
+const attemptsMax = 3
 
 interface LookUp {
   readonly name: string
@@ -25,31 +25,31 @@ interface LookUp {
 }
 
 /** The combined answers of those members of one epoch that have settled in it. */
-interface Gathered {
+interface QuorumAnswers {
   answers: number
   sequence: number | undefined
   pending: boolean
 }
 
-export function startLookUp(stage: Stage, name: string, number: number): void {
-  const chance = streamOf(stage, `look-up ${number}`)
-  stage.tally.lookUp()
-  ask(stage, chance, { name, seen: stage.promises.seenSequence(name) }, manifestsTried)
+export function startLookUp(world: WorldContext, name: string, number: number): void {
+  const chance = randomStreamOf(world, `look-up ${number}`)
+  world.tally.lookUp()
+  queryQuorum(world, chance, { name, seen: world.promises.seenSequence(name) }, attemptsMax)
 }
 
-function ask(stage: Stage, chance: Chance, lookUp: LookUp, tries: number): void {
-  const manifest = stage.promises.census.newest
-  const gathered: Gathered = { answers: 0, sequence: undefined, pending: false }
-  let moved = false
+function queryQuorum(world: WorldContext, chance: Chance, lookUp: LookUp, tries: number): void {
+  const manifest = world.promises.census.newest
+  const answers: QuorumAnswers = { answers: 0, sequence: undefined, pending: false }
+  let hasEpochChanged = false
   for (const { nodeKey } of chance.some(manifest.members, manifest.members.length)) {
-    const node = stage.nodes.find(({ id }) => id === bytesToHex(nodeKey))
+    const node = world.nodes.find(({ id }) => id === bytesToHex(nodeKey))
     if (node === undefined) continue
-    stage.time.after(chance.around(mixnetMeanMs), () => {
-      if (moved || gathered.answers >= manifest.quorum) return
-      if (answer(stage, node, manifest, lookUp.name, gathered) === 'newer') {
-        moved = true
-        if (tries > 1) ask(stage, chance, lookUp, tries - 1)
-      } else if (gathered.answers === manifest.quorum) judge(stage, lookUp, manifest, gathered)
+    world.time.after(chance.exponential(mixnetMeanMs), () => {
+      if (hasEpochChanged || answers.answers >= manifest.quorum) return
+      if (queryMember(world, node, manifest, lookUp.name, answers) === 'newer') {
+        hasEpochChanged = true
+        if (tries > 1) queryQuorum(world, chance, lookUp, tries - 1)
+      } else if (answers.answers === manifest.quorum) checkLookUp(world, lookUp, manifest, answers)
     })
   }
 }
@@ -58,42 +58,42 @@ function ask(stage: Stage, chance: Chance, lookUp: LookUp, tries: number): void 
  * Adds one member's answer to `answers`.
  * @returns 'newer' if the member is in a later epoch, whose manifest the client must fetch first
  */
-function answer(
-  stage: Stage,
+function queryMember(
+  world: WorldContext,
   { index, driver, liar }: MemberNode,
   { epoch }: Manifest,
   name: string,
-  gathered: Gathered,
+  answers: QuorumAnswers,
 ): 'newer' | undefined {
   if (driver === undefined) return undefined
   if (liar) {
-    gathered.answers += 1
+    answers.answers += 1
     return undefined
   }
   const known = driver.look(name)
-  stage.trace(() => `node ${index} answers a look-up of ${name}: ${describeKnown(known)}`)
+  world.trace(() => `node ${index} answers a look-up of ${name}: ${describeKnown(known)}`)
   if (driver.status.epoch > epoch) return 'newer'
   if (known.kind === 'certificate') {
     const { sequence } = known.certificate.registration
-    gathered.sequence = Math.max(sequence, gathered.sequence ?? 0)
+    answers.sequence = Math.max(sequence, answers.sequence ?? 0)
   }
   const counts =
     known.kind === 'pending' ||
     (known.kind === 'absent' && known.epoch === epoch) ||
     (known.kind === 'certificate' && known.settled && driver.status.epoch === epoch)
-  if (counts) gathered.answers += 1
-  if (known.kind === 'pending') gathered.pending = true
+  if (counts) answers.answers += 1
+  if (known.kind === 'pending') answers.pending = true
   return undefined
 }
 
-function judge(
-  stage: Stage,
+function checkLookUp(
+  world: WorldContext,
   { name, seen }: LookUp,
   { epoch }: Manifest,
-  { sequence, pending }: Gathered,
+  { sequence, pending }: QuorumAnswers,
 ): void {
   if (seen === undefined || pending || (sequence !== undefined && sequence >= seen)) return
-  stage.promises.broken(
+  world.promises.broken(
     'lookup',
     `q members of epoch ${epoch} say that ${name} ` +
       `${sequence === undefined ? 'is not registered' : `stands at sequence ${sequence}`}; ` +

@@ -3,10 +3,10 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { compareBytes, uint32Bytes } from '../../proto/basics/bytes.js'
 import {
-  type Closing,
-  type Cover,
-  coverSummary,
-  signClosing,
+  type EpochClose,
+  type CloseContent,
+  summariseCloseContent,
+  signEpochClose,
 } from '../../proto/decisions/closing.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { Chance } from './chance.js'
@@ -15,7 +15,7 @@ import type { LiarContext } from './liar-context.js'
 type ClosingMessage = PeerMessage & { kind: 'closing' }
 
 /** Returns the versions of the liar's CLOSE to send, each with its audience. */
-export function lyingClosings(
+export function falsifyEpochClose(
   { chance, self, lies, lied }: LiarContext,
   message: ClosingMessage,
 ): readonly (readonly [ClosingMessage, 'all' | 'half'])[] {
@@ -27,33 +27,33 @@ export function lyingClosings(
     message.cover ??
     self?.disk.closings(closing.epoch).find((one) => one.closing.member === closing.member)?.cover
   if (cover === undefined) return [[message, 'all']]
-  const bare = { certified: chance.happens(0.5) ? [] : cover.certified, locks: [] }
+  const withoutLocks = { certified: chance.happens(0.5) ? [] : cover.certified, locks: [] }
   if (lies.includes('unfetchable-closings') && chance.happens(0.8)) {
     lied('unfetchable-closings')
-    return [[signedAgain(closing, withPhantom(cover, chance), signer), 'all']]
+    return [[signWithContent(closing, withNonexistentCertificate(cover, chance), signer), 'all']]
   }
   if (lies.includes('two-faced-closings') && chance.happens(0.8)) {
     lied('two-faced-closings')
     return [
       [message, 'half'],
-      [signedAgain(closing, bare, signer), 'half'],
+      [signWithContent(closing, withoutLocks, signer), 'half'],
     ]
   }
   if (lies.includes('bare-closings')) {
     lied('bare-closings')
-    return [[signedAgain(closing, bare, signer), 'all']]
+    return [[signWithContent(closing, withoutLocks, signer), 'all']]
   }
   return [[message, 'all']]
 }
 
-function signedAgain(closing: Closing, cover: Cover, signer: Signer): ClosingMessage {
+function signWithContent(closing: EpochClose, cover: CloseContent, signer: Signer): ClosingMessage {
   const { federationId, epoch, member } = closing
-  const content = { federationId, epoch, member, ...coverSummary(cover) }
-  return { kind: 'closing', closing: signClosing(content, signer), cover }
+  const content = { federationId, epoch, member, ...summariseCloseContent(cover) }
+  return { kind: 'closing', closing: signEpochClose(content, signer), cover }
 }
 
 /** Adds a certified slot that does not exist to the content of a CLOSE. */
-function withPhantom({ certified, locks }: Cover, chance: Chance): Cover {
+function withNonexistentCertificate({ certified, locks }: CloseContent, chance: Chance): CloseContent {
   const slot = sha256(uint32Bytes(chance.below(1_000_000)))
   const phantom = { slot, id: sha256(slot) }
   const all = [...certified, phantom].sort((a, b) => compareBytes(a.slot, b.slot))

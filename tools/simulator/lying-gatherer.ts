@@ -5,7 +5,7 @@
 import type { MessageOf, PeerMessage } from '../../cluster/messages.js'
 import type { NodeId } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { standingVotes, type Vote, type VoteProof } from '../../proto/decisions/votes.js'
+import { provenVotesOf, type Vote, type VoteProof } from '../../proto/decisions/votes.js'
 import { verified } from '../../proto/signatures/signatures.js'
 import type { LiarContext } from './liar-context.js'
 import { voteAs } from './own-votes.js'
@@ -31,7 +31,7 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
   const divided = new Map<string, string>()
   const quorums = new CollectedVotes(liar)
 
-  function tellClaim(message: MessageOf<'claim'>, to: NodeId): boolean {
+  function interceptClaim(message: MessageOf<'claim'>, to: NodeId): boolean {
     if (!has('divided-members') || message.isDirect !== true) return false
     if (message.claim.kind === 'manifest') return false
     const { slot, id } = message.claim.registration
@@ -44,7 +44,7 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
     return true
   }
 
-  function tellPolka(message: MessageOf<'polka'>, to: NodeId): boolean {
+  function interceptPolka(message: MessageOf<'polka'>, to: NodeId): boolean {
     if (message.isDirect !== true || !chance.happens(0.6)) return false
     if (has('withheld-prevotes')) {
       lied('withheld-prevotes')
@@ -52,12 +52,12 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
     }
     if (!has('false-prevotes')) return false
     lied('false-prevotes')
-    liar.send(falsified(liar, message), [to])
+    liar.send(falsifyPolka(liar, message), [to])
     return true
   }
 
   /** Sends two conflicting votes for the same round and phase to the gatherer, where no other member sees them. */
-  function tellVotes(message: MessageOf<'batch'>, to: NodeId): boolean {
+  function interceptVotes(message: MessageOf<'batch'>, to: NodeId): boolean {
     if (!has('two-votes-for-one') || chance.happens(0.4)) return false
     lied('two-votes-for-one')
     const others = message.batch.votes.flatMap((vote) => {
@@ -70,14 +70,14 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
 
   return {
     tell(message, to) {
-      if (message.kind === 'claim') return tellClaim(message, to)
-      if (message.kind === 'batch') return tellVotes(message, to)
-      return message.kind === 'polka' && tellPolka(message, to)
+      if (message.kind === 'claim') return interceptClaim(message, to)
+      if (message.kind === 'batch') return interceptVotes(message, to)
+      return message.kind === 'polka' && interceptPolka(message, to)
     },
     hear(message) {
       if (message.kind !== 'batch' || divided.size === 0) return true
       const { votes } = message.batch
-      for (const { vote, proof } of standingVotes(verified(message.batch))) {
+      for (const { vote, proof } of provenVotesOf(verified(message.batch))) {
         if (divided.has(bytesToHex(vote.slot))) quorums.add(vote, proof)
       }
       // Hide votes for other values from the liar's driver, which would broadcast the rival claim.
@@ -90,7 +90,7 @@ export function createLyingGatherer(liar: LiarContext): LyingGatherer {
 }
 
 /** Returns an invalid polka: its prevotes are for another value or round, or one of them appears twice. */
-function falsified(liar: LiarContext, message: MessageOf<'polka'>): MessageOf<'polka'> {
+function falsifyPolka(liar: LiarContext, message: MessageOf<'polka'>): MessageOf<'polka'> {
   const { chance } = liar
   const [first, ...others] = message.prevotes
   const value = liar.otherValue(message)
@@ -111,7 +111,7 @@ class CollectedVotes {
   add(vote: Vote, proof: VoteProof): void {
     if (vote.value === undefined || vote.round > 0) return
     const key = [vote.slot, vote.value].map(bytesToHex).concat(vote.phase, `${vote.epoch}`).join()
-    const proofs = this.#proofs.get(key) ?? this.#ofLiars(vote)
+    const proofs = this.#proofs.get(key) ?? this.#votesOfAllLiars(vote)
     this.#proofs.set(key, proofs)
     const { quorum = Number.POSITIVE_INFINITY } =
       this.#liar.stage.promises.census.manifest(vote.epoch) ?? {}
@@ -119,20 +119,20 @@ class CollectedVotes {
     proofs.set(proof.member, proof)
     if (!isNew || proofs.size < quorum) return
     const all = [...proofs.values()].sort((a, b) => a.member - b.member).slice(0, quorum)
-    this.#show(vote, vote.value, all)
+    this.#sendQuorum(vote, vote.value, all)
   }
 
-  #ofLiars(vote: Vote): Map<number, VoteProof> {
-    const { stage } = this.#liar
-    const proofs = stage.nodes.flatMap((node) => {
-      const batch = node.liar ? voteAs(stage, node, vote) : undefined
-      return batch === undefined ? [] : standingVotes(verified(batch)).map(({ proof }) => proof)
+  #votesOfAllLiars(vote: Vote): Map<number, VoteProof> {
+    const { stage: world } = this.#liar
+    const proofs = world.nodes.flatMap((node) => {
+      const batch = node.liar ? voteAs(world, node, vote) : undefined
+      return batch === undefined ? [] : provenVotesOf(verified(batch)).map(({ proof }) => proof)
     })
     return new Map(proofs.map((proof) => [proof.member, proof]))
   }
 
   /** Sends a polka or certificate to a random half of the other nodes, regardless of how they have voted. */
-  #show({ slot, epoch, round, phase }: Vote, value: Uint8Array, proofs: VoteProof[]): void {
+  #sendQuorum({ slot, epoch, round, phase }: Vote, value: Uint8Array, proofs: VoteProof[]): void {
     const liar = this.#liar
     if (phase === 'prevote') {
       const polka = { kind: 'polka', slot, value, epoch, round, prevotes: proofs } as const

@@ -10,7 +10,7 @@ import type { LiarContext } from './liar-context.js'
  * Sends a rival proposal to some or all other nodes, and the driver's own proposal to the rest.
  * @returns false if no rival proposal is possible, in which case nothing is sent
  */
-export function sendProposal(
+export function sendConflictingProposal(
   liar: LiarContext,
   message: PeerMessage & { readonly kind: 'proposal' },
 ): boolean {
@@ -36,25 +36,25 @@ export function sendProposal(
  * Proposes a rival of the vote's value if the liar is the proposer, even in a slot that it knows to be decided.
  * @param proposed The rounds in which it has already done so.
  */
-export function contradict(liar: LiarContext, vote: Vote, proposed: Set<string>): void {
+export function proposeAgainstVote(liar: LiarContext, vote: Vote, proposed: Set<string>): void {
   const { slot, epoch, round, phase } = vote
   const { federationId, promises } = liar.stage
   const members = promises.census.manifest(epoch)?.members.length ?? 0
-  const turn = phase === 'precommit' ? round + 1 : round
+  const targetRound = phase === 'precommit' ? round + 1 : round
   const member = liar.memberIn(epoch)
   const signer = liar.self?.keys.signer(epoch)
-  if (turn < 1 || member === undefined || signer === undefined) return
-  const key = `${bytesToHex(slot)} ${epoch} ${turn}`
-  if (proposed.has(key) || proposerOf(slot, turn, members) !== member) return
+  if (targetRound < 1 || member === undefined || signer === undefined) return
+  const key = `${bytesToHex(slot)} ${epoch} ${targetRound}`
+  if (proposed.has(key) || proposerOf(slot, targetRound, members) !== member) return
   const value = liar.otherValue(vote)
   if (value === undefined) return
   proposed.add(key)
   liar.lied('contrary-proposals')
-  const proposal = signProposal({ federationId, epoch, slot, round: turn, value }, member, signer)
+  const proposal = signProposal({ federationId, epoch, slot, round: targetRound, value }, member, signer)
   const claim = promises.registry.claim(bytesToHex(value))
   liar.send({ kind: 'proposal', offer: { proposal, prevotes: [], claim } }, liar.others())
   for (const phase of ['prevote', 'precommit'] as const) {
-    const batch = liar.sign({ ...vote, round: turn, phase, value })
+    const batch = liar.sign({ ...vote, round: targetRound, phase, value })
     if (batch !== undefined) liar.send({ kind: 'batch', batch }, liar.others())
   }
 }

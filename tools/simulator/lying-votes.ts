@@ -10,7 +10,7 @@ type BatchMessage = PeerMessage & { readonly kind: 'batch' }
 /**
  * Replaces the broadcast of the liar's votes: withholds them, sends them to one node only, or sends conflicting ones.
  */
-export function sendVotes(liar: LiarContext, message: BatchMessage): void {
+export function sendVotesDishonestly(liar: LiarContext, message: BatchMessage): void {
   const { chance } = liar
   if (liar.has('withheld-votes') && chance.happens(0.6)) {
     liar.lied('withheld-votes')
@@ -19,7 +19,7 @@ export function sendVotes(liar: LiarContext, message: BatchMessage): void {
     liar.send(message, [chance.pick(liar.others())])
   } else if (liar.has('contrary-votes') && chance.happens(0.8)) {
     liar.lied('contrary-votes')
-    sendOther(liar, message, liar.others())
+    sendConflictingVotes(liar, message, liar.others())
   } else if (liar.has('two-faced-votes') && chance.happens(0.8)) {
     liar.lied('two-faced-votes')
     const deceived = liar.half()
@@ -27,12 +27,12 @@ export function sendVotes(liar: LiarContext, message: BatchMessage): void {
       message,
       liar.others().filter((id) => !deceived.includes(id)),
     )
-    sendOther(liar, message, deceived)
+    sendConflictingVotes(liar, message, deceived)
   } else liar.send(message, liar.others())
 }
 
 /** Sends votes for the same rounds and phases, but with other values. */
-function sendOther(liar: LiarContext, { batch }: BatchMessage, to: readonly NodeId[]): void {
+function sendConflictingVotes(liar: LiarContext, { batch }: BatchMessage, to: readonly NodeId[]): void {
   for (const vote of batch.votes) {
     const other = liar.sign({ ...vote, value: liar.otherValue(vote) })
     if (other !== undefined) liar.send({ kind: 'batch', batch: other }, to)
@@ -40,7 +40,7 @@ function sendOther(liar: LiarContext, { batch }: BatchMessage, to: readonly Node
 }
 
 /** Votes for whatever another member has voted for, and sends that vote to that member or to half of the nodes. */
-export function echo(liar: LiarContext, vote: Vote, from: NodeId): void {
+export function echoVote(liar: LiarContext, vote: Vote, from: NodeId): void {
   const { chance } = liar
   if (liar.self === undefined || vote.value === undefined || !chance.happens(0.5)) return
   const phases = chance.happens(0.5) ? (['prevote', 'precommit'] as const) : ([vote.phase] as const)
@@ -55,8 +55,8 @@ export function echo(liar: LiarContext, vote: Vote, from: NodeId): void {
 
 /** Sends a vote for an arbitrary round, possibly far ahead, of the current or the previous epoch. */
 export function sendFarVote(liar: LiarContext): void {
-  const { chance, stage } = liar
-  const { registry, census } = stage.promises
+  const { chance, stage: world } = liar
+  const { registry, census } = world.promises
   const slots = [...registry.slots()]
   if (liar.self === undefined || slots.length === 0) return
   const key = chance.pick(slots)
@@ -64,7 +64,7 @@ export function sendFarVote(liar: LiarContext): void {
   const epoch = Math.max(0, census.newest.epoch - chance.below(2))
   const round = chance.happens(0.5) ? 1 + chance.below(4) : 1_000_000 + chance.below(9)
   const phase = chance.pick(['prevote', 'precommit'] as const)
-  const { federationId } = stage
+  const { federationId } = world
   const batch = liar.sign({ federationId, epoch, slot: hexToBytes(key), round, phase, value })
   if (batch === undefined) return
   liar.lied('far-rounds')
@@ -82,8 +82,8 @@ export function sendFalseBatchNumber(
   const nil: Vote = { federationId, epoch, slot, round: 0, phase: 'prevote', value: undefined }
   const signature = liar.sign(nil)?.signature
   const isProved = signature !== undefined && liar.chance.happens(0.7)
-  const place = { member, batchNumber: 1e9, leafCount: 1, leafIndex: 0, path: [] }
-  const vote = isProved ? { vote: nil, proof: { ...place, signature } } : undefined
+  const position = { member, batchNumber: 1e9, leafCount: 1, leafIndex: 0, path: [] }
+  const vote = isProved ? { vote: nil, proof: { ...position, signature } } : undefined
   liar.lied('false-batch-numbers')
   liar.send({ kind: 'batch-number', epoch, member, vote }, [to])
 }

@@ -6,15 +6,15 @@ import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { measureGrowth } from './growth.js'
-import { families, makeScenario, type Wish } from './make-scenario.js'
+import { families, makeScenario, type ScenarioOptions } from './make-scenario.js'
 import { playPoll } from './polls/play-poll.js'
 import { isPollFault, pollFaults } from './polls/poll-faults.js'
-import { makePoll } from './polls/poll-scenario.js'
+import { makePollScenario } from './polls/poll-scenario.js'
 import { runPolls, shrinkPoll } from './polls/run-polls.js'
 import { runSeeds } from './run-seeds.js'
 import { shrink } from './shrink.js'
 import { createSummary, type Summary } from './summary.js'
-import { play } from './world.js'
+import { playScenario } from './world.js'
 
 const progressMs = 5_000
 const failuresShown = 5
@@ -61,15 +61,15 @@ const options = await yargs(hideBin(process.argv))
 
 const { seeds, from, members, family, plant, trace } = options
 const startedAt = performance.now()
-let saidAt = startedAt
+let progressPrintedAt = startedAt
 /** Whether only polls are simulated. They have their own worlds and rules. */
-const isAboutPolls = family === 'polls' || isPollFault(plant)
-const isAboutAll = family === undefined && plant === undefined
-if (options.growth) sayGrowth()
+const isPollsOnly = family === 'polls' || isPollFault(plant)
+const isEveryFamily = family === undefined && plant === undefined
+if (options.growth) printGrowth()
 else {
   const isKept = [
-    isAboutPolls || (await simulateNames()),
-    !(isAboutPolls || isAboutAll) || simulatePolls(),
+    isPollsOnly || (await simulateNames()),
+    !(isPollsOnly || isEveryFamily) || simulatePolls(),
   ]
   process.exitCode = isKept.every(Boolean) ? 0 : 1
 }
@@ -78,7 +78,7 @@ else {
  * Prints the cost of a registration for several federation sizes, summed over all members and excluding the network
  * stack.
  */
-function sayGrowth(): void {
+function printGrowth(): void {
   console.log('members  messages  bytes    processor ms')
   for (const count of [4, 16, 31]) {
     const growth = measureGrowth({ members: count, registrations: 10 })
@@ -98,7 +98,7 @@ function sayGrowth(): void {
  * @returns whether all promises were kept
  */
 async function simulateNames(): Promise<boolean> {
-  const wish: Wish = {
+  const scenarioOptions: ScenarioOptions = {
     members,
     family: family === 'polls' || family === 'names' ? undefined : family,
   }
@@ -107,24 +107,24 @@ async function simulateNames(): Promise<boolean> {
   await runSeeds({
     from,
     seeds,
-    wish,
+    wish: scenarioOptions,
     planted,
     threads: Math.min(options.threads, Math.ceil(seeds / 20)),
     onVerdicts(verdicts) {
       summary.add(verdicts)
-      sayProgress(summary)
+      printProgress(summary)
       return true
     },
   })
   for (const line of summary.lines((performance.now() - startedAt) / 1_000)) console.log(line)
   const failures = summary.failures.toSorted((a, b) => a.seed - b.seed)
-  for (const failure of failures.slice(0, failuresShown)) report(failure)
+  for (const failure of failures.slice(0, failuresShown)) printFailure(failure)
   const [first] = failures
   if (trace) {
-    const scenario = makeScenario(first?.seed ?? from, wish)
-    const told = first?.broken ? shrink(scenario, first.broken.promise, planted) : scenario
-    tell(told, first)
-    play(told, { planted, trace: (line) => console.log(line) })
+    const scenario = makeScenario(first?.seed ?? from, scenarioOptions)
+    const tracedScenario = first?.broken ? shrink(scenario, first.broken.promise, planted) : scenario
+    printScenario(tracedScenario, first)
+    playScenario(tracedScenario, { planted, trace: (line) => console.log(line) })
   }
   return failures.length === 0
 }
@@ -138,21 +138,21 @@ function simulatePolls(): boolean {
   const { failures, lines } = runPolls(from, seeds, { members, planted })
   for (const line of lines) console.log(line)
   for (const { scenario, broken } of failures.slice(0, failuresShown)) {
-    report({ seed: scenario.seed, family: 'polls', members: scenario.members.length, broken })
+    printFailure({ seed: scenario.seed, family: 'polls', members: scenario.members.length, broken })
   }
   const [first] = failures
-  if (trace && (isAboutPolls || first !== undefined)) {
-    const told = first ? shrinkPoll(first, planted) : makePoll(from, members)
-    tell(told, first)
-    playPoll(told, { planted, trace: (line) => console.log(line) })
+  if (trace && (isPollsOnly || first !== undefined)) {
+    const tracedScenario = first ? shrinkPoll(first, planted) : makePollScenario(from, members)
+    printScenario(tracedScenario, first)
+    playPoll(tracedScenario, { planted, trace: (line) => console.log(line) })
   }
   return failures.length === 0
 }
 
-function sayProgress({ worlds, failures }: Summary): void {
-  if (performance.now() - saidAt < progressMs) return
-  saidAt = performance.now()
-  const rate = (worlds / (saidAt - startedAt)) * 1_000
+function printProgress({ worlds, failures }: Summary): void {
+  if (performance.now() - progressPrintedAt < progressMs) return
+  progressPrintedAt = performance.now()
+  const rate = (worlds / (progressPrintedAt - startedAt)) * 1_000
   console.error(
     `${worlds} of ${seeds} worlds, ${rate.toFixed(0)} per second, ${failures.length} failed`,
   )
@@ -165,7 +165,7 @@ interface Failure {
   readonly broken: { readonly promise: string; readonly sentence: string } | undefined
 }
 
-function report({ seed, family: failed, members: count, broken }: Failure): void {
+function printFailure({ seed, family: failed, members: count, broken }: Failure): void {
   const options = [
     `--seeds 1 --from ${seed}`,
     ...(members === undefined ? [] : [`--members ${members}`]),
@@ -182,7 +182,7 @@ function report({ seed, family: failed, members: count, broken }: Failure): void
 }
 
 /** Prints a seed's scenario. For a failure, the caller passes the shrunk one. */
-function tell(scenario: { readonly seed: number }, failure: unknown): void {
+function printScenario(scenario: { readonly seed: number }, failure: unknown): void {
   console.log(`\nThe scenario of seed ${scenario.seed}${failure ? ', shrunk' : ''}:`)
   console.log(JSON.stringify(scenario, undefined, 2))
 }

@@ -4,10 +4,10 @@
  */
 import type { Chance } from './chance.js'
 import type { DroppedKind } from './dropped.js'
-import type { Act } from './scenario.js'
+import type { ScenarioEvent } from './scenario.js'
 
 export interface BlindSpot {
-  readonly acts: readonly Act[]
+  readonly acts: readonly ScenarioEvent[]
   /** The groups of nodes between which messages are lost. Rival owners submit their claims to different groups. */
   readonly sides: readonly (readonly number[])[]
   /** The latest time at which the claims for a name begin. */
@@ -17,8 +17,8 @@ export interface BlindSpot {
   readonly rivalsLater: boolean
 }
 
-const decisions: readonly DroppedKind[] = ['name-precommits', 'certificate', 'ranges']
-const everything: readonly DroppedKind[] = [...decisions, 'name-prevotes', 'proposal', 'claims']
+const decisionKinds: readonly DroppedKind[] = ['name-precommits', 'certificate', 'ranges']
+const allNameKinds: readonly DroppedKind[] = [...decisionKinds, 'name-prevotes', 'proposal', 'claims']
 
 /**
  * Generates a blind spot, or returns undefined if the scenario has none.
@@ -39,7 +39,7 @@ export function makeBlindSpot(
     what: readonly DroppedKind[],
     from: readonly number[],
     to: readonly number[],
-  ): Act => ({
+  ): ScenarioEvent => ({
     kind: 'drop',
     atMs: 0,
     forMs,
@@ -51,12 +51,12 @@ export function makeBlindSpot(
   if (chance.happens(changeMs === undefined ? 0.5 : 0.3)) {
     // Drop the precommits of one member or of all, so that rounds pass while a value is locked.
     const from = chance.happens(0.7) ? chance.some(all.slice(0, members), 1) : all
-    const acts = [drop(decisions, from, all)]
+    const acts = [drop(decisionKinds, from, all)]
     return { acts, sides: [all], claimsUntilMs, untilMs: forMs, rivalsLater: chance.happens(0.8) }
   }
   if (chance.happens(0.2)) {
     // Only node 0, which membership changes often remove, sees the others' prevotes. So it holds the only lock.
-    const what: readonly DroppedKind[] = [...decisions, 'name-prevotes', 'proposal']
+    const what: readonly DroppedKind[] = [...decisionKinds, 'name-prevotes', 'proposal']
     const acts = [drop(what, all, all.slice(1))]
     return { acts, sides: [all], claimsUntilMs, untilMs: forMs, rivalsLater: true }
   }
@@ -64,15 +64,15 @@ export function makeBlindSpot(
   const blind = 1 + chance.below(Math.ceil(members / 3))
   const informed = all.slice(0, members - blind)
   const uninformed = all.slice(members - blind)
-  const losesClosings = chance.happens(0.5)
-  const lost: readonly DroppedKind[] = losesClosings ? [...everything, 'closing'] : everything
+  const losesCloses = chance.happens(0.5)
+  const lost: readonly DroppedKind[] = losesCloses ? [...allNameKinds, 'closing'] : allNameKinds
   const acts = [drop(lost, informed, uninformed)]
-  if (chance.happens(0.4)) acts.push(drop(decisions, all, all))
+  if (chance.happens(0.4)) acts.push(drop(decisionKinds, all, all))
   if (changeMs !== undefined) acts.push(...lookUpsAround(chance, changeMs))
   return { acts, sides: [informed, uninformed], claimsUntilMs, untilMs: forMs, rivalsLater: false }
 }
 
-function lookUpsAround(chance: Chance, changeMs: number): Act[] {
+function lookUpsAround(chance: Chance, changeMs: number): ScenarioEvent[] {
   return Array.from({ length: 1 + chance.below(8) }, () => ({
     kind: 'look-up' as const,
     name: 'ann',

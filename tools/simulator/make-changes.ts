@@ -3,15 +3,15 @@
  * that broke earlier drafts of the protocol.
  */
 import type { Chance } from './chance.js'
-import type { Act, Change, ChangePlan } from './scenario.js'
+import type { ScenarioEvent, Change, ChangePlan } from './scenario.js'
 
-export interface Plan {
+export interface MembershipPlan {
   readonly label: string
   readonly members: number
   /** The number of nodes that take part at any time. */
   readonly nodes: number
   readonly changes: readonly ChangePlan[]
-  readonly acts: readonly Act[]
+  readonly acts: readonly ScenarioEvent[]
   readonly untilMs: number
   /** The time at which the first change is submitted. */
   readonly firstMs: number
@@ -19,7 +19,7 @@ export interface Plan {
   readonly keepsHonest: readonly number[]
 }
 
-interface Sketch {
+interface ChangeTemplate {
   readonly label: string
   readonly members: number
   readonly nodes: number
@@ -33,7 +33,7 @@ const add = (node: number): Change => ({ kind: 'add', node })
 const remove = (node: number): Change => ({ kind: 'remove', node })
 const replace = (node: number, by: number): Change => ({ kind: 'replace', node, by })
 
-const sketches: readonly Sketch[] = [
+const changeTemplates: readonly ChangeTemplate[] = [
   { label: '4 to 5 to 4', members: 4, nodes: 5, steps: [add(4), remove(0)] },
   { label: '4 to 5 to 6', members: 4, nodes: 6, steps: [add(4), add(5)] },
   { label: '6 to 7 to 6', members: 6, nodes: 7, steps: [add(6), remove(1)] },
@@ -69,36 +69,36 @@ export function planChanges(
   chance: Chance,
   wanted: boolean,
   members: number | undefined,
-): Plan | undefined {
+): MembershipPlan | undefined {
   if (!wanted) return undefined
-  const fitting = sketches.filter((one) => members === undefined || one.members === members)
-  const sketch = fitting.length > 0 ? chance.pick(fitting) : repeated(members ?? 4)
+  const fitting = changeTemplates.filter((one) => members === undefined || one.members === members)
+  const template = fitting.length > 0 ? chance.pick(fitting) : unchangedMembersTemplate(members ?? 4)
   const firstMs = chance.between(60, chance.happens(0.5) ? 400 : 1_500)
   const spacingMs = chance.between(50, 700)
-  const isHonest = sketch.honest === true || (sketch.members >= 4 && chance.happens(0.15))
-  const keylessAt = isHonest && sketch.members >= 4 ? chance.below(sketch.steps.length) : undefined
-  const changes = sketch.steps.map(
+  const isHonest = template.honest === true || (template.members >= 4 && chance.happens(0.15))
+  const keylessAt = isHonest && template.members >= 4 ? chance.below(template.steps.length) : undefined
+  const changes = template.steps.map(
     (change, i): ChangePlan => ({
       atMs: firstMs + i * spacingMs,
       change,
       rival: chance.happens(0.12) ? { kind: 'quarantine' } : undefined,
-      keyless: i === keylessAt ? chance.below(sketch.nodes) : undefined,
+      keyless: i === keylessAt ? chance.below(template.nodes) : undefined,
     }),
   )
-  const untilMs = firstMs + sketch.steps.length * (spacingMs + 250) + chance.between(200, 1_200)
+  const untilMs = firstMs + template.steps.length * (spacingMs + 250) + chance.between(200, 1_200)
   return {
-    label: sketch.label,
-    members: sketch.members,
-    nodes: sketch.nodes,
+    label: template.label,
+    members: template.members,
+    nodes: template.nodes,
     changes,
     untilMs,
     firstMs,
-    keepsHonest: isHonest ? Array.from({ length: sketch.members }, (_, i) => i) : [0, 1],
-    acts: sleepers(chance, sketch, firstMs, untilMs),
+    keepsHonest: isHonest ? Array.from({ length: template.members }, (_, i) => i) : [0, 1],
+    acts: absenceEvents(chance, template, firstMs, untilMs),
   }
 }
 
-function repeated(members: number): Sketch {
+function unchangedMembersTemplate(members: number): ChangeTemplate {
   return { label: `${members} through two epochs`, members, nodes: members, steps: [none, none] }
 }
 
@@ -106,9 +106,9 @@ function repeated(members: number): Sketch {
  * Makes one node miss what the others do: it is down through all epochs, or partitioned off around a change, or
  * neither.
  */
-function sleepers(chance: Chance, sketch: Sketch, firstMs: number, untilMs: number): Act[] {
-  const node = chance.below(sketch.nodes)
-  const others = Array.from({ length: sketch.nodes }, (_, i) => i).filter((i) => i !== node)
+function absenceEvents(chance: Chance, template: ChangeTemplate, firstMs: number, untilMs: number): ScenarioEvent[] {
+  const node = chance.below(template.nodes)
+  const others = Array.from({ length: template.nodes }, (_, i) => i).filter((i) => i !== node)
   const draw = chance.below(4)
   if (draw === 0) {
     return [{ kind: 'crash', atMs: firstMs * chance.between(0.5, 1), node, forMs: untilMs }]

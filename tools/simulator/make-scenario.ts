@@ -1,11 +1,11 @@
 /** Generates a scenario from a seed: the nodes, the requests of owners and operators, and the faults. */
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
-import { type Chance, chanceOf } from './chance.js'
+import { type Chance, createRandomStream } from './chance.js'
 import { type BlindSpot, makeBlindSpot } from './make-blind-spot.js'
 import { planChanges } from './make-changes.js'
 import type { LinkQuality } from './network.js'
 import {
-  type Act,
+  type ScenarioEvent,
   type ChangePlan,
   gatheringLies,
   type InvitationPlan,
@@ -30,7 +30,7 @@ export const families = [
 
 export type Family = (typeof families)[number]
 
-export interface Wish {
+export interface ScenarioOptions {
   /** The number of members in the genesis. */
   readonly members?: number | undefined
   readonly family?: Family | undefined
@@ -41,12 +41,12 @@ const sizes = [1, 3, 3, 3, 4, 4, 4, 4, 4, 5, 7, 7, 10]
 const largeSizes = [5, 6, 7, 8, 10, 13]
 const names = ['ann', 'bert', 'carla'] as const
 
-export function makeScenario(seed: number, wish: Wish = {}): Scenario {
-  const chance = chanceOf(seed, 'scenario')
-  const family = wish.family ?? familyOf(chance)
-  const plan = planChanges(chance, family === 'change', wish.members)
+export function makeScenario(seed: number, options: ScenarioOptions = {}): Scenario {
+  const chance = createRandomStream(seed, 'scenario')
+  const family = options.family ?? pickFamily(chance)
+  const plan = planChanges(chance, family === 'change', options.members)
   const isGathering = family === 'gathering'
-  const members = plan?.members ?? wish.members ?? chance.pick(isGathering ? largeSizes : sizes)
+  const members = plan?.members ?? options.members ?? chance.pick(isGathering ? largeSizes : sizes)
   const nodeCount = plan?.nodes ?? (family === 'restore' ? members + 1 : members)
   const calm = family === 'calm-contest' || chance.happens(isGathering ? 0.8 : 0.15)
   const blind = calm ? undefined : makeBlindSpot(chance, members, nodeCount, plan?.firstMs)
@@ -54,45 +54,45 @@ export function makeScenario(seed: number, wish: Wish = {}): Scenario {
   const hostile = blind === undefined ? 0.4 : 0.7
   const liars = withGatheringLies(
     chooseLiars(chance, family, members, plan?.keepsHonest ?? [], hostile),
-    chanceOf(seed, 'gathering'),
+    createRandomStream(seed, 'gathering'),
   )
   // Usually leave out other faults, because they would mask the bugs that a blind spot is meant to expose.
   const quiet = blind !== undefined && chance.happens(0.65)
-  const shape: Shape = { chance, family, members, nodeCount, stormMs, calm, liars, blind }
-  const restored = family === 'restore' ? restore(shape) : undefined
-  const regrets = chanceOf(seed, 'regrets')
-  const nodes = nodePlans(shape, chanceOf(seed, 'versions'))
+  const parameters: ScenarioParameters = { chance, family, members, nodeCount, stormMs, calm, liars, blind }
+  const restored = family === 'restore' ? planRestore(parameters) : undefined
+  const reclaimChance = createRandomStream(seed, 'regrets')
+  const nodes = nodePlans(parameters, createRandomStream(seed, 'versions'))
   const quality = linkQuality(calm || quiet, chance)
   // The quarantine must be even, because the encoding of a policy gives odd values another meaning
   // (proto/members/policy.ts).
   const quarantineMs = 2 * Math.floor(chance.between(300, 900) / 2)
-  const owners = ownerPlans(shape).map((plan) => withRegret(plan, regrets))
-  const invited = chanceOf(seed, 'invitations')
+  const owners = ownerPlans(parameters).map((plan) => withReclaim(plan, reclaimChance))
+  const invited = createRandomStream(seed, 'invitations')
   const invitations = invitationPlan(invited, owners)
   const changes = plan?.changes ?? restored?.changes ?? []
   return {
     seed,
     family: plan?.label ?? family,
     members,
-    nodes: invitations === undefined ? nodes : nodes.map(ofThisVersion),
+    nodes: invitations === undefined ? nodes : nodes.map(withCurrentVersion),
     quality,
     healedAtMs: stormMs,
     quarantineMs,
     invitations,
     owners,
-    changes: invitations === undefined ? changes : withOtherDoor(changes, invited),
+    changes: invitations === undefined ? changes : withInvitationToggles(changes, invited),
     acts: [
       ...(plan?.acts ?? []),
-      ...(calm || quiet ? [] : storm(shape)),
+      ...(calm || quiet ? [] : randomFaultEvents(parameters)),
       ...(blind?.acts ?? []),
       ...(restored?.acts ?? []),
-      ...lookUps(shape),
-      ...(invitations === undefined ? [] : lostVouchers(invited, shape)),
+      ...planLookUps(parameters),
+      ...(invitations === undefined ? [] : lostVouchers(invited, parameters)),
     ],
   }
 }
 
-interface Shape {
+interface ScenarioParameters {
   readonly chance: Chance
   readonly family: Family
   readonly members: number
@@ -104,7 +104,7 @@ interface Shape {
   readonly blind: BlindSpot | undefined
 }
 
-function familyOf(chance: Chance): Family {
+function pickFamily(chance: Chance): Family {
   const draw = chance.below(100)
   if (draw < 36) return 'contest'
   if (draw < 48) return 'life'
@@ -141,12 +141,12 @@ function chooseLiars(
   return new Map(
     chance
       .some(candidates, count)
-      .map((i) => [i, chance.happens(0.4) ? contrarian : chance.some(lies, 1 + chance.below(4))]),
+      .map((i) => [i, chance.happens(0.4) ? contrarianLies : chance.some(lies, 1 + chance.below(4))]),
   )
 }
 
 /** The lies of a member that opposes whatever the others agree on, and supports any member that dissents. */
-const contrarian: readonly Lie[] = [
+const contrarianLies: readonly Lie[] = [
   'contrary-proposals',
   'contrary-votes',
   'echoed-votes',
@@ -167,7 +167,7 @@ function withGatheringLies(
 }
 
 /** Makes most owners who retire a name claim it again. */
-function withRegret(plan: OwnerPlan, chance: Chance): OwnerPlan {
+function withReclaim(plan: OwnerPlan, chance: Chance): OwnerPlan {
   if (plan.steps.at(-1) !== 'retire' || chance.happens(0.3)) return plan
   return { ...plan, steps: [...plan.steps, 'claim', 'update'] }
 }
@@ -183,7 +183,7 @@ function invitationPlan(chance: Chance, owners: readonly OwnerPlan[]): Invitatio
 }
 
 /** Drops vouchers on their way to some or all nodes, so that claims arrive without them. */
-function lostVouchers(chance: Chance, { nodeCount, stormMs, calm }: Shape): Act[] {
+function lostVouchers(chance: Chance, { nodeCount, stormMs, calm }: ScenarioParameters): ScenarioEvent[] {
   if (calm || chance.happens(0.5)) return []
   const all = Array.from({ length: nodeCount }, (_, node) => node)
   const to = chance.some(all, 1 + chance.below(nodeCount))
@@ -192,16 +192,16 @@ function lostVouchers(chance: Chance, { nodeCount, stormMs, calm }: Shape): Act[
 }
 
 /** In some worlds, replaces the changes that keep the same members with ones that switch invitations on or off. */
-function withOtherDoor(changes: readonly ChangePlan[], chance: Chance): readonly ChangePlan[] {
-  const isOther = chance.happens(0.4)
+function withInvitationToggles(changes: readonly ChangePlan[], chance: Chance): readonly ChangePlan[] {
+  const togglesInvitations = chance.happens(0.4)
   return changes.map((plan) => {
-    const isOfMembers = 'node' in plan.change
-    return isOther && !isOfMembers ? { ...plan, change: { kind: 'invitations' } } : plan
+    const changesMembers = 'node' in plan.change
+    return togglesInvitations && !changesMembers ? { ...plan, change: { kind: 'invitations' } } : plan
   })
 }
 
 /** Makes a node run the current version. Names can be by invitation only if no member runs an older one. */
-function ofThisVersion(plan: NodePlan): NodePlan {
+function withCurrentVersion(plan: NodePlan): NodePlan {
   return { ...plan, isOfEarlierVersion: false }
 }
 
@@ -209,7 +209,7 @@ function ofThisVersion(plan: NodePlan): NodePlan {
  * Plans each node's lies, clock, disk and version.
  * @param versions The random stream for versions. In about a third of all worlds, some members run an older one.
  */
-function nodePlans({ chance, nodeCount, liars, calm }: Shape, versions: Chance): NodePlan[] {
+function nodePlans({ chance, nodeCount, liars, calm }: ScenarioParameters, versions: Chance): NodePlan[] {
   const isMixed = versions.happens(0.35)
   return Array.from({ length: nodeCount }, (_, index) => ({
     lies: liars.get(index),
@@ -232,13 +232,13 @@ function linkQuality(calm: boolean, chance: Chance): LinkQuality {
   }
 }
 
-function ownerPlans(shape: Shape): OwnerPlan[] {
-  const { chance, family } = shape
+function ownerPlans(parameters: ScenarioParameters): OwnerPlan[] {
+  const { chance, family } = parameters
   const nameCount = family === 'life' || family === 'calm-contest' ? 1 : 1 + chance.below(2)
-  return names.slice(0, nameCount).flatMap((name) => ownersOf(shape, name))
+  return names.slice(0, nameCount).flatMap((name) => planOwnersOfName(parameters, name))
 }
 
-function rivalCount({ chance, family, blind }: Shape): number {
+function rivalCount({ chance, family, blind }: ScenarioParameters): number {
   if (family === 'calm-contest') return 3
   if (family === 'gathering') return 1 + chance.below(2)
   return blind === undefined ? 1 + chance.below(3) : 2 + chance.below(2)
@@ -247,16 +247,16 @@ function rivalCount({ chance, family, blind }: Shape): number {
 /**
  * Plans the rival owners of one name. If the name may be retired, also plans owners who wait to claim it afterwards.
  */
-function ownersOf(shape: Shape, name: string): OwnerPlan[] {
-  const { chance, family, stormMs, nodeCount, blind } = shape
-  const rivals = rivalCount(shape)
+function planOwnersOfName(parameters: ScenarioParameters, name: string): OwnerPlan[] {
+  const { chance, family, stormMs, nodeCount, blind } = parameters
+  const rivals = rivalCount(parameters)
   const startMs = chance.between(20, blind?.claimsUntilMs ?? stormMs * 0.7)
   /** The sides of the blind spot, over which the rivals spread their claims. */
   const sides = blind?.sides ?? []
   const everyone = Array.from({ length: nodeCount }, (_, node) => node)
   // Often submit to a liar, because the member that receives a claim gathers its votes.
-  const doors = family === 'gathering' && chance.happens(0.7) ? [...shape.liars.keys()] : everyone
-  const lives = family === 'life' || chance.happens(0.15)
+  const entryNodes = family === 'gathering' && chance.happens(0.7) ? [...parameters.liars.keys()] : everyone
+  const hasLifecycle = family === 'life' || chance.happens(0.15)
   const owners = Array.from(
     { length: rivals },
     (_, i): OwnerPlan => ({
@@ -266,15 +266,15 @@ function ownersOf(shape: Shape, name: string): OwnerPlan[] {
         startMs +
         (i > 0 && blind?.rivalsLater ? 250 : 0) +
         chance.between(0, chance.happens(0.7) ? 40 : 500),
-      node: chance.pick(sides[i % sides.length] ?? doors),
-      steps: lives ? stepsOf(chance) : ['claim'],
+      node: chance.pick(sides[i % sides.length] ?? entryNodes),
+      steps: hasLifecycle ? pickOwnerSteps(chance) : ['claim'],
       pauseMs: chance.between(20, 300),
       patienceMs: chance.between(500, 1_500),
-      torn: lives && chance.happens(0.4),
+      torn: hasLifecycle && chance.happens(0.4),
       follows: false,
     }),
   )
-  const followers = lives ? chance.below(3) : 0
+  const followers = hasLifecycle ? chance.below(3) : 0
   for (let i = 0; i < followers; i++) {
     owners.push({
       name,
@@ -291,16 +291,16 @@ function ownersOf(shape: Shape, name: string): OwnerPlan[] {
   return owners
 }
 
-function stepsOf(chance: Chance): OwnerStep[] {
+function pickOwnerSteps(chance: Chance): OwnerStep[] {
   const between = Array.from({ length: chance.below(3) }, () =>
     chance.pick(['update', 'rotate'] as const),
   )
   return ['claim', ...between, ...(chance.happens(0.6) ? (['retire'] as const) : [])]
 }
 
-function storm(shape: Shape): Act[] {
-  const { chance, nodeCount, stormMs } = shape
-  const acts: Act[] = []
+function randomFaultEvents(parameters: ScenarioParameters): ScenarioEvent[] {
+  const { chance, nodeCount, stormMs } = parameters
+  const acts: ScenarioEvent[] = []
   const any = () => chance.below(nodeCount)
   const when = () => chance.between(10, stormMs * 0.9)
   for (let i = chance.below(4); i > 0; i--) {
@@ -321,7 +321,7 @@ function storm(shape: Shape): Act[] {
 }
 
 /** Plans the restore of a member from an old backup. In many worlds it then rejoins under a new key. */
-function restore({ chance, members, stormMs, liars }: Shape): Pick<Scenario, 'acts' | 'changes'> {
+function planRestore({ chance, members, stormMs, liars }: ScenarioParameters): Pick<Scenario, 'acts' | 'changes'> {
   const honest = Array.from({ length: members }, (_, i) => i).filter((i) => !liars.has(i))
   const node = chance.pick(honest)
   const backedUpMs = chance.between(30, stormMs * 0.5)
@@ -337,7 +337,7 @@ function restore({ chance, members, stormMs, liars }: Shape): Pick<Scenario, 'ac
   }
 }
 
-function lookUps({ chance, stormMs }: Shape): Act[] {
+function planLookUps({ chance, stormMs }: ScenarioParameters): ScenarioEvent[] {
   const count = chance.below(6)
   return Array.from({ length: count }, () => ({
     kind: 'look-up' as const,

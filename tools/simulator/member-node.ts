@@ -8,22 +8,22 @@ import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { Chance } from './chance.js'
 import { createDisk, type Disk } from './disk.js'
-import { beginningMs, keyOfNode, nameOfNode } from './node-identity.js'
+import { worldStartMs, keyOfNode, nameOfNode } from './node-identity.js'
 import type { NodePlan } from './scenario.js'
 import { simulatedSignatures } from './signatures.js'
-import { type MemberNode, type Stage, streamOf } from './stage.js'
+import { type MemberNode, type WorldContext, randomStreamOf } from './stage.js'
 import { createVotingKeyRing, type VotingKeyRing } from './voting-keys.js'
 
 /**
  * The mean duration of one driver turn that iterates over names during an epoch change. A world has few names, so the
  * delay is simulated.
  */
-const namesMs = 40
+const epochTurnMs = 40
 /** The mean sync time while a disk is slow. */
 const slowSyncMs = 600
 
-export interface MemberNodeParts {
-  readonly stage: Stage
+export interface MemberNodeDeps {
+  readonly stage: WorldContext
   readonly index: number
   readonly plan: NodePlan
   readonly genesis: CertifiedManifest
@@ -32,20 +32,20 @@ export interface MemberNodeParts {
   /** The node's unmodified connection to the others. */
   readonly overlay: Overlay
   /** Wraps the overlay of a liar, so that it can tamper with its driver's messages. */
-  readonly disguise: (overlay: Overlay, node: MemberNode) => Overlay
+  readonly wrapOverlay: (overlay: Overlay, node: MemberNode) => Overlay
   /** Called when a CLOSE has become durable. */
   readonly onClosing: (node: MemberNode) => void
 }
 
-export function createMemberNode(parts: MemberNodeParts): MemberNode {
-  return new SimulatedNode(parts)
+export function createMemberNode(deps: MemberNodeDeps): MemberNode {
+  return new SimulatedNode(deps)
 }
 
 class SimulatedNode implements MemberNode {
-  readonly #parts: MemberNodeParts
+  readonly #deps: MemberNodeDeps
   /** The random streams for the duration of disk syncs and of the turns during an epoch change. */
-  readonly #chance: Chance
-  readonly #pace: Chance
+  readonly #diskChance: Chance
+  readonly #turnChance: Chance
   readonly index: number
   readonly id: NodeId
   readonly key: Signer
@@ -56,15 +56,15 @@ class SimulatedNode implements MemberNode {
   slowDisk = false
   #driver: Driver | undefined
   /** Incremented at each start and crash. Callbacks from an earlier incarnation do nothing. */
-  #life = 0
+  #incarnation = 0
   /** The number of deferred calls that the current driver has pending. */
   #deferred = 0
 
-  constructor(parts: MemberNodeParts) {
-    const { index, plan, stage } = parts
-    this.#parts = parts
-    this.#chance = streamOf(stage, `node ${index}`)
-    this.#pace = streamOf(stage, `pace of node ${index}`)
+  constructor(deps: MemberNodeDeps) {
+    const { index, plan, stage: world } = deps
+    this.#deps = deps
+    this.#diskChance = randomStreamOf(world, `node ${index}`)
+    this.#turnChance = randomStreamOf(world, `pace of node ${index}`)
     this.index = index
     this.key = keyOfNode(index)
     this.id = bytesToHex(this.key.publicKey)
@@ -72,21 +72,21 @@ class SimulatedNode implements MemberNode {
     this.keys = createVotingKeyRing(nameOfNode(index), !this.liar)
     this.disk = createDisk({
       nodeKey: this.key.publicKey,
-      genesis: parts.genesis,
-      after: stage.time.after,
+      genesis: deps.genesis,
+      after: world.time.after,
       syncMs: () =>
         this.slowDisk
-          ? this.#chance.around(slowSyncMs)
-          : plan.syncMs && this.#chance.around(plan.syncMs),
+          ? this.#diskChance.exponential(slowSyncMs)
+          : plan.syncMs && this.#diskChance.exponential(plan.syncMs),
       onDurable: (writes) => {
-        if (this.#isHonest) stage.promises.stored(this.id, writes)
-        if (writes.closings.length > 0) parts.onClosing(this)
+        if (this.#isHonest) world.promises.stored(this.id, writes)
+        if (writes.closings.length > 0) deps.onClosing(this)
       },
     })
   }
 
   get life(): number {
-    return this.#life
+    return this.#incarnation
   }
 
   get driver(): Driver | undefined {
@@ -102,20 +102,20 @@ class SimulatedNode implements MemberNode {
   }
 
   start(): void {
-    const { stage, settings, plan, planted } = this.#parts
-    this.#life += 1
+    const { stage: world, settings, plan, planted } = this.#deps
+    this.#incarnation += 1
     this.#deferred = 0
     const name = nameOfNode(this.index)
-    stage.trace(() => `${name} starts`)
+    world.trace(() => `${name} starts`)
     this.#driver = createDriver({
       store: this.disk,
-      overlay: this.#overlayOf(this.#life),
-      timers: this.#timersOf(this.#life),
+      overlay: this.#overlayOf(this.#incarnation),
+      timers: this.#timersOf(this.#incarnation),
       keys: this.keys,
       signatures: simulatedSignatures,
       nodeKey: this.key.publicKey,
       settings,
-      onFault: (fault) => stage.promises.broken('no fault', `${name} gave up: ${describe(fault)}`),
+      onFault: (fault) => world.promises.broken('no fault', `${name} gave up: ${describeFault(fault)}`),
       planted: this.liar ? undefined : planted,
       keepsOutFormerOwners: plan.isOfEarlierVersion,
       gathersNoVotes: plan.isOfEarlierVersion,
@@ -123,53 +123,53 @@ class SimulatedNode implements MemberNode {
   }
 
   crash(kept: number): void {
-    this.#life += 1
+    this.#incarnation += 1
     this.#deferred = 0
     this.#driver = undefined
-    this.#parts.stage.trace(
+    this.#deps.stage.trace(
       () =>
         `${nameOfNode(this.index)} crashes, keeps ${kept} of ${this.disk.unsynced} unsynced commits`,
     )
     this.disk.crash(kept)
   }
 
-  #timersOf(life: number): Timers {
-    const { plan, settings, stage } = this.#parts
-    const { time } = stage
-    const alive = (run: () => void) => () => {
-      if (life === this.#life) run()
+  #timersOf(incarnation: number): Timers {
+    const { plan, settings, stage: world } = this.#deps
+    const { time } = world
+    const ifStillRunning = (run: () => void) => () => {
+      if (incarnation === this.#incarnation) run()
     }
     return {
-      now: () => Math.floor(beginningMs + plan.clockOffsetMs + time.nowMs * plan.clockRate),
-      after: (ms, run) => time.after(ms / plan.clockRate, alive(run)),
+      now: () => Math.floor(worldStartMs + plan.clockOffsetMs + time.nowMs * plan.clockRate),
+      after: (ms, run) => time.after(ms / plan.clockRate, ifStillRunning(run)),
       defer: (run) => {
         const isLong = settings.namesOfTurn !== undefined && this.#driver?.epochWork
         this.#deferred += 1
-        const go = alive(() => {
+        const go = ifStillRunning(() => {
           this.#deferred -= 1
           run()
         })
-        time.after(isLong ? this.#pace.around(namesMs) : 0, go)
+        time.after(isLong ? this.#turnChance.exponential(epochTurnMs) : 0, go)
       },
     }
   }
 
-  #overlayOf(life: number): Overlay {
-    const { overlay, disguise, stage } = this.#parts
-    const say = (message: PeerMessage, send: () => void) => {
-      if (life !== this.#life) return
-      if (this.#isHonest) stage.promises.said(this.id, message)
+  #overlayOf(incarnation: number): Overlay {
+    const { overlay, wrapOverlay, stage: world } = this.#deps
+    const guardedSend = (message: PeerMessage, send: () => void) => {
+      if (incarnation !== this.#incarnation) return
+      if (this.#isHonest) world.promises.said(this.id, message)
       send()
     }
     const guarded: Overlay = {
-      broadcast: (message) => say(message, () => overlay.broadcast(message)),
-      send: (to, message) => say(message, () => overlay.send(to, message)),
-      peers: () => (life === this.#life ? overlay.peers() : []),
+      broadcast: (message) => guardedSend(message, () => overlay.broadcast(message)),
+      send: (to, message) => guardedSend(message, () => overlay.send(to, message)),
+      peers: () => (incarnation === this.#incarnation ? overlay.peers() : []),
     }
-    return this.liar ? disguise(guarded, this) : guarded
+    return this.liar ? wrapOverlay(guarded, this) : guarded
   }
 }
 
-function describe(fault: unknown): string {
+function describeFault(fault: unknown): string {
   return fault instanceof Error ? (fault.stack ?? fault.message) : String(fault)
 }

@@ -19,16 +19,16 @@ const { from, seeds, threads } = await yargs(hideBin(process.argv))
 console.log(`${'fault'.padEnd(26)} seed   tried  promise         what was seen`)
 let missed = 0
 for (const planted of plantedFaults) {
-  tell(planted, await search(planted))
+  printResult(planted, await findDetectingWorld(planted))
 }
 for (const planted of pollFaults) {
   const found = findPollFault(planted, from, seeds)
-  tell(planted, found && { seed: found.scenario.seed, broken: found.broken })
+  printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
 }
 process.exitCode = missed > 0 ? 1 : 0
 
 /** Returns the failure with the lowest seed. The search is not guided: it uses the same worlds as a normal run. */
-async function search(planted: PlantedFault): Promise<Verdict | undefined> {
+async function findDetectingWorld(planted: PlantedFault): Promise<Verdict | undefined> {
   let lowest: Verdict | undefined
   await runSeeds({
     from,
@@ -53,7 +53,7 @@ interface Found {
   readonly broken: { readonly promise: string; readonly sentence: string } | undefined
 }
 
-function tell(planted: string, found: Found | undefined): void {
+function printResult(planted: string, found: Found | undefined): void {
   if (found?.broken === undefined) {
     missed += 1
     console.log(`${planted.padEnd(26)} none   ${seeds}`)

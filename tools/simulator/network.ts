@@ -15,7 +15,7 @@ export interface LinkQuality {
   readonly repetition: number
 }
 
-export interface NetworkParts {
+export interface NetworkDeps {
   readonly time: VirtualTime
   readonly chance: Chance
   readonly tally: Tally
@@ -25,7 +25,7 @@ export interface NetworkParts {
   readonly deliver: (from: number, to: number, message: PeerMessage) => void
 }
 
-interface Drop {
+interface DropRule {
   readonly what: readonly DroppedKind[]
   readonly from: readonly number[]
   readonly to: readonly number[]
@@ -53,27 +53,27 @@ export interface Network {
    * Starts dropping a share of selected messages between selected nodes.
    * @returns a function that stops it
    */
-  drop(one: Drop): () => void
-  mendAll(): void
+  drop(one: DropRule): () => void
+  healAll(): void
 }
 
-export function createNetwork(parts: NetworkParts, quality: LinkQuality): Network {
-  const { time, chance, tally, nodes } = parts
+export function createNetwork(deps: NetworkDeps, quality: LinkQuality): Network {
+  const { time, chance, tally, nodes } = deps
   /** The number of active cuts on each link. */
   const cuts = new Uint8Array(nodes * nodes)
   const drops = new Set<ActiveDrop>()
-  const network: Network = { quality, send, reaches, cut, drop, mendAll }
+  const network: Network = { quality, send, reaches, cut, drop, healAll }
 
-  function mendAll(): void {
+  function healAll(): void {
     cuts.fill(0)
     drops.clear()
   }
 
   function reaches(from: number, to: number): boolean {
-    return cuts[from * nodes + to] === 0 && parts.isUp(to)
+    return cuts[from * nodes + to] === 0 && deps.isUp(to)
   }
 
-  function drop({ what, from, to, share }: Drop): () => void {
+  function drop({ what, from, to, share }: DropRule): () => void {
     const one = { what: new Set(what), from: new Set(from), to: new Set(to), share }
     drops.add(one)
     return () => drops.delete(one)
@@ -93,17 +93,17 @@ export function createNetwork(parts: NetworkParts, quality: LinkQuality): Networ
       tally.fault('message lost')
       return
     }
-    carry(from, to, message)
+    deliverAfterDelay(from, to, message)
     if (repetition > 0 && chance.happens(repetition)) {
       tally.fault('message repeated')
-      carry(from, to, message)
+      deliverAfterDelay(from, to, message)
     }
   }
 
-  function carry(from: number, to: number, message: PeerMessage): void {
+  function deliverAfterDelay(from: number, to: number, message: PeerMessage): void {
     const { delayMinMs, delayMeanMs } = network.quality
-    time.after(delayMinMs + chance.around(delayMeanMs), () => {
-      if (reaches(from, to)) parts.deliver(from, to, message)
+    time.after(delayMinMs + chance.exponential(delayMeanMs), () => {
+      if (reaches(from, to)) deps.deliver(from, to, message)
     })
   }
 

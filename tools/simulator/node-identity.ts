@@ -3,7 +3,7 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import { nodeSigner } from './signatures.js'
 
 /** The Unix time at which every world begins, on 21 November 2026. Members' clocks are offset from it. */
-export const beginningMs = 1_795_228_759_123
+export const worldStartMs = 1_795_228_759_123
 
 export function nameOfNode(index: number): string {
   return `node ${index}`

@@ -13,16 +13,16 @@ import type { Policy } from '../../proto/members/policy.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import type { Change, ChangePlan } from './scenario.js'
 import type { MemberNode } from './stage.js'
-import { type Actor, type Stage, streamOf, submit } from './stage.js'
+import { type Actor, type WorldContext, randomStreamOf, submitClaim } from './stage.js'
 
-const patienceMs = 900
-const afterwardsMs = 150
+const retryMs = 900
+const changeGapMinMs = 150
 /** A stricter grammar. Worlds claim three-character names while a policy change puts it into force. */
 const narrowGrammar = { ...defaultNameGrammar, lengthMin: 4 }
 
-export function startOperators(stage: Stage): Actor {
-  const { scenario, promises, time } = stage
-  const chance = streamOf(stage, 'operators')
+export function startOperators(world: WorldContext): Actor {
+  const { scenario, promises, time } = world
+  const chance = randomStreamOf(world, 'operators')
   let next = 0
   let sinceMs: number | undefined
 
@@ -31,31 +31,31 @@ export function startOperators(stage: Stage): Actor {
     if (plan === undefined) return
     const base = promises.census.newest
     const claims = [plan.change, ...(plan.rival ? [plan.rival] : [])]
-      .map((change) => manifestFor(stage, base, change, plan))
+      .map((change) => manifestFor(world, base, change, plan))
       .filter((one) => one !== undefined)
     if (claims.length === 0) {
       advance()
       return
     }
     sinceMs = time.nowMs
-    ask(claims, base.epoch + 1)
+    submitUntilDecided(claims, base.epoch + 1)
   }
 
   /**
    * Resubmits the manifests to random nodes until the epoch is decided. No answer is needed, since an operator sees the
    * decision on their own node.
    */
-  function ask(claims: readonly ApprovedManifest[], epoch: number): void {
+  function submitUntilDecided(claims: readonly ApprovedManifest[], epoch: number): void {
     if (promises.census.newest.epoch >= epoch) {
       sinceMs = undefined
       advance()
       return
     }
     for (const claim of claims) {
-      const node = chance.below(stage.nodes.length)
-      submit(stage, chance, node, { kind: 'manifest', ...claim }, () => {})
+      const node = chance.below(world.nodes.length)
+      submitClaim(world, chance, node, { kind: 'manifest', ...claim }, () => {})
     }
-    time.after(patienceMs, () => ask(claims, epoch))
+    time.after(retryMs, () => submitUntilDecided(claims, epoch))
   }
 
   function advance(): void {
@@ -65,7 +65,7 @@ export function startOperators(stage: Stage): Actor {
 
   function schedule(): void {
     const plan = scenario.changes[next]
-    if (plan !== undefined) time.after(Math.max(afterwardsMs, plan.atMs - time.nowMs), begin)
+    if (plan !== undefined) time.after(Math.max(changeGapMinMs, plan.atMs - time.nowMs), begin)
   }
 
   schedule()
@@ -84,13 +84,13 @@ export function startOperators(stage: Stage): Actor {
 
 /** Returns the next manifest with the approvals of q operators, or undefined if the change no longer applies. */
 function manifestFor(
-  stage: Stage,
+  world: WorldContext,
   base: Manifest,
   change: Change,
   plan: ChangePlan,
 ): ApprovedManifest | undefined {
-  const { nodes, federationId } = stage
-  const listed = changedMembers(stage, base, change)
+  const { nodes, federationId } = world
+  const listed = changedMembers(world, base, change)
   if (listed === undefined || listed.length === 0) return undefined
   const epoch = base.epoch + 1
   const members: Member[] = listed.map((node) => ({
@@ -108,7 +108,7 @@ function manifestFor(
 }
 
 function changedMembers(
-  { nodes, promises }: Stage,
+  { nodes, promises }: WorldContext,
   base: Manifest,
   change: Change,
 ): MemberNode[] | undefined {
@@ -122,7 +122,7 @@ function changedMembers(
   if (joining !== -1 && (newcomer === undefined || has(joining))) return undefined
   if (leaving !== -1 && !has(leaving)) return undefined
   // A node that was restored from an old backup must not rejoin under its old key.
-  if (newcomer !== undefined && promises.census.isDistrusted(newcomer.id) && !newcomer.liar) {
+  if (newcomer !== undefined && promises.census.isFaulty(newcomer.id) && !newcomer.liar) {
     return undefined
   }
   const staying = present.filter(({ index }) => index !== leaving)

@@ -1,15 +1,15 @@
 /** Signs extra votes for a liar, in addition to those of its driver. */
 import { signBatch, type Vote, type VoteBatch } from '../../proto/decisions/votes.js'
-import type { MemberNode, Stage } from './stage.js'
+import type { MemberNode, WorldContext } from './stage.js'
 
 /** The first batch number of a liar's extra votes. It is high, so that they look new. */
-const firstNumber = 1_000
+const firstBatchNumber = 1_000
 
 /** Signs a vote as the given node. Returns undefined if the node has no voting key for that epoch. */
-export function voteAs(stage: Stage, node: MemberNode, vote: Vote): VoteBatch | undefined {
-  const member = stage.promises.census.memberOf(vote.epoch, node.id)
+export function voteAs(world: WorldContext, node: MemberNode, vote: Vote): VoteBatch | undefined {
+  const member = world.promises.census.memberOf(vote.epoch, node.id)
   const signer = node.keys.signer(vote.epoch)
   if (member === undefined || signer === undefined) return undefined
-  const number = firstNumber + stage.time.events
+  const number = firstBatchNumber + world.time.events
   return signBatch([vote], member, number, signer).batch
 }

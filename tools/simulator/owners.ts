@@ -3,7 +3,7 @@
  * nodes.
  */
 import { sha256 } from '@noble/hashes/sha2.js'
-import type { Answer } from '../../cluster/ports.js'
+import type { ClaimOutcome } from '../../cluster/ports.js'
 import { asciiBytes, bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { RefusalCode } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
@@ -13,28 +13,28 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import type { Chance } from './chance.js'
 import type { OwnerPlan, OwnerStep } from './scenario.js'
 import { ownerSigner } from './signatures.js'
-import { type Actor, type Stage, streamOf, submit } from './stage.js'
+import { type Actor, type WorldContext, randomStreamOf, submitClaim } from './stage.js'
 
 const issuedAtMs = 1_795_228_759_123
 /** The delay before a client retries after a temporary refusal. */
-const againMs = 250
+const retryMs = 250
 const quarantineRetryMaxMs = 1_200
 const watchMs = 200
 
 /** An owner's current request: one registration, or two that conflict. */
-interface Request {
+interface OwnerRequest {
   readonly step: OwnerStep
   statements: readonly Registration[]
   sinceMs: number | undefined
-  callOff: () => void
+  cancelRetry: () => void
 }
 
-export function startOwner(stage: Stage, plan: OwnerPlan): Actor {
-  return new Owner(stage, plan)
+export function startOwner(world: WorldContext, plan: OwnerPlan): Actor {
+  return new Owner(world, plan)
 }
 
 class Owner implements Actor {
-  readonly #stage: Stage
+  readonly #world: WorldContext
   readonly #plan: OwnerPlan
   readonly #chance: Chance
   #isDone = false
@@ -43,19 +43,19 @@ class Owner implements Actor {
   #keyNumber = 0
   #statementNumber = 0
   /** The newest certified registration that the owner's next one builds on. */
-  #before: Registration | undefined
-  #request: Request | undefined
+  #previous: Registration | undefined
+  #request: OwnerRequest | undefined
 
-  constructor(stage: Stage, plan: OwnerPlan) {
-    this.#stage = stage
+  constructor(world: WorldContext, plan: OwnerPlan) {
+    this.#world = world
     this.#plan = plan
-    this.#chance = streamOf(stage, `owner ${plan.label}`)
-    stage.time.after(plan.atMs, () => (plan.follows ? this.#watch() : this.#begin()))
+    this.#chance = randomStreamOf(world, `owner ${plan.label}`)
+    world.time.after(plan.atMs, () => (plan.follows ? this.#waitForRetirement() : this.#startNextStep()))
   }
 
   get finished(): boolean {
     // An uninvited owner counts as finished, because while names are by invitation it would wait for ever.
-    return this.#isDone || !this.#isInvited || (this.#plan.follows && this.#before === undefined)
+    return this.#isDone || !this.#isInvited || (this.#plan.follows && this.#previous === undefined)
   }
 
   get waitingSinceMs(): number | undefined {
@@ -67,14 +67,14 @@ class Owner implements Actor {
   }
 
   get #isInvited(): boolean {
-    return this.#stage.scenario.invitations?.uninvited.includes(this.#plan.label) !== true
+    return this.#world.scenario.invitations?.uninvited.includes(this.#plan.label) !== true
   }
 
   /** Returns the voucher to submit with a registration, if any. An owner needs none to reclaim its own name. */
   #voucherFor(statement: Registration): Voucher | undefined {
-    const { vouching, promises, scenario } = this.#stage
+    const { vouching, promises, scenario } = this.#world
     const manifest = promises.census.manifest(statement.epoch)
-    const isOwn = this.#before !== undefined && this.#isOwn(this.#before)
+    const isOwn = this.#previous !== undefined && this.#isOwn(this.#previous)
     if (scenario.invitations === undefined || manifest === undefined) return undefined
     if (statement.action !== 'claim' || isOwn) return undefined
     if (!this.#isInvited) return vouching.invalidFor(statement, manifest)
@@ -84,46 +84,46 @@ class Owner implements Actor {
   // ---------------------------------------------------------------- requests
 
   /** Waits until the name has been retired, then claims it. */
-  #watch(): void {
-    const retired = retirementOf(this.#stage, this.#plan.name)
+  #waitForRetirement(): void {
+    const retired = retirementOf(this.#world, this.#plan.name)
     if (retired === undefined) {
-      this.#stage.time.after(watchMs, () => this.#watch())
+      this.#world.time.after(watchMs, () => this.#waitForRetirement())
       return
     }
-    this.#before = retired
-    this.#begin()
+    this.#previous = retired
+    this.#startNextStep()
   }
 
-  #begin(): void {
+  #startNextStep(): void {
     const { steps, torn, follows, node } = this.#plan
     const step = steps[this.#next]
     if (step === undefined) {
       this.#isDone = true
       return
     }
-    const isTorn = torn && (this.#before !== undefined || follows)
-    const request: Request = {
+    const isConflicting = torn && (this.#previous !== undefined || follows)
+    const request: OwnerRequest = {
       step,
-      statements: isTorn ? [this.#make(step), this.#make(step)] : [this.#make(step)],
-      sinceMs: this.#stage.time.nowMs,
-      callOff: () => {},
+      statements: isConflicting ? [this.#signRegistration(step), this.#signRegistration(step)] : [this.#signRegistration(step)],
+      sinceMs: this.#world.time.nowMs,
+      cancelRetry: () => {},
     }
     this.#request = request
-    this.#ask(request, node)
+    this.#submit(request, node)
   }
 
   #key(number: number): Signer {
     return ownerSigner(`${this.#plan.label} key ${number}`)
   }
 
-  #make(step: OwnerStep): Registration {
+  #signRegistration(step: OwnerStep): Registration {
     const rotates = step === 'rotate'
     const signer = this.#key(rotates ? this.#keyNumber + 1 : this.#keyNumber)
     this.#statementNumber += 1
-    const before = this.#before
+    const before = this.#previous
     const content = {
-      federationId: this.#stage.federationId,
-      epoch: this.#stage.promises.census.newest.epoch,
+      federationId: this.#world.federationId,
+      epoch: this.#world.promises.census.newest.epoch,
       name: this.#plan.name,
       sequence: before === undefined ? 0 : before.sequence + 1,
       previous: before?.id,
@@ -142,49 +142,49 @@ class Owner implements Actor {
    * Submits the request, and again after each timeout.
    * @param first The node to ask, or undefined for a random one.
    */
-  #ask(asked: Request, first?: number): void {
-    const [stage, chance] = [this.#stage, this.#chance]
-    asked.callOff()
-    asked.sinceMs ??= stage.time.nowMs
-    for (const [i, statement] of asked.statements.entries()) {
-      const node = i === 0 && first !== undefined ? first : chance.below(stage.nodes.length)
-      const onAnswer = (answer: Answer) => this.#hear(asked, answer)
-      submit(stage, chance, node, claimOf(statement), onAnswer, this.#voucherFor(statement))
+  #submit(request: OwnerRequest, first?: number): void {
+    const [world, chance] = [this.#world, this.#chance]
+    request.cancelRetry()
+    request.sinceMs ??= world.time.nowMs
+    for (const [i, statement] of request.statements.entries()) {
+      const node = i === 0 && first !== undefined ? first : chance.below(world.nodes.length)
+      const onAnswer = (answer: ClaimOutcome) => this.#handleAnswer(request, answer)
+      submitClaim(world, chance, node, claimOf(statement), onAnswer, this.#voucherFor(statement))
     }
-    asked.callOff = stage.time.after(this.#plan.patienceMs, () => this.#ask(asked))
+    request.cancelRetry = world.time.after(this.#plan.patienceMs, () => this.#submit(request))
   }
 
   /** Retries after a delay. A refusal is an answer, so the owner does not count as waiting meanwhile. */
-  #askAfter(asked: Request, ms: number): void {
-    asked.callOff()
-    asked.sinceMs = undefined
-    asked.callOff = this.#stage.time.after(ms, () => this.#ask(asked))
+  #retryAfter(request: OwnerRequest, ms: number): void {
+    request.cancelRetry()
+    request.sinceMs = undefined
+    request.cancelRetry = this.#world.time.after(ms, () => this.#submit(request))
   }
 
   // ---------------------------------------------------------------- answers
 
-  #hear(asked: Request, answer: Answer): void {
-    if (this.#request !== asked) return
+  #handleAnswer(request: OwnerRequest, answer: ClaimOutcome): void {
+    if (this.#request !== request) return
     if (answer.outcome === 'certified' || answer.outcome === 'taken') {
-      this.#onDecided(asked, answer.certificate.registration)
+      this.#onDecided(request, answer.certificate.registration)
     } else if (answer.outcome === 'refused') {
-      this.#onRefused(asked, answer.refusal.code, answer.refusal.retryAfterMs)
+      this.#onRefused(request, answer.refusal.code, answer.refusal.retryAfterMs)
     } else {
-      this.#askAfter(asked, againMs)
+      this.#retryAfter(request, retryMs)
     }
   }
 
-  #onDecided(asked: Request, winner: Registration): void {
-    asked.callOff()
+  #onDecided(request: OwnerRequest, winner: Registration): void {
+    request.cancelRetry()
     this.#request = undefined
-    if (!asked.statements.some(({ id }) => equalBytes(id, winner.id)) && !this.#isOwn(winner)) {
+    if (!request.statements.some(({ id }) => equalBytes(id, winner.id)) && !this.#isOwn(winner)) {
       this.#isDone = true
       return
     }
-    this.#before = winner
+    this.#previous = winner
     if (winner.action === 'rotate') this.#keyNumber += 1
     this.#next += 1
-    this.#stage.time.after(this.#plan.pauseMs, () => this.#begin())
+    this.#world.time.after(this.#plan.pauseMs, () => this.#startNextStep())
   }
 
   /**
@@ -196,32 +196,32 @@ class Owner implements Actor {
     return equalBytes(winner.ownerKey, this.#key(number).publicKey)
   }
 
-  #onRefused(asked: Request, code: RefusalCode, retryAfterMs: number): void {
+  #onRefused(request: OwnerRequest, code: RefusalCode, retryAfterMs: number): void {
     switch (code) {
       // Sign new registrations, because a new voucher needs a new registration.
       case 'not-invited':
       case 'old-epoch':
-        asked.statements = asked.statements.map(() => this.#make(asked.step))
-        this.#askAfter(asked, againMs)
+        request.statements = request.statements.map(() => this.#signRegistration(request.step))
+        this.#retryAfter(request, retryMs)
         break
       case 'quarantined':
-        this.#askAfter(asked, Math.min(retryAfterMs + 10, quarantineRetryMaxMs))
+        this.#retryAfter(request, Math.min(retryAfterMs + 10, quarantineRetryMaxMs))
         break
       case 'unknown-epoch':
       case 'not-ready':
       case 'busy':
       case 'stopping-down':
-        this.#askAfter(asked, againMs)
+        this.#retryAfter(request, retryMs)
         break
       default:
-        asked.callOff()
+        request.cancelRetry()
         this.#request = undefined
         this.#isDone = true
     }
   }
 }
 
-function retirementOf({ promises, federationId }: Stage, name: string): Registration | undefined {
+function retirementOf({ promises, federationId }: WorldContext, name: string): Registration | undefined {
   const sequence = promises.seenSequence(name)
   if (sequence === undefined) return undefined
   const value = promises.seen.get(bytesToHex(nameSlot(federationId, name, sequence)))
@@ -235,17 +235,17 @@ function claimOf(registration: Registration): Claim {
 }
 
 /** Returns an unauthorized claim on another owner's name, signed only with the impostor's key. */
-export function impostorClaim(stage: Stage, chance: Chance, superseded: Registration): Claim {
+export function impostorClaim(world: WorldContext, chance: Chance, superseded: Registration): Claim {
   const thief = ownerSigner(`thief ${chance.below(3)}`)
   const content = {
     ...superseded,
     sequence: superseded.sequence + 1,
     previous: superseded.id,
     action: chance.pick(['update', 'retire', 'claim'] as const),
-    epoch: stage.promises.census.newest.epoch,
+    epoch: world.promises.census.newest.epoch,
     ownerKey: thief.publicKey,
   }
   const claim = claimOf(signRegistration(content, thief, 0))
-  stage.promises.registry.add(claim)
+  world.promises.registry.add(claim)
   return claim
 }

@@ -10,10 +10,10 @@ import { createMemberNode } from './member-node.js'
 import { createNetwork, type Network } from './network.js'
 import { keyOfNode } from './node-identity.js'
 import type { MemberNode } from './stage.js'
-import { type Stage, streamOf } from './stage.js'
+import { type WorldContext, randomStreamOf } from './stage.js'
 import type { Tally } from './tally.js'
 import { stealLater } from './thief.js'
-import type { Witness } from './witness.js'
+import type { DoubleVoteChecker } from './witness.js'
 
 const settings: DriverSettings = {
   timeouts: { firstMs: 250, growthMs: 120 },
@@ -34,27 +34,27 @@ function settingsOf(seed: number): DriverSettings {
 }
 
 /** The delay until two nodes that can reach each other are notified of the connection. */
-const greetingMs = 5
+const connectMs = 5
 
-export interface Population {
+export interface WorldNodes {
   readonly network: Network
   start(node: MemberNode): void
   /** Notifies two nodes that they are connected, in each direction that works. */
   introduce(one: MemberNode, other: MemberNode): void
 }
 
-export interface PopulationParts {
-  readonly stage: Stage
+export interface PopulationDeps {
+  readonly stage: WorldContext
   /** The array behind the world's `nodes`, to which the created nodes are added. */
   readonly nodes: MemberNode[]
   readonly genesis: CertifiedManifest
-  readonly witness: Witness
+  readonly witness: DoubleVoteChecker
   readonly planted: PlantedFault | undefined
 }
 
-export function populate(parts: PopulationParts): Population {
-  const { stage, nodes, witness } = parts
-  const { scenario, time, tally } = stage
+export function createNodes(deps: PopulationDeps): WorldNodes {
+  const { stage: world, nodes, witness } = deps
+  const { scenario, time, tally } = world
   const liars = new Map<number, Liar>()
   const ids = scenario.nodes.map((_, index) => bytesToHex(keyOfNode(index).publicKey))
   const network = createNetwork(
@@ -63,7 +63,7 @@ export function populate(parts: PopulationParts): Population {
       tally,
       deliver,
       nodes: ids.length,
-      chance: streamOf(stage, 'network'),
+      chance: randomStreamOf(world, 'network'),
       isUp: (node) => nodes[node]?.driver !== undefined,
     },
     scenario.quality,
@@ -72,7 +72,7 @@ export function populate(parts: PopulationParts): Population {
   function deliver(from: number, to: number, message: PeerMessage): void {
     const [sender, receiver] = [nodes[from], nodes[to]]
     if (sender === undefined || receiver?.driver === undefined) return
-    stage.trace(() => `${from} -> ${to}  ${describeMessage(message)}`)
+    world.trace(() => `${from} -> ${to}  ${describeMessage(message)}`)
     if (!receiver.liar && !receiver.restored) witness.heard(receiver, message)
     if (liars.get(to)?.hear(sender.id, message) === false) return
     receiver.driver.receive(sender.id, message)
@@ -80,33 +80,33 @@ export function populate(parts: PopulationParts): Population {
 
   function introduce(one: MemberNode, other: MemberNode): void {
     if (one === other) return
-    time.after(greetingMs, () => {
+    time.after(connectMs, () => {
       if (network.reaches(one.index, other.index)) one.driver?.connected(other.id)
       if (network.reaches(other.index, one.index)) other.driver?.connected(one.id)
     })
   }
 
   for (const [index, plan] of scenario.nodes.entries()) {
-    const liar = plan.lies && createLiar(stage, index, plan.lies)
+    const liar = plan.lies && createLiar(world, index, plan.lies)
     if (liar !== undefined) liars.set(index, liar)
     const node = createMemberNode({
-      stage,
+      stage: world,
       index,
       plan,
       settings: settingsOf(scenario.seed),
-      genesis: parts.genesis,
-      planted: parts.planted,
+      genesis: deps.genesis,
+      planted: deps.planted,
       overlay: overlayOf({ network, ids, tally }, index),
-      disguise: (overlay, self) => liar?.disguise(overlay, self) ?? overlay,
+      wrapOverlay: (overlay, self) => liar?.wrapOverlay(overlay, self) ?? overlay,
       onClosing: (closer) => {
         // With this planted fault the member keeps its key to go on voting. The fault must be detected by those votes,
         // not by theft.
-        if (parts.planted !== 'votes-after-close') stealLater(stage, closer)
+        if (deps.planted !== 'votes-after-close') stealLater(world, closer)
       },
     })
     nodes.push(node)
     if (index < scenario.members) node.keys.announce(0)
-    if (node.liar) stage.promises.census.distrust(node.id, 0)
+    if (node.liar) world.promises.census.markFaulty(node.id, 0)
   }
 
   return {
@@ -116,7 +116,7 @@ export function populate(parts: PopulationParts): Population {
       node.start()
       for (const other of nodes) introduce(node, other)
       // A node that crashed between its CLOSE and erasing its key must erase the key when it restarts.
-      if (parts.planted !== 'votes-after-close') stealLater(stage, node)
+      if (deps.planted !== 'votes-after-close') stealLater(world, node)
     },
   }
 }
@@ -134,7 +134,7 @@ function overlayOf(
       for (const other of others) network.send(index, other, message)
     },
     send(to, message) {
-      if (message.kind === 'claim' && message.isDirect === true) tally.tellFirst()
+      if (message.kind === 'claim' && message.isDirect === true) tally.countDirectClaim()
       const other = indexes.get(to)
       if (other !== undefined) network.send(index, other, Object.freeze(message))
     },

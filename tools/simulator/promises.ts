@@ -6,16 +6,16 @@ import type { PeerMessage } from '../../cluster/messages.js'
 import type { Writes } from '../../cluster/ports.js'
 import type { Hex, Slot } from '../../cluster/rules/slot.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import type { Closing, Cover } from '../../proto/decisions/closing.js'
+import type { EpochClose, CloseContent } from '../../proto/decisions/closing.js'
 import type { Vote } from '../../proto/decisions/votes.js'
 import { type CertifiedManifest, manifestSlot } from '../../proto/members/manifest.js'
 import type { Certificate } from '../../proto/names/certificate.js'
-import { type Census, createCensus, sizeOf } from './census.js'
-import { type Conduct, createConduct } from './conduct.js'
-import { type Decision, Decisions } from './decisions.js'
-import { type CastVote, createLedger, type Ledger } from './ledger.js'
-import { createRegistry, type Registry } from './registry.js'
-import type { Vouching } from './vouching.js'
+import { type Census, createCensus, memberCountOf } from './census.js'
+import { type AccountabilityChecker, createAccountabilityChecker } from './conduct.js'
+import { type Decision, DecisionChecker } from './decisions.js'
+import { type CastVote, createVoteLedger, type VoteLedger } from './ledger.js'
+import { createClaimRegistry, type ClaimRegistry } from './registry.js'
+import type { VoucherIssuer } from './vouching.js'
 
 export type PromiseName =
   | 'agreement'
@@ -32,9 +32,9 @@ export interface BrokenPromise {
   readonly sentence: string
 }
 
-export interface PromiseParts {
+export interface PromiseDeps {
   readonly genesis: CertifiedManifest
-  readonly vouching: Vouching
+  readonly vouching: VoucherIssuer
   /** Returns the world's true time, as opposed to any member's clock. */
   readonly nowMs: () => number
   readonly onBroken: (broken: BrokenPromise) => void
@@ -42,9 +42,9 @@ export interface PromiseParts {
   readonly onEpoch: (manifest: CertifiedManifest) => void
 }
 
-export interface Promises {
+export interface PromiseChecker {
   readonly census: Census
-  readonly registry: Registry
+  readonly registry: ClaimRegistry
   /** Returns the value that can be certified for a slot, whether or not a node has assembled the certificate. */
   decided(slot: Hex): Hex | undefined
   /** All decisions by slot, each with its round. */
@@ -61,28 +61,28 @@ export interface Promises {
   clientSaw(certificate: Certificate): void
 }
 
-export function createPromises(parts: PromiseParts): Promises {
-  return new WatchedPromises(parts)
+export function createPromiseChecker(deps: PromiseDeps): PromiseChecker {
+  return new WorldPromiseChecker(deps)
 }
 
-class WatchedPromises implements Promises {
-  readonly #parts: PromiseParts
-  readonly registry: Registry
+class WorldPromiseChecker implements PromiseChecker {
+  readonly #deps: PromiseDeps
+  readonly registry: ClaimRegistry
   readonly census: Census
   readonly seen = new Map<Hex, Hex>()
   readonly #sequences = new Map<string, number>()
-  readonly #decisions: Decisions
-  readonly #ledger: Ledger
-  readonly #conduct: Conduct
+  readonly #decisions: DecisionChecker
+  readonly #ledger: VoteLedger
+  readonly #accountability: AccountabilityChecker
   /** The nodes that have each slot's certificate on disk. */
   readonly #holders = new Map<Hex, Set<Hex>>()
   readonly #inspected = new Set<object>()
 
-  constructor(parts: PromiseParts) {
-    this.#parts = parts
-    const { genesis, vouching, nowMs, onDecided } = parts
-    const registry = createRegistry(nowMs)
-    const decisions = new Decisions({
+  constructor(deps: PromiseDeps) {
+    this.#deps = deps
+    const { genesis, vouching, nowMs, onDecided } = deps
+    const registry = createClaimRegistry(nowMs)
+    const decisions = new DecisionChecker({
       registry,
       manifestOf: (epoch) => this.census.manifest(epoch),
       vouching,
@@ -92,13 +92,13 @@ class WatchedPromises implements Promises {
       onDecided,
     })
     const census = createCensus(genesis, (epoch) => this.#ledger.recount(epoch))
-    this.#ledger = createLedger({
+    this.#ledger = createVoteLedger({
       census,
       onCertifiable: (...certifiable) => decisions.onCertifiable(...certifiable),
-      onTwoVotes: (vote, earlier) => this.broken('accountability', twoVotes(vote, earlier)),
+      onTwoVotes: (vote, earlier) => this.broken('accountability', describeDoubleVote(vote, earlier)),
       onLostEpoch: (epoch) => decisions.onLostEpoch(epoch),
     })
-    this.#conduct = createConduct({
+    this.#accountability = createAccountabilityChecker({
       census,
       ledger: this.#ledger,
       onBroken: (sentence) => this.broken('accountability', sentence),
@@ -109,7 +109,7 @@ class WatchedPromises implements Promises {
   }
 
   broken(promise: PromiseName, sentence: string): void {
-    this.#parts.onBroken({ promise, sentence })
+    this.#deps.onBroken({ promise, sentence })
   }
 
   get decisions(): ReadonlyMap<Hex, Decision> {
@@ -131,34 +131,34 @@ class WatchedPromises implements Promises {
     this.#inspected.add(message)
     switch (message.kind) {
       case 'batch':
-        for (const vote of message.batch.votes) this.#hear(node, vote, message.batch.member)
+        for (const vote of message.batch.votes) this.#recordVote(node, vote, message.batch.member)
         break
       case 'votes':
-        for (const { vote, proof } of message.votes) this.#hear(node, vote, proof.member)
+        for (const { vote, proof } of message.votes) this.#recordVote(node, vote, proof.member)
         break
       case 'proposal': {
         const { proposal } = message.offer
         const isOwn = this.census.memberOf(proposal.epoch, node) === proposal.member
-        if (isOwn) this.#conduct.proposed(proposal)
+        if (isOwn) this.#accountability.proposed(proposal)
         break
       }
       case 'closing':
-        this.#heardClosing(node, message)
+        this.#checkEpochClose(node, message)
         break
       case 'evidence':
-        this.#conduct.exposes(message.evidence)
+        this.#accountability.exposes(message.evidence)
         break
     }
   }
 
-  #hear(node: Hex, vote: Vote, member: number): void {
-    const cast = this.#castBy(node, vote, member)
+  #recordVote(node: Hex, vote: Vote, member: number): void {
+    const cast = this.#asOwnVote(node, vote, member)
     if (cast === undefined) return
     this.#ledger.cast(cast)
-    if (cast.phase === 'precommit') this.#conduct.precommitted(cast)
+    if (cast.phase === 'precommit') this.#accountability.precommitted(cast)
   }
 
-  #castBy(node: Hex, vote: Vote, member: number): CastVote | undefined {
+  #asOwnVote(node: Hex, vote: Vote, member: number): CastVote | undefined {
     if (this.census.memberOf(vote.epoch, node) !== member) return undefined
     return {
       slot: bytesToHex(vote.slot),
@@ -170,28 +170,28 @@ class WatchedPromises implements Promises {
     }
   }
 
-  #heardClosing(
+  #checkEpochClose(
     node: Hex,
-    { closing, cover }: { readonly closing: Closing; readonly cover?: Cover },
+    { closing, cover }: { readonly closing: EpochClose; readonly cover?: CloseContent },
   ): void {
     const isOwn = this.census.memberOf(closing.epoch, node) === closing.member
-    if (isOwn) this.#conduct.closed(closing, cover)
+    if (isOwn) this.#accountability.closed(closing, cover)
   }
 
   // ---------------------------------------------------------------- durable writes
 
   stored(node: Hex, writes: Writes): void {
-    for (const manifest of writes.manifests) this.#learn(node, manifest)
+    for (const manifest of writes.manifests) this.#storedManifest(node, manifest)
     for (const slot of writes.slots) this.#storedSlot(node, slot)
     for (const { certificate } of writes.certificates) {
       this.#storedCertificate(node, certificate)
-      this.#expectDecided(certificate)
+      this.#checkIsDecided(certificate)
     }
-    for (const covered of writes.closings) this.#heardClosing(node, covered)
-    for (const evidence of writes.evidence) this.#conduct.exposes(evidence)
+    for (const covered of writes.closings) this.#checkEpochClose(node, covered)
+    for (const evidence of writes.evidence) this.#accountability.exposes(evidence)
   }
 
-  #learn(node: Hex, manifest: CertifiedManifest): void {
+  #storedManifest(node: Hex, manifest: CertifiedManifest): void {
     const { epoch, federationId, id } = manifest.manifest
     const slot = bytesToHex(manifestSlot(federationId, epoch))
     const member = this.census.memberOf(epoch - 1, node)
@@ -206,7 +206,7 @@ class WatchedPromises implements Promises {
     if (known === undefined || known !== bytesToHex(id)) {
       this.broken('agreement', `Manifest ${epoch} is stored, but its votes do not exist.`)
     }
-    if (isNew) this.#parts.onEpoch(manifest)
+    if (isNew) this.#deps.onEpoch(manifest)
   }
 
   /**
@@ -240,7 +240,7 @@ class WatchedPromises implements Promises {
   // ---------------------------------------------------------------- answers to clients
 
   clientSaw(certificate: Certificate): void {
-    this.#expectDecided(certificate)
+    this.#checkIsDecided(certificate)
     const { registration, epoch, round } = certificate
     const [slot, value] = [bytesToHex(registration.slot), bytesToHex(registration.id)]
     const quorum = this.census.manifest(epoch)?.quorum ?? 0
@@ -249,7 +249,7 @@ class WatchedPromises implements Promises {
       const member = this.census.memberOf(epoch, node)
       if (member !== undefined) left |= 1 << member
     }
-    if (sizeOf(left) < quorum) {
+    if (memberCountOf(left) < quorum) {
       this.broken(
         'durability',
         `A client saw ${value.slice(0, 6)}; its votes would not survive a crash.`,
@@ -260,7 +260,7 @@ class WatchedPromises implements Promises {
     this.#sequences.set(name, Math.max(sequence, this.#sequences.get(name) ?? 0))
   }
 
-  #expectDecided({ registration, epoch, round }: Certificate): void {
+  #checkIsDecided({ registration, epoch, round }: Certificate): void {
     const slot = bytesToHex(registration.slot)
     if (this.decided(slot) === bytesToHex(registration.id)) return
     this.broken(
@@ -270,7 +270,7 @@ class WatchedPromises implements Promises {
   }
 }
 
-function twoVotes(
+function describeDoubleVote(
   { slot, epoch, round, phase, value, member }: CastVote,
   earlier: Hex | undefined,
 ): string {

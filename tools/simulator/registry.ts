@@ -7,7 +7,7 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { type Claim, claimId, claimSlot } from '../../proto/names/claim.js'
 import { nameSlot, type Registration } from '../../proto/names/registration.js'
 
-export interface Registry {
+export interface ClaimRegistry {
   add(claim: Claim): void
   claim(value: Hex): Claim | undefined
   /** Returns the world's time at which the claim was first made. */
@@ -22,18 +22,18 @@ export interface Registry {
   fault(slot: Hex, value: Hex, decided: (slot: Hex) => Hex | undefined): string | undefined
 }
 
-export function createRegistry(nowMs: () => number): Registry {
+export function createClaimRegistry(nowMs: () => number): ClaimRegistry {
   const claims = new Map<Hex, Claim>()
   const times = new Map<Hex, number>()
   const bySlot = new Map<Hex, Hex[]>()
 
-  function successionFault(one: Registration, before: Registration): string | undefined {
+  function successionFault(registration: Registration, before: Registration): string | undefined {
     if (before.action === 'retire') {
-      return one.action === 'claim' ? undefined : 'only a claim follows a retirement'
+      return registration.action === 'claim' ? undefined : 'only a claim follows a retirement'
     }
-    if (one.action === 'claim') return 'the name is in use'
-    if (one.action === 'rotate') return undefined
-    return equalBytes(one.ownerKey, before.ownerKey) ? undefined : 'it is of another owner'
+    if (registration.action === 'claim') return 'the name is in use'
+    if (registration.action === 'rotate') return undefined
+    return equalBytes(registration.ownerKey, before.ownerKey) ? undefined : 'it is of another owner'
   }
 
   return {

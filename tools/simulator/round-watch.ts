@@ -4,7 +4,7 @@ import type { RoundId } from '../../proto/decisions/rounds.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import type { MemberNode } from './stage.js'
 
-export interface RoundWatch {
+export interface RoundCounter {
   /** The most rounds that any decision took after healing. */
   readonly most: number
   healed(nodes: readonly MemberNode[]): void
@@ -16,20 +16,20 @@ export interface RoundWatch {
   decided(slot: Hex, at: RoundId): void
 }
 
-export function createRoundWatch(): RoundWatch {
+export function createRoundCounter(): RoundCounter {
   /**
    * The round from which each slot is counted: the highest that an honest member had reached at healing, or when a
    * voucher number was reused.
    */
-  const before = new Map<Hex, RoundId>()
+  const startRounds = new Map<Hex, RoundId>()
   let isHealed = false
   let most = 0
 
   function countFromHere(nodes: readonly MemberNode[], concerns: (key: Hex) => boolean): void {
     for (const slot of nodes.flatMap(({ disk, liar }) => (liar ? [] : disk.slots()))) {
       if (!concerns(slot.key)) continue
-      const known = before.get(slot.key)
-      if (known === undefined || compareRounds(slot, known) > 0) before.set(slot.key, slot)
+      const known = startRounds.get(slot.key)
+      if (known === undefined || compareRounds(slot, known) > 0) startRounds.set(slot.key, slot)
     }
   }
 
@@ -46,7 +46,7 @@ export function createRoundWatch(): RoundWatch {
     },
     decided(slot, { epoch, round }) {
       if (!isHealed) return
-      const from = before.get(slot)
+      const from = startRounds.get(slot)
       most = Math.max(most, from?.epoch === epoch ? round - from.round : round)
     },
   }

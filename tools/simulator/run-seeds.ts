@@ -1,7 +1,7 @@
 /** Plays many seeds on worker threads. The results do not depend on the number of threads. */
 import { Worker } from 'node:worker_threads'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
-import type { Wish } from './make-scenario.js'
+import type { ScenarioOptions } from './make-scenario.js'
 import type { Task, Verdict } from './verdict.js'
 
 /** The number of seeds in one task for a worker, which is a few hundred milliseconds of work. */
@@ -16,7 +16,7 @@ const resourceLimits = { maxYoungGenerationSizeMb: 192 }
 export interface RunOptions {
   readonly from: number
   readonly seeds: number
-  readonly wish: Wish
+  readonly wish: ScenarioOptions
   readonly threads: number
   readonly planted?: PlantedFault | undefined
   /**
@@ -31,10 +31,10 @@ export async function runSeeds(options: RunOptions): Promise<void> {
   const { wish, planted, onVerdicts } = options
   const end = options.from + options.seeds
   let next = options.from
-  let enough = false
+  let isStopped = false
 
   function takeTask(): Task | undefined {
-    if (enough || next >= end) return undefined
+    if (isStopped || next >= end) return undefined
     const from = next
     next = Math.min(end, next + taskSeeds)
     return { from, count: next - from, wish, planted }
@@ -44,7 +44,7 @@ export async function runSeeds(options: RunOptions): Promise<void> {
     const worker = new Worker(new URL('./worker.js', import.meta.url), { resourceLimits })
     try {
       for (let task = takeTask(); task !== undefined; task = takeTask()) {
-        if (!onVerdicts(await ask(worker, task))) enough = true
+        if (!onVerdicts(await runTask(worker, task))) isStopped = true
       }
     } finally {
       await worker.terminate()
@@ -54,7 +54,7 @@ export async function runSeeds(options: RunOptions): Promise<void> {
   await Promise.all(Array.from({ length: options.threads }, work))
 }
 
-function ask(worker: Worker, task: Task): Promise<readonly Verdict[]> {
+function runTask(worker: Worker, task: Task): Promise<readonly Verdict[]> {
   return new Promise((resolve, reject) => {
     const settle = (finish: () => void) => {
       worker.off('message', onMessage)

@@ -87,7 +87,7 @@ export interface ChangePlan {
   readonly keyless: number | undefined
 }
 
-export type Act =
+export type ScenarioEvent =
   | { readonly kind: 'crash'; readonly atMs: number; readonly node: number; readonly forMs: number }
   | {
       readonly kind: 'cut'
@@ -142,5 +142,5 @@ export interface Scenario {
   readonly invitations: InvitationPlan | undefined
   readonly owners: readonly OwnerPlan[]
   readonly changes: readonly ChangePlan[]
-  readonly acts: readonly Act[]
+  readonly acts: readonly ScenarioEvent[]
 }

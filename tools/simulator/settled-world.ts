@@ -5,12 +5,12 @@
 
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
-import { isComingBack } from './decisions.js'
-import { short } from './describe.js'
-import type { Actor, MemberNode, Stage } from './stage.js'
+import { isReturningOwner } from './decisions.js'
+import { shortId } from './describe.js'
+import type { Actor, MemberNode, WorldContext } from './stage.js'
 
 /** Returns the honest members of the newest epoch, excluding those that were restored from a backup. */
-export function honestMembers({ nodes, promises }: Stage): MemberNode[] {
+export function honestMembers({ nodes, promises }: WorldContext): MemberNode[] {
   const { members } = promises.census.newest
   return members.flatMap(({ nodeKey }) =>
     nodes.filter(
@@ -23,19 +23,19 @@ export function honestMembers({ nodes, promises }: Stage): MemberNode[] {
  * Describes the work that a world has not finished yet, or returns undefined if there is none. See
  * docs/protocol/README.md, "Promises".
  */
-export function restlessness(stage: Stage, actors: readonly Actor[]): string | undefined {
+export function findUnfinishedWork(world: WorldContext, actors: readonly Actor[]): string | undefined {
   const waiting = actors.find(({ finished }) => !finished)
   if (waiting !== undefined) return `${waiting.waitingFor} is not decided`
-  const { epoch } = stage.promises.census.newest
-  for (const node of honestMembers(stage)) {
-    const why = memberRestlessness(stage, node, epoch)
+  const { epoch } = world.promises.census.newest
+  for (const node of honestMembers(world)) {
+    const why = findUnfinishedMemberWork(world, node, epoch)
     if (why !== undefined) return `node ${node.index}: ${why}`
   }
-  return missingCertificate(stage)
+  return findMissingCertificate(world)
 }
 
-function memberRestlessness(
-  stage: Stage,
+function findUnfinishedMemberWork(
+  world: WorldContext,
   { driver, disk }: MemberNode,
   epoch: number,
 ): string | undefined {
@@ -43,9 +43,9 @@ function memberRestlessness(
   const { status } = driver
   if (status.epoch !== epoch) return `is in epoch ${status.epoch} of ${epoch}`
   if (!status.settled) return `has not settled in epoch ${epoch}`
-  const open = disk.slots().find(({ key }) => !mayStayOpen(stage, key))
+  const open = disk.slots().find(({ key }) => !mayStayOpen(world, key))
   if (open !== undefined) {
-    return `slot ${short(open.slot)} is undecided in round ${open.epoch}/${open.round} (${open.step})`
+    return `slot ${shortId(open.slot)} is undecided in round ${open.epoch}/${open.round} (${open.step})`
   }
   return undefined
 }
@@ -55,25 +55,25 @@ function memberRestlessness(
  * both from a quorum, because each other member accepts only the one that arrives first. The slot then waits for
  * another claimant, or for the end of the following epoch.
  */
-function mayStayOpen({ vouching, promises }: Stage, slot: Hex): boolean {
+function mayStayOpen({ vouching, promises }: WorldContext, slot: Hex): boolean {
   const { registry } = promises
   const rivals = registry.rivals(slot)
-  const hasChance = (value: Hex) => {
+  const canWin = (value: Hex) => {
     const claim = registry.claim(value)
     if (claim?.kind !== 'registration' || claim.registration.action !== 'claim') return true
     const isVouchedFor = vouching.numberOf(value) !== undefined && !vouching.isShared(value)
-    return isVouchedFor || isComingBack(claim.registration, registry)
+    return isVouchedFor || isReturningOwner(claim.registration, registry)
   }
-  return rivals.some((value) => vouching.isShared(value)) && !rivals.some(hasChance)
+  return rivals.some((value) => vouching.isShared(value)) && !rivals.some(canWin)
 }
 
 /**
  * Checks durability: all honest members must have the same certificates, including every one that a client has seen.
  * Describes the first that is missing, if any.
  */
-function missingCertificate(stage: Stage): string | undefined {
-  const wanted = new Map(stage.promises.seen)
-  const members = honestMembers(stage)
+function findMissingCertificate(world: WorldContext): string | undefined {
+  const wanted = new Map(world.promises.seen)
+  const members = honestMembers(world)
   for (const { disk } of members) {
     for (const { slot, id } of disk.certifiedSlots()) wanted.set(bytesToHex(slot), bytesToHex(id))
   }

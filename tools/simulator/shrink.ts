@@ -2,7 +2,7 @@
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import type { PromiseName } from './promises.js'
 import type { Scenario } from './scenario.js'
-import { play } from './world.js'
+import { playScenario } from './world.js'
 
 /** The most candidates to try. Each plays one world, which takes tens of milliseconds. */
 const attemptsMax = 250
@@ -18,13 +18,13 @@ export function shrink(
 
   function stillFails(candidate: Scenario): boolean {
     attempts += 1
-    const { broken, outside } = play(candidate, { planted })
+    const { broken, outside } = playScenario(candidate, { planted })
     return broken?.promise === promise && outside === undefined
   }
 
   while (changed && attempts < attemptsMax) {
     changed = false
-    for (const candidate of smaller(smallest)) {
+    for (const candidate of smallerScenarios(smallest)) {
       if (attempts >= attemptsMax) break
       if (!stillFails(candidate)) continue
       smallest = candidate
@@ -36,23 +36,23 @@ export function shrink(
 }
 
 /** Yields variants of a scenario with one element removed, starting with the most significant elements. */
-function* smaller(one: Scenario): Iterable<Scenario> {
-  for (const acts of without(one.acts)) yield { ...one, acts }
-  for (const owners of without(one.owners)) yield { ...one, owners }
-  if (one.changes.length > 0) yield { ...one, changes: one.changes.slice(0, -1) }
-  for (const [i, node] of one.nodes.entries()) {
+function* smallerScenarios(scenario: Scenario): Iterable<Scenario> {
+  for (const acts of without(scenario.acts)) yield { ...scenario, acts }
+  for (const owners of without(scenario.owners)) yield { ...scenario, owners }
+  if (scenario.changes.length > 0) yield { ...scenario, changes: scenario.changes.slice(0, -1) }
+  for (const [i, node] of scenario.nodes.entries()) {
     if (node.lies !== undefined) {
       for (const lies of [undefined, ...without(node.lies)]) {
-        yield { ...one, nodes: one.nodes.with(i, { ...node, lies }) }
+        yield { ...scenario, nodes: scenario.nodes.with(i, { ...node, lies }) }
       }
     }
     const plain = { ...node, clockOffsetMs: 0, clockRate: 1, syncMs: undefined }
     if (node.clockRate !== 1 || node.syncMs !== undefined) {
-      yield { ...one, nodes: one.nodes.with(i, plain) }
+      yield { ...scenario, nodes: scenario.nodes.with(i, plain) }
     }
   }
-  if (one.quality.loss > 0) yield { ...one, quality: { ...one.quality, loss: 0 } }
-  if (one.quality.repetition > 0) yield { ...one, quality: { ...one.quality, repetition: 0 } }
+  if (scenario.quality.loss > 0) yield { ...scenario, quality: { ...scenario.quality, loss: 0 } }
+  if (scenario.quality.repetition > 0) yield { ...scenario, quality: { ...scenario.quality, repetition: 0 } }
 }
 
 function* without<Item>(items: readonly Item[]): Iterable<readonly Item[]> {

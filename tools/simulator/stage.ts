@@ -1,20 +1,20 @@
 /** The state and helpers that all actors of a world share: owners, operators, clients and liars. */
-import type { Answer, Driver, NodeId } from '../../cluster/ports.js'
-import { openClaim } from '../../cluster/slots/signature-checks.js'
+import type { ClaimOutcome, Driver, NodeId } from '../../cluster/ports.js'
+import { validateClaim } from '../../cluster/slots/signature-checks.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Claim } from '../../proto/names/claim.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { type Chance, chanceOf } from './chance.js'
+import { type Chance, createRandomStream } from './chance.js'
 import { describeAnswer, describeClaim } from './describe.js'
 import type { Disk } from './disk.js'
-import type { Promises } from './promises.js'
+import type { PromiseChecker } from './promises.js'
 import type { Scenario } from './scenario.js'
 import { simulatedSignatures } from './signatures.js'
 import type { Tally } from './tally.js'
 import type { VirtualTime } from './virtual-time.js'
 import type { VotingKeyRing } from './voting-keys.js'
-import type { Vouching } from './vouching.js'
+import type { VoucherIssuer } from './vouching.js'
 
 export interface MemberNode {
   readonly index: number
@@ -40,13 +40,13 @@ export interface MemberNode {
   crash(kept: number): void
 }
 
-export interface Stage {
+export interface WorldContext {
   readonly scenario: Scenario
   readonly federationId: Uint8Array
   readonly time: VirtualTime
   readonly nodes: readonly MemberNode[]
-  readonly promises: Promises
-  readonly vouching: Vouching
+  readonly promises: PromiseChecker
+  readonly vouching: VoucherIssuer
   readonly tally: Tally
   readonly trace: (what: () => string) => void
 }
@@ -59,12 +59,12 @@ export interface Actor {
   readonly waitingFor: string
 }
 
-export function streamOf(stage: Stage, name: string): Chance {
-  return chanceOf(stage.scenario.seed, name)
+export function randomStreamOf(world: WorldContext, name: string): Chance {
+  return createRandomStream(world.scenario.seed, name)
 }
 
 /** Returns the running nodes, in order of their index. */
-export function runningNodes({ nodes }: Stage): MemberNode[] {
+export function runningNodes({ nodes }: WorldContext): MemberNode[] {
   return nodes.filter(({ driver }) => driver !== undefined)
 }
 
@@ -75,26 +75,26 @@ const mixnetMeanMs = 60
  * Submits a claim to a node, and returns the answer through `onAnswer`. There is no answer if the node is down, or
  * crashes before it answers.
  */
-export function submit(
-  stage: Stage,
+export function submitClaim(
+  world: WorldContext,
   chance: Chance,
   index: number,
   claim: Claim,
-  onAnswer: (answer: Answer) => void,
+  onAnswer: (answer: ClaimOutcome) => void,
   voucher?: Voucher | undefined,
 ): void {
-  stage.promises.registry.add(claim)
-  stage.time.after(chance.around(mixnetMeanMs), () => {
-    const node = stage.nodes[index]
+  world.promises.registry.add(claim)
+  world.time.after(chance.exponential(mixnetMeanMs), () => {
+    const node = world.nodes[index]
     if (node?.driver === undefined) return
-    stage.trace(() => `client asks node ${index}: ${describeClaim(claim)}`)
+    world.trace(() => `client asks node ${index}: ${describeClaim(claim)}`)
     let answered = false
-    atDoor(node, claim, voucher, (answer) => {
-      if (answered) stage.promises.broken('no fault', `Node ${index} answers a claim twice.`)
+    handleClaimRequest(node, claim, voucher, (answer) => {
+      if (answered) world.promises.broken('no fault', `Node ${index} answers a claim twice.`)
       answered = true
-      stage.trace(() => `node ${index} answers: ${describeAnswer(answer)}`)
-      stage.time.after(chance.around(mixnetMeanMs), () => {
-        if ('certificate' in answer) stage.promises.clientSaw(answer.certificate)
+      world.trace(() => `node ${index} answers: ${describeAnswer(answer)}`)
+      world.time.after(chance.exponential(mixnetMeanMs), () => {
+        if ('certificate' in answer) world.promises.clientSaw(answer.certificate)
         onAnswer(answer)
       })
     })
@@ -102,11 +102,11 @@ export function submit(
 }
 
 /** Validates a claim as a real node's request handler does, and passes it to the driver only if it is valid. */
-function atDoor(
+function handleClaimRequest(
   node: MemberNode,
   claim: Claim,
   voucher: Voucher | undefined,
-  answer: (answer: Answer) => void,
+  answer: (answer: ClaimOutcome) => void,
 ): void {
   const { driver, disk } = node
   if (driver === undefined) return
@@ -114,9 +114,9 @@ function atDoor(
     claim.kind === 'registration' && claim.registration.sequence > 0
       ? disk.certificateAt(claim.registration.name, claim.registration.sequence - 1)
       : undefined
-  let valid: ReturnType<typeof openClaim>
+  let valid: ReturnType<typeof validateClaim>
   try {
-    valid = openClaim(claim, superseded?.certificate.registration, {
+    valid = validateClaim(claim, superseded?.certificate.registration, {
       chain: driver.chain,
       signatures: simulatedSignatures,
     })

@@ -27,22 +27,22 @@ export function createSummary(): Summary {
   let afterHealing = 0
 
   function add(verdicts: readonly Verdict[]): void {
-    for (const one of verdicts) {
+    for (const verdict of verdicts) {
       worlds += 1
-      decisions += one.rounds.length
-      contested += one.contested
-      epochs += one.epochs
-      lookUps += one.lookUps
-      toldFirst += one.toldFirst
-      for (const [kind, count] of one.faults) faults.set(kind, (faults.get(kind) ?? 0) + count)
-      if (isFailure(one)) failures.push(one)
-      if (one.outside !== undefined) {
+      decisions += verdict.rounds.length
+      contested += verdict.contested
+      epochs += verdict.epochs
+      lookUps += verdict.lookUps
+      toldFirst += verdict.toldFirst
+      for (const [kind, count] of verdict.faults) faults.set(kind, (faults.get(kind) ?? 0) + count)
+      if (isFailure(verdict)) failures.push(verdict)
+      if (verdict.outside !== undefined) {
         outside += 1
-        if (one.broken !== undefined) outsideBroken += 1
+        if (verdict.broken !== undefined) outsideBroken += 1
         continue
       }
-      for (const round of one.rounds) rounds.set(round, (rounds.get(round) ?? 0) + 1)
-      afterHealing = Math.max(afterHealing, one.roundsAfterHealing)
+      for (const round of verdict.rounds) rounds.set(round, (rounds.get(round) ?? 0) + 1)
+      afterHealing = Math.max(afterHealing, verdict.roundsAfterHealing)
     }
   }
 

@@ -13,7 +13,7 @@ export interface Tally {
   decided(round: number): void
   epoch(): void
   lookUp(): void
-  tellFirst(): void
+  countDirectClaim(): void
 }
 
 export function createTally(): Tally {
@@ -46,7 +46,7 @@ export function createTally(): Tally {
     lookUp() {
       lookUps += 1
     },
-    tellFirst() {
+    countDirectClaim() {
       toldFirst += 1
     },
   }

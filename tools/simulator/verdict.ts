@@ -1,13 +1,13 @@
 /** The outcome of one seed's world, as plain data that a worker thread can send. */
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
-import { makeScenario, type Wish } from './make-scenario.js'
+import { makeScenario, type ScenarioOptions } from './make-scenario.js'
 import type { BrokenPromise } from './promises.js'
-import { play } from './world.js'
+import { playScenario } from './world.js'
 
 export interface Task {
   readonly from: number
   readonly count: number
-  readonly wish: Wish
+  readonly wish: ScenarioOptions
   readonly planted: PlantedFault | undefined
 }
 
@@ -29,8 +29,8 @@ export interface Verdict {
   readonly events: number
 }
 
-export function verdictOf(seed: number, wish: Wish, planted?: PlantedFault): Verdict {
-  const { scenario, broken, outside, tally, contested, roundsAfterHealing, events } = play(
+export function verdictOf(seed: number, wish: ScenarioOptions, planted?: PlantedFault): Verdict {
+  const { scenario, broken, outside, tally, contested, roundsAfterHealing, events } = playScenario(
     makeScenario(seed, wish),
     { planted },
   )
@@ -63,6 +63,6 @@ export function isFailure({ broken, outside }: Verdict): boolean {
  * Whether a world broke a promise of the protocol. A driver that merely throws on a planted fault does not count,
  * because that does not show the fault's consequences.
  */
-export function breaksPromise(one: Verdict): boolean {
-  return isFailure(one) && one.broken?.promise !== 'no fault'
+export function breaksPromise(verdict: Verdict): boolean {
+  return isFailure(verdict) && verdict.broken?.promise !== 'no fault'
 }

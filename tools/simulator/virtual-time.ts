@@ -1,6 +1,6 @@
 /** A virtual clock that jumps from event to event, so that a world never waits in real time. */
 
-interface Scheduled {
+interface ScheduledEvent {
   readonly atMs: number
   /** A sequence number that keeps events of the same time in the order in which they were scheduled. */
   readonly turn: number
@@ -47,10 +47,10 @@ export function createVirtualTime(eventsMax: number): VirtualTime {
       return scheduled.first?.atMs
     },
     after(ms, run) {
-      const one: Scheduled = { atMs: nowMs + Math.max(0, ms), turn: turn++, run }
-      scheduled.add(one)
+      const event: ScheduledEvent = { atMs: nowMs + Math.max(0, ms), turn: turn++, run }
+      scheduled.add(event)
       return () => {
-        one.run = undefined
+        event.run = undefined
       }
     },
     runUntil(atMs) {
@@ -75,24 +75,24 @@ export function createVirtualTime(eventsMax: number): VirtualTime {
 
 /** A binary min-heap of events, ordered by time. */
 class EventHeap {
-  readonly #events: Scheduled[] = []
+  readonly #events: ScheduledEvent[] = []
 
-  get first(): Scheduled | undefined {
+  get first(): ScheduledEvent | undefined {
     return this.#events[0]
   }
 
-  add(one: Scheduled): void {
+  add(event: ScheduledEvent): void {
     const events = this.#events
     let at = events.length
-    events.push(one)
+    events.push(event)
     while (at > 0) {
       const above = (at - 1) >> 1
       const parent = events[above]
-      if (parent === undefined || !isEarlier(one, parent)) break
+      if (parent === undefined || !isEarlier(event, parent)) break
       events[at] = parent
       at = above
     }
-    events[at] = one
+    events[at] = event
   }
 
   takeFirst(): void {
@@ -117,6 +117,6 @@ class EventHeap {
   }
 }
 
-function isEarlier(a: Scheduled, b: Scheduled): boolean {
+function isEarlier(a: ScheduledEvent, b: ScheduledEvent): boolean {
   return a.atMs < b.atMs || (a.atMs === b.atMs && a.turn < b.turn)
 }

@@ -6,15 +6,15 @@
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { dayOf } from '../../proto/basics/days.js'
-import { vouchersOfDayMax } from '../../proto/limits.js'
+import { vouchersPerDayMax } from '../../proto/limits.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import { signVoucher, type Voucher } from '../../proto/members/voucher.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { chanceOf } from './chance.js'
-import { beginningMs, keyOfNode } from './node-identity.js'
+import { createRandomStream } from './chance.js'
+import { worldStartMs, keyOfNode } from './node-identity.js'
 import type { Scenario } from './scenario.js'
 
-export interface Vouching {
+export interface VoucherIssuer {
   /**
    * Returns a valid voucher, which is always the same for one registration.
    * @param manifest The manifest of the epoch that the registration names.
@@ -38,7 +38,7 @@ export interface Vouching {
 }
 
 /** The days on which vouchers are signed, relative to today. Members accept all of them. */
-const days = [0, 0, 0, 0, -6, -1, 1]
+const validDayOffsets = [0, 0, 0, 0, -6, -1, 1]
 /**
  * The most voucher numbers that a liar reuses. Real owners would give up on a member that keeps spoiling vouchers, and
  * the protocol promises them no name while they use it.
@@ -48,11 +48,11 @@ const sharedNumbersMax = 8
 const expiredDay = -9
 
 /** @param onNumberUsedTwice Called with the slots of all registrations that share a number, whenever it is reused. */
-export function createVouching(
+export function createVoucherIssuer(
   scenario: Scenario,
   onNumberUsedTwice: (slots: readonly Hex[]) => void,
-): Vouching {
-  const chance = chanceOf(scenario.seed, 'vouchers')
+): VoucherIssuer {
+  const chance = createRandomStream(scenario.seed, 'vouchers')
   const keys = scenario.nodes.map((_, index) => keyOfNode(index))
   const vouchers = new Map<Hex, Voucher>()
   const numbers = new Map<Hex, string>()
@@ -73,7 +73,7 @@ export function createVouching(
     const isRepeated = repeats && scenario.nodes[node]?.lies !== undefined
     const isTooOften = (before?.number ?? 0) > sharedNumbersMax
     if (before !== undefined && isRepeated && !isTooOften && chance.happens(0.7)) return before
-    const day = dayOf(beginningMs) + chance.pick(days)
+    const day = dayOf(worldStartMs) + chance.pick(validDayOffsets)
     const one = { day, number: (before?.number ?? 0) + 1 }
     last.set(node, one)
     return one
@@ -105,9 +105,9 @@ export function createVouching(
       const nodeKey = signer.publicKey
       const isMember = members.some((one) => equalBytes(one.nodeKey, nodeKey))
       if (isMember && chance.happens(0.6)) return undefined
-      const day = dayOf(beginningMs) + (isMember ? expiredDay : 0)
+      const day = dayOf(worldStartMs) + (isMember ? expiredDay : 0)
       // Count down from the highest number, so that this never collides with a valid voucher.
-      const number = vouchersOfDayMax - (invalidCount++ % (vouchersOfDayMax / 2))
+      const number = vouchersPerDayMax - (invalidCount++ % (vouchersPerDayMax / 2))
       return signVoucher({ federationId, nodeKey, day, number, registrationId: id }, signer)
     },
     numberOf: (value) => numbers.get(value),

@@ -13,16 +13,16 @@ import type { RoundId } from '../../proto/decisions/rounds.js'
 import type { Vote, VoteBatch } from '../../proto/decisions/votes.js'
 import { verifyBatch } from '../../proto/decisions/votes.js'
 import { simulatedSignatures } from './signatures.js'
-import type { MemberNode, Stage } from './stage.js'
+import type { MemberNode, WorldContext } from './stage.js'
 
 /**
  * After this delay, a received vote is in its slot, provided that the slot is still open and the node is idle. While
  * the node is busy, its disk may still show a slot that is already decided, and a crash may lose the evidence that it
  * has found.
  */
-const takenMs = 1
+const processingMs = 1
 
-export interface Witness {
+export interface DoubleVoteChecker {
   /** Records a message that an honest node receives. */
   heard(node: MemberNode, message: PeerMessage): void
   /**
@@ -32,15 +32,15 @@ export interface Witness {
   unexposed(): string | undefined
 }
 
-export function createWitness(stage: Stage): Witness {
-  const rounds = new HeardRounds()
-  const hasLiars = stage.scenario.nodes.some(({ lies }) => lies !== undefined)
+export function createDoubleVoteChecker(world: WorldContext): DoubleVoteChecker {
+  const rounds = new ReceivedRounds()
+  const hasLiars = world.scenario.nodes.some(({ lies }) => lies !== undefined)
   /** The value of the first vote that each node received, by slot, epoch, round, phase and voter. */
   const first = new Map<string, Hex | undefined>()
   /** The members against which each node must hold evidence. */
   const caught = new Map<MemberNode, Set<string>>()
 
-  function keeps(node: MemberNode, { slot, epoch, round }: Vote): boolean {
+  function keepsVotesOfRound(node: MemberNode, { slot, epoch, round }: Vote): boolean {
     const key = bytesToHex(slot)
     const open = node.disk.slots().find((one) => one.key === key)
     return open?.epoch === epoch && rounds.newest(node, key, epoch) === round
@@ -49,26 +49,26 @@ export function createWitness(stage: Stage): Witness {
   function heard(node: MemberNode, message: PeerMessage): void {
     if (!hasLiars) return
     rounds.heard(node, message)
-    if (message.kind !== 'batch' || !isByLiar(stage, message.batch)) return
+    if (message.kind !== 'batch' || !isByLiar(world, message.batch)) return
     const { votes, member } = message.batch
-    const { life } = node
+    const { life: incarnation } = node
     for (const vote of votes) {
-      if (node.disk.unsynced > 0 || !keeps(node, vote)) continue
-      stage.time.after(takenMs, () => {
+      if (node.disk.unsynced > 0 || !keepsVotesOfRound(node, vote)) continue
+      world.time.after(processingMs, () => {
         const isTaken =
           !node.isBusy && node.disk.unsynced === 0 && node.driver?.status.waiting === 0
-        if (node.life === life && isTaken && keeps(node, vote)) note(node, vote, member)
+        if (node.life === incarnation && isTaken && keepsVotesOfRound(node, vote)) recordVote(node, vote, member)
       })
     }
   }
 
-  function note(node: MemberNode, vote: Vote, member: number): void {
+  function recordVote(node: MemberNode, vote: Vote, member: number): void {
     const { slot, epoch, round, phase } = vote
-    const turn = `${node.index} ${node.life} ${bytesToHex(slot)} ${epoch} ${round} ${phase} ${member}`
+    const voteKey = `${node.index} ${node.life} ${bytesToHex(slot)} ${epoch} ${round} ${phase} ${member}`
     const value = vote.value && bytesToHex(vote.value)
-    if (!first.has(turn)) first.set(turn, value)
-    else if (first.get(turn) !== value) {
-      stage.tally.fault('two votes of one turn, seen')
+    if (!first.has(voteKey)) first.set(voteKey, value)
+    else if (first.get(voteKey) !== value) {
+      world.tally.fault('two votes of one turn, seen')
       caught.set(node, (caught.get(node) ?? new Set()).add(`${epoch}/${member}`))
     }
   }
@@ -97,7 +97,7 @@ export function createWitness(stage: Stage): Witness {
  * The node's disk cannot tell this: a round is written only with the node's next vote in it, so the node may be two
  * rounds further and have forgotten these votes.
  */
-class HeardRounds {
+class ReceivedRounds {
   /** The highest rounds by slot, then by epoch and node. */
   readonly #newest = new Map<Hex, number[][]>()
   /**
@@ -112,23 +112,23 @@ class HeardRounds {
   heard(node: MemberNode, message: PeerMessage): void {
     switch (message.kind) {
       case 'batch':
-        for (const vote of message.batch.votes) this.#hear(node, vote.slot, vote)
+        for (const vote of message.batch.votes) this.#recordRound(node, vote.slot, vote)
         break
       case 'votes':
-        for (const { vote } of message.votes) this.#hear(node, vote.slot, vote)
+        for (const { vote } of message.votes) this.#recordRound(node, vote.slot, vote)
         break
       case 'polka':
-        this.#hear(node, message.slot, message)
+        this.#recordRound(node, message.slot, message)
         break
       case 'proposal': {
         const { slot, validRound } = message.offer.proposal
-        if (validRound !== undefined) this.#hear(node, slot, validRound)
+        if (validRound !== undefined) this.#recordRound(node, slot, validRound)
         break
       }
     }
   }
 
-  #hear({ index }: MemberNode, slot: Uint8Array, { epoch, round }: RoundId): void {
+  #recordRound({ index }: MemberNode, slot: Uint8Array, { epoch, round }: RoundId): void {
     const epochs = this.#byBytes.get(slot) ?? this.#epochsOf(slot)
     const rounds = epochs[epoch] ?? []
     rounds[index] = Math.max(round, rounds[index] ?? 0)
@@ -144,12 +144,12 @@ class HeardRounds {
   }
 }
 
-function isByLiar(stage: Stage, batch: VoteBatch): boolean {
-  const members = stage.promises.census.manifest(batch.epoch)?.members ?? []
+function isByLiar(world: WorldContext, batch: VoteBatch): boolean {
+  const members = world.promises.census.manifest(batch.epoch)?.members ?? []
   const { nodeKey, votingKey } = members[batch.member] ?? {}
   if (nodeKey === undefined || votingKey === undefined) return false
   const id = bytesToHex(nodeKey)
-  if (!stage.nodes.some((node) => node.liar && node.id === id)) return false
+  if (!world.nodes.some((node) => node.liar && node.id === id)) return false
   try {
     verifyBatch(batch, votingKey, simulatedSignatures)
     return true

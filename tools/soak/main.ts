@@ -2,15 +2,15 @@
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { interruptedExitCode, interruption } from '../cluster/interruption.js'
-import { narrator } from '../start/narrator.js'
-import { openPlace } from '../start/place.js'
-import { randomSeed, runOptions } from './options.js'
+import { interruptedExitCode, createInterruptSignal } from '../cluster/interruption.js'
+import { createNarrator } from '../start/narrator.js'
+import { openWorkDirectory } from '../start/place.js'
+import { randomSeed, withRunOptions } from './options.js'
 import { scratchFolder } from './scratch.js'
 import { type SoakResult, soak } from './soak.js'
-import { showFault } from './verdict.js'
+import { formatFault } from './verdict.js'
 
-const options = await runOptions(
+const options = await withRunOptions(
   yargs(hideBin(process.argv))
     .scriptName('npm run soak --')
     .usage(
@@ -35,43 +35,43 @@ const options = await runOptions(
   { users: 50, messages: 10_000 },
 ).parseAsync()
 
-const patienceMs = 240_000
+const stallTimeoutMs = 240_000
 /** The most warnings to print, and the most faults. */
 const linesShown = 20
 const mebibyte = 2 ** 20
 
-const interrupted = interruption()
-const talk = (text: string): void => {
+const interrupted = createInterruptSignal()
+const log = (text: string): void => {
   process.stderr.write(`${text}\n`)
 }
-const place = openPlace(options.data, scratchFolder())
-process.once('exit', () => place.leave())
+const workDirectory = openWorkDirectory(options.data, scratchFolder())
+process.once('exit', () => workDirectory.leave())
 process.exit(await run())
 
 async function run(): Promise<number> {
   const { users, browsers, messages, loss, meanDelayMs, json } = options
   const seed = options.seed ?? randomSeed()
-  const tells = narrator(talk)
-  tells.say(
+  const progress = createNarrator(log)
+  progress.say(
     `${messages} messages among ${users} users, ${100 * loss} % of packets lost, --seed ${seed}`,
   )
   try {
     const result = await soak({
-      directory: place.path,
+      directory: workDirectory.path,
       users,
       browsers,
       messages,
       loss,
       seed,
       meanDelayMs,
-      patienceMs,
+      patienceMs: stallTimeoutMs,
       signal: interrupted,
-      tell: (line) => tells.tell('', line),
+      tell: (line) => progress.tell('', line),
     })
     const { faults, warnings } = result
-    for (const lines of [warnings, faults.map(showFault)]) {
-      for (const line of lines.slice(0, linesShown)) talk(line)
-      if (lines.length > linesShown) talk(`and ${lines.length - linesShown} more`)
+    for (const lines of [warnings, faults.map(formatFault)]) {
+      for (const line of lines.slice(0, linesShown)) log(line)
+      if (lines.length > linesShown) log(`and ${lines.length - linesShown} more`)
     }
     const summary = summaryOf(result, seed)
     const lines = Object.entries(summary).map(([key, value]) => `${key.padEnd(20)} ${value}`)
@@ -80,7 +80,7 @@ async function run(): Promise<number> {
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
     if (json) process.stdout.write(`${JSON.stringify({ ok: false, seed, error: reason })}\n`)
-    talk(interrupted.aborted ? 'Interrupted.' : reason)
+    log(interrupted.aborted ? 'Interrupted.' : reason)
     return interrupted.aborted ? interruptedExitCode : 1
   }
 }

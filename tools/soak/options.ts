@@ -7,7 +7,7 @@ export interface RunDefaults {
   readonly messages: number
 }
 
-export function runOptions<T>(y: Argv<T>, defaults: RunDefaults) {
+export function withRunOptions<T>(y: Argv<T>, defaults: RunDefaults) {
   const run = y
     .option('users', {
       type: 'number',

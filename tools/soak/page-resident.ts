@@ -6,12 +6,12 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { type BrowserContext, chromium, type Locator, type Page } from 'playwright-core'
 import { browserOptions } from '../bench/chromium.js'
-import type { PlannedGroup, PlannedText } from './plan.js'
-import type { ResidentOptions } from './resident.js'
+import type { PlannedGroup, PlannedMessage } from './plan.js'
+import type { LibraryUserOptions } from './resident.js'
 import type { UserReport } from './verdict.js'
 
 /** A message as the page displays it. */
-interface Shown {
+interface DisplayedMessage {
   /** The DOM id of the message's row. */
   readonly id: string
   readonly isOwn: boolean
@@ -21,32 +21,32 @@ interface Shown {
 }
 
 /** The timeout for page actions. It is long, because a machine that runs many users may be slow. */
-const screenMsMax = 240_000
+const pageTimeoutMs = 240_000
 /** The pause between a user's steps. With nothing to send, the user opens one chat after the other. */
-const lookEachMs = 500
+const stepIntervalMs = 500
 /**
  * How long the user stays in a chat with undelivered messages. The page polls delivery status only for the open chat.
  */
 const stayMsMax = 5_000
 /** The most messages that the user may have sent but not yet seen delivered. */
-const underwayMax = 3
+const inFlightMax = 3
 /** After the first message, and then after one in this many, the user immediately closes the tab and opens another. */
-const closesEach = 10
+const messagesPerTab = 10
 
-export class PageResident {
+export class BrowserUser {
   readonly name: string
   readonly warnings: string[] = []
   readonly #context: BrowserContext
   #page: Page
   /** The messages that remain to be sent. */
-  readonly #texts: PlannedText[]
-  readonly #shown = new Map<string, Shown>()
+  readonly #texts: PlannedMessage[]
+  readonly #shown = new Map<string, DisplayedMessage>()
   /** The other members of each group, by its title. */
   readonly #groups = new Map<string, readonly string[]>()
   /** The tail of the queue of page actions, which run one at a time. */
   #work: Promise<unknown> = Promise.resolve()
-  #looked = 0
-  #said = 0
+  #openedChats = 0
+  #sentCount = 0
   #isSending = false
   #isClosing = false
 
@@ -55,14 +55,14 @@ export class PageResident {
    * @param page The URL of the chat page.
    */
   static async open(
-    { user, folder }: Pick<ResidentOptions, 'user' | 'folder'>,
+    { user, folder }: Pick<LibraryUserOptions, 'user' | 'folder'>,
     page: string,
-  ): Promise<PageResident> {
+  ): Promise<BrowserUser> {
     const profile = join(folder, 'browser')
     const context = await chromium.launchPersistentContext(profile, browserOptions())
-    context.setDefaultTimeout(screenMsMax)
+    context.setDefaultTimeout(pageTimeoutMs)
     const [tab = await context.newPage()] = context.pages()
-    const resident = new PageResident(user.name, user.texts, context, tab)
+    const browserUser = new BrowserUser(user.name, user.texts, context, tab)
     try {
       await tab.goto(page)
       await tab.getByLabel('Name', { exact: true }).fill(user.name)
@@ -74,27 +74,27 @@ export class PageResident {
       await context.close()
       throw error
     }
-    void resident.#live()
-    return resident
+    void browserUser.#runLoop()
+    return browserUser
   }
 
   private constructor(
     name: string,
-    texts: readonly PlannedText[],
+    texts: readonly PlannedMessage[],
     context: BrowserContext,
     tab: Page,
   ) {
     this.name = name
     this.#texts = [...texts]
     this.#context = context
-    this.#page = this.#followed(tab)
+    this.#page = this.#watchForErrors(tab)
     context.once('close', () => {
       if (!this.#isClosing) this.warnings.push(`${name}: the browser has ended.`)
       this.#isClosing = true
     })
   }
 
-  #followed(tab: Page): Page {
+  #watchForErrors(tab: Page): Page {
     tab.on('pageerror', ({ message }) => this.warnings.push(`${this.name}: the page: ${message}`))
     return tab
   }
@@ -105,7 +105,7 @@ export class PageResident {
   }
 
   get sent(): number {
-    return this.#ownTexts(() => true)
+    return this.#countOwnMessages(() => true)
   }
 
   get received(): number {
@@ -113,68 +113,68 @@ export class PageResident {
   }
 
   get delivered(): number {
-    return this.#ownTexts(({ state }) => state === 'delivered')
+    return this.#countOwnMessages(({ state }) => state === 'delivered')
   }
 
   /**
    * Counts the user's own messages that match. It counts distinct texts, because a message gets a new row once it is
    * saved.
    */
-  #ownTexts(isMeant: (shown: Shown) => boolean): number {
-    const own = [...this.#shown.values()].filter((one) => one.isOwn && isMeant(one))
+  #countOwnMessages(matches: (shown: DisplayedMessage) => boolean): number {
+    const own = [...this.#shown.values()].filter((one) => one.isOwn && matches(one))
     return new Set(own.map(({ text }) => text)).size
   }
 
   /** Queues a page action, since only one at a time can use the screen. */
-  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+  #enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
     const done = this.#work.then(work)
     this.#work = done.catch(() => {})
     return done
   }
 
-  async #live(): Promise<void> {
+  async #runLoop(): Promise<void> {
     while (!this.#isClosing) {
-      await this.#inTurn(() => this.#sayOrLook()).catch((error: unknown) => {
+      await this.#enqueue(() => this.#sendOrOpenNextChat()).catch((error: unknown) => {
         if (!this.#isClosing) this.warnings.push(`${this.name}: ${String(error)}`)
       })
-      await pause(lookEachMs)
+      await pause(stepIntervalMs)
     }
   }
 
-  async #sayOrLook(): Promise<void> {
+  async #sendOrOpenNextChat(): Promise<void> {
     const [next] = this.#texts
-    const isFree = this.sent - this.delivered < underwayMax
+    const isFree = this.sent - this.delivered < inFlightMax
     if (this.#isSending && next !== undefined && isFree) {
-      await this.#say(next)
+      await this.#send(next)
       this.#texts.shift()
     } else {
       const rows = await this.#rows().count()
       if (rows === 0) return
-      await this.#look(this.#rows().nth(this.#looked++ % rows))
-      await this.#stay()
+      await this.#openChat(this.#rows().nth(this.#openedChats++ % rows))
+      await this.#waitForDelivery()
     }
   }
 
   /** Waits until the messages in the open chat are delivered, or for `stayMsMax`, and then reads the chat. */
-  async #stay(): Promise<void> {
-    const underWay = this.#page.locator('.message.out .state:is(.sent, .queued, .stored)').first()
-    await underWay.waitFor({ state: 'detached', timeout: stayMsMax }).catch(() => {})
+  async #waitForDelivery(): Promise<void> {
+    const undelivered = this.#page.locator('.message.out .state:is(.sent, .queued, .stored)').first()
+    await undelivered.waitFor({ state: 'detached', timeout: stayMsMax }).catch(() => {})
     await this.#read()
   }
 
-  async #say({ to, kind, text }: PlannedText): Promise<void> {
+  async #send({ to, kind, text }: PlannedMessage): Promise<void> {
     const row = this.#rowOf(to)
-    if ((await row.count()) > 0) await this.#look(row)
+    if ((await row.count()) > 0) await this.#openChat(row)
     else if (kind === 'group') throw new Error(`There is no chat ${to}.`)
     else await this.#page.evaluate((name) => location.assign(`#/${name}`), to)
     const field = this.#page.getByRole('textbox', { name: `Message to ${to}`, exact: true })
     await field.fill(text)
     await field.press('Enter')
-    if (this.#said++ % closesEach === 0) await this.#changeTab()
+    if (this.#sentCount++ % messagesPerTab === 0) await this.#changeTab()
     // The prefix, such as `17 by user-3:`, is unique to this message.
     const [begin = text] = text.split(':')
-    const said = this.#page.locator('.message.out .text').filter({ hasText: `${begin}:` })
-    await said.first().waitFor()
+    const sentMessage = this.#page.locator('.message.out .text').filter({ hasText: `${begin}:` })
+    await sentMessage.first().waitFor()
     await this.#read()
   }
 
@@ -182,7 +182,7 @@ export class PageResident {
   async #changeTab(): Promise<void> {
     const chat = this.#page.url()
     // Open the new tab first, because a browser without any tab may exit.
-    const next = this.#followed(await this.#context.newPage())
+    const next = this.#watchForErrors(await this.#context.newPage())
     await this.#page.close()
     this.#page = next
     await next.goto(chat)
@@ -198,7 +198,7 @@ export class PageResident {
   }
 
   /** Opens a chat, accepts it if it is a request from a stranger, and reads it. */
-  async #look(row: Locator): Promise<void> {
+  async #openChat(row: Locator): Promise<void> {
     const title = (await row.locator('.title').textContent()) ?? ''
     // Find the row again by its title, because the list may have been reordered.
     await this.#rowOf(title).click()
@@ -227,7 +227,7 @@ export class PageResident {
   }
 
   makeGroup({ title, members }: PlannedGroup): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await this.#page.getByRole('button', { name: 'New chat', exact: true }).click()
       await this.#page.getByRole('button', { name: 'New group', exact: true }).click()
       await this.#page.getByLabel('Group name', { exact: true }).fill(title)
@@ -260,13 +260,13 @@ export class PageResident {
 
   /** Reports the messages that all of the user's chats show, from their beginning. */
   report(): Promise<UserReport> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       this.#shown.clear()
       const earlier = this.#page.getByRole('button', { name: 'Earlier messages' })
       const folded = this.#page.locator('.log li.message .said > button[aria-expanded=false]')
       const chats = await this.#rows().count()
       for (let at = 0; at < chats; at++) {
-        await this.#look(this.#rows().nth(at))
+        await this.#openChat(this.#rows().nth(at))
         while (await earlier.isVisible()) {
           const oldest = await this.#page.locator('.log li.message').first().getAttribute('id')
           await earlier.click()

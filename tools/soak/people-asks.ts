@@ -1,16 +1,16 @@
 /** The requests that the soak test sends to a process of simulated users, and their responses. */
-import type { Surroundings } from '../people/person.js'
+import type { PersonEnvironment } from '../people/person.js'
 import type { PlannedGroup, PlannedUser } from './plan.js'
 import type { UserReport } from './verdict.js'
 
 /** The configuration of one simulated user. */
-export interface Home {
+export interface UserConfig {
   readonly user: PlannedUser
   readonly folder: string
   readonly gateway: number
   /** The keys of the user's home nodes, in hexadecimal. */
   readonly homeNodes: readonly string[]
-  readonly surroundings: Surroundings
+  readonly surroundings: PersonEnvironment
   readonly isCareless: boolean
   /**
    * Whether the user also reacts to some messages, and sends and downloads pictures. An earlier process may have
@@ -21,7 +21,7 @@ export interface Home {
   readonly page?: string | undefined
 }
 
-export interface PeopleStatus {
+export interface UserProcessStatus {
   readonly live: number
   readonly sent: number
   readonly delivered: number
@@ -36,8 +36,8 @@ export interface Removal {
   readonly name: string
 }
 
-export interface PeopleAsks {
-  open: { readonly ask: { readonly homes: readonly Home[] }; readonly answer: null }
+export interface UserProcessRequests {
+  open: { readonly ask: { readonly homes: readonly UserConfig[] }; readonly answer: null }
   makeGroups: { readonly ask: { readonly groups: readonly PlannedGroup[] }; readonly answer: null }
   /** Counts the planned members of these groups in this process that have not joined them yet. */
   outsiders: {
@@ -50,7 +50,7 @@ export interface PeopleAsks {
   unaware: { readonly ask: Removal; readonly answer: number }
   send: { readonly ask: object; readonly answer: null }
   fetch: { readonly ask: object; readonly answer: null }
-  status: { readonly ask: object; readonly answer: PeopleStatus }
+  status: { readonly ask: object; readonly answer: UserProcessStatus }
   report: {
     readonly ask: object
     readonly answer: {
@@ -61,4 +61,4 @@ export interface PeopleAsks {
   close: { readonly ask: object; readonly answer: null }
 }
 
-export type PeopleAsk = keyof PeopleAsks
+export type UserProcessRequestName = keyof UserProcessRequests

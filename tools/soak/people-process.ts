@@ -2,9 +2,9 @@
 import { constants, setPriority } from 'node:os'
 import process from 'node:process'
 import { ClientError } from '../../client/core/errors.js'
-import { PageResident } from './page-resident.js'
-import type { PeopleAsk, PeopleAsks } from './people-asks.js'
-import { Resident } from './resident.js'
+import { BrowserUser } from './page-resident.js'
+import type { UserProcessRequestName, UserProcessRequests } from './people-asks.js'
+import { LibraryUser } from './resident.js'
 
 /**
  * The most users to open at once. Each first compiles a Nym client, and a thread that is starved for too long gives up.
@@ -16,27 +16,27 @@ const attemptsMax = 3
 // A mixnet that gets a thirtieth of the processor falls behind their traffic, and then nothing arrives in time.
 setPriority(constants.priority.PRIORITY_LOW)
 
-type Anybody = Resident | PageResident
-const residents: Anybody[] = []
-const closing = new AbortController()
+type AnyUser = LibraryUser | BrowserUser
+const users: AnyUser[] = []
+const closeController = new AbortController()
 
 /**
  * Runs `work`, and retries after a timeout as a user would. A busy machine may take longer to answer than a call waits.
  */
-async function patiently<Result>(work: () => Promise<Result>): Promise<Result> {
+async function retryOnTimeout<Result>(work: () => Promise<Result>): Promise<Result> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await work()
     } catch (error) {
-      const isSilence = error instanceof ClientError && error.code === 'timeout'
-      if (!isSilence || attempt === attemptsMax) throw error
+      const isTimeout = error instanceof ClientError && error.code === 'timeout'
+      if (!isTimeout || attempt === attemptsMax) throw error
       process.stderr.write(`Attempt ${attempt}: ${error.message}\n`)
     }
   }
 }
 
 type Handlers = {
-  readonly [A in PeopleAsk]: (content: PeopleAsks[A]['ask']) => Promise<PeopleAsks[A]['answer']>
+  readonly [A in UserProcessRequestName]: (content: UserProcessRequests[A]['ask']) => Promise<UserProcessRequests[A]['answer']>
 }
 
 const handlers: Handlers = {
@@ -44,12 +44,12 @@ const handlers: Handlers = {
     const waiting = [...homes]
     const openSome = async () => {
       for (let home = waiting.shift(); home !== undefined; home = waiting.shift()) {
-        const options = { ...home, signal: closing.signal }
+        const options = { ...home, signal: closeController.signal }
         const { page } = home
-        residents.push(
+        users.push(
           page === undefined
-            ? await patiently(() => Resident.open(options))
-            : await PageResident.open(options, page),
+            ? await retryOnTimeout(() => LibraryUser.open(options))
+            : await BrowserUser.open(options, page),
         )
       }
     }
@@ -59,8 +59,8 @@ const handlers: Handlers = {
   async makeGroups({ groups }) {
     await Promise.all(
       groups.map((group) =>
-        patiently(async () =>
-          residents.find(({ name }) => name === group.members[0])?.makeGroup(group),
+        retryOnTimeout(async () =>
+          users.find(({ name }) => name === group.members[0])?.makeGroup(group),
         ),
       ),
     )
@@ -68,30 +68,30 @@ const handlers: Handlers = {
   },
   async outsiders({ groups }) {
     return groups.flatMap((group) =>
-      residents.filter((one) => group.members.includes(one.name) && !one.isIn(group)),
+      users.filter((one) => group.members.includes(one.name) && !one.isIn(group)),
     ).length
   },
   async remove({ group, name }) {
-    await residents.find((one) => one.name === group.members[0])?.remove(group, name)
+    await users.find((one) => one.name === group.members[0])?.remove(group, name)
     return null
   },
   async unaware({ group, name }) {
-    const others = residents.filter((one) => one.name !== name && group.members.includes(one.name))
+    const others = users.filter((one) => one.name !== name && group.members.includes(one.name))
     return others.filter((one) => one.isWith(group, name)).length
   },
   async send() {
-    for (const one of residents) one.startSending()
+    for (const one of users) one.startSending()
     return null
   },
   async fetch() {
-    await Promise.all(residents.map((one) => one.fetch()))
+    await Promise.all(users.map((one) => one.fetch()))
     return null
   },
   async status() {
-    const sum = (of: (one: Anybody) => number) =>
-      residents.reduce((total, one) => total + of(one), 0)
+    const sum = (of: (one: AnyUser) => number) =>
+      users.reduce((total, one) => total + of(one), 0)
     return {
-      live: residents.filter(({ isLive }) => isLive).length,
+      live: users.filter(({ isLive }) => isLive).length,
       sent: sum(({ sent }) => sent),
       delivered: sum(({ delivered }) => delivered),
       received: sum(({ received }) => received),
@@ -101,24 +101,24 @@ const handlers: Handlers = {
   },
   async report() {
     return {
-      users: await Promise.all(residents.map((one) => one.report())),
-      warnings: residents.flatMap(({ warnings }) => warnings),
+      users: await Promise.all(users.map((one) => one.report())),
+      warnings: users.flatMap(({ warnings }) => warnings),
     }
   },
   async close() {
-    closing.abort()
-    await Promise.all(residents.map((one) => one.close()))
+    closeController.abort()
+    await Promise.all(users.map((one) => one.close()))
     return null
   },
 }
 
-interface Asked<A extends PeopleAsk = PeopleAsk> {
+interface ParentRequest<A extends UserProcessRequestName = UserProcessRequestName> {
   readonly id: number
   readonly ask: A
-  readonly content: PeopleAsks[A]['ask']
+  readonly content: UserProcessRequests[A]['ask']
 }
 
-async function answer<A extends PeopleAsk>({ ask, content }: Asked<A>): Promise<object> {
+async function handleRequest<A extends UserProcessRequestName>({ ask, content }: ParentRequest<A>): Promise<object> {
   try {
     return { answer: await handlers[ask](content) }
   } catch (error) {
@@ -126,8 +126,8 @@ async function answer<A extends PeopleAsk>({ ask, content }: Asked<A>): Promise<
   }
 }
 
-process.on('message', (asked: Asked) => {
-  answer(asked).then((answered) => process.send?.({ id: asked.id, ...answered }))
+process.on('message', (request: ParentRequest) => {
+  handleRequest(request).then((answered) => process.send?.({ id: request.id, ...answered }))
 })
 // The parent process is gone, so no more requests can come.
 process.on('disconnect', () => process.exit(1))

@@ -6,17 +6,17 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import type { Home, PeopleAsk, PeopleAsks } from './people-asks.js'
+import type { UserConfig, UserProcessRequestName, UserProcessRequests } from './people-asks.js'
 
 const program = fileURLToPath(new URL('people-process.js', import.meta.url))
 
-export class People {
-  readonly homes: readonly Home[]
+export class UserProcess {
+  readonly homes: readonly UserConfig[]
   #child: ChildProcess | undefined
-  #asked = 0
-  readonly #waiting = new Map<number, PromiseWithResolvers>()
+  #lastRequestId = 0
+  readonly #pending = new Map<number, PromiseWithResolvers>()
 
-  constructor(homes: readonly Home[]) {
+  constructor(homes: readonly UserConfig[]) {
     this.homes = homes
   }
 
@@ -29,35 +29,35 @@ export class People {
     child.once('exit', (code, signal) => {
       process.off('exit', killAtExit)
       if (this.#child === child) this.#child = undefined
-      for (const { reject } of this.#waiting.values()) {
+      for (const { reject } of this.#pending.values()) {
         reject(new Error(`A process of people ended (${signal ?? code}).`))
       }
-      this.#waiting.clear()
+      this.#pending.clear()
     })
     await once(child, 'message')
-    child.on('message', (message) => this.#take(message as Answered))
+    child.on('message', (message) => this.#handleResponse(message as ChildResponse))
     await this.ask('open', { homes: this.homes })
   }
 
-  #take({ id, answer, error }: Answered): void {
-    const waiting = this.#waiting.get(id)
-    this.#waiting.delete(id)
+  #handleResponse({ id, answer, error }: ChildResponse): void {
+    const waiting = this.#pending.get(id)
+    this.#pending.delete(id)
     if (error === undefined) waiting?.resolve(answer)
     else waiting?.reject(new Error(error))
   }
 
-  async ask<A extends PeopleAsk>(
+  async ask<A extends UserProcessRequestName>(
     ask: A,
-    content: PeopleAsks[A]['ask'],
-  ): Promise<PeopleAsks[A]['answer']> {
+    content: UserProcessRequests[A]['ask'],
+  ): Promise<UserProcessRequests[A]['answer']> {
     const child = this.#child
     if (child === undefined) throw new Error('A process of people has ended.')
-    const id = ++this.#asked
+    const id = ++this.#lastRequestId
     const answered = new Promise<unknown>((resolve, reject) => {
-      this.#waiting.set(id, { resolve, reject })
+      this.#pending.set(id, { resolve, reject })
     })
     child.send({ id, ask, content })
-    return (await answered) as PeopleAsks[A]['answer']
+    return (await answered) as UserProcessRequests[A]['answer']
   }
 
   /** Kills the process with SIGKILL, so that its users cannot finish any pending work. */
@@ -82,7 +82,7 @@ interface PromiseWithResolvers {
   readonly reject: (error: Error) => void
 }
 
-interface Answered {
+interface ChildResponse {
   readonly id: number
   readonly answer?: unknown
   readonly error?: string

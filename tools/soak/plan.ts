@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 
-export interface SoakWishes {
+export interface PlanOptions {
   readonly users: number
   readonly messages: number
   readonly seed: string
@@ -13,7 +13,7 @@ export interface SoakWishes {
   readonly hasPictures?: boolean
 }
 
-export interface PlannedText {
+export interface PlannedMessage {
   /** The recipient's name for a direct message, or the group's title. */
   readonly to: string
   readonly kind: 'pair' | 'group'
@@ -26,7 +26,7 @@ export interface PlannedUser {
   readonly name: string
   /** The indexes of the user's home nodes, in order of preference. */
   readonly homes: readonly number[]
-  readonly texts: readonly PlannedText[]
+  readonly texts: readonly PlannedMessage[]
 }
 
 export interface PlannedGroup {
@@ -42,14 +42,14 @@ export interface SoakPlan {
 
 const groupSize = 4
 /** One message in this many goes to a group. */
-const groupEach = 5
+const messagesPerGroupMessage = 5
 /** One message in this many is long enough to need several mixnet packets. */
-const longEach = 20
+const messagesPerLongMessage = 20
 const longCharacters = 3_000
 /** One message in this many has a picture, if pictures are enabled. */
-const pictureEach = 20
+const messagesPerPicture = 20
 /** The number of contacts to which each user writes directly. */
-const peersEach = 4
+const contactsPerUser = 4
 
 export function userNames(count: number): string[] {
   return Array.from({ length: count }, (_, i) => `user-${i + 1}`)
@@ -61,24 +61,24 @@ export function makePlan({
   seed,
   nodes,
   hasPictures = false,
-}: SoakWishes): SoakPlan {
-  const draw = drawFrom(seed)
+}: PlanOptions): SoakPlan {
+  const randomInt = createSeededRandomInt(seed)
   // Pictures use a separate random stream, so that the messages are the same with and without them.
-  const drawPicture = drawFrom(`${seed} pictures`)
+  const randomPictureInt = createSeededRandomInt(`${seed} pictures`)
   const names = userNames(count)
   const groups = makeGroups(names)
-  const texts = new Map<string, PlannedText[]>(names.map((name) => [name, []]))
+  const texts = new Map<string, PlannedMessage[]>(names.map((name) => [name, []]))
   for (let number = 0; number < messages; number++) {
     const at = number % count
     const name = names[at] ?? ''
     const own = groups.filter(({ members }) => members.includes(name))
-    const group = own[draw(Math.max(1, own.length))]
-    const hasPicture = hasPictures && drawPicture(pictureEach) === 0
-    const said = { text: textOf(name, number, draw), ...(hasPicture && { hasPicture }) }
-    if (group !== undefined && draw(groupEach) === 0) {
-      texts.get(name)?.push({ to: group.title, kind: 'group', ...said })
+    const group = own[randomInt(Math.max(1, own.length))]
+    const hasPicture = hasPictures && randomPictureInt(messagesPerPicture) === 0
+    const content = { text: textOf(name, number, randomInt), ...(hasPicture && { hasPicture }) }
+    if (group !== undefined && randomInt(messagesPerGroupMessage) === 0) {
+      texts.get(name)?.push({ to: group.title, kind: 'group', ...content })
     } else {
-      texts.get(name)?.push({ to: peerOf(names, at, draw), kind: 'pair', ...said })
+      texts.get(name)?.push({ to: pickRecipient(names, at, randomInt), kind: 'pair', ...content })
     }
   }
   return {
@@ -96,10 +96,10 @@ export function makePlan({
  * Picks a recipient among the user's neighbours on a ring of all names. It picks from both sides, so that conversations
  * go in both directions.
  */
-function peerOf(names: readonly string[], at: number, draw: (below: number) => number): string {
-  const reach = Math.min(Math.ceil(peersEach / 2), Math.floor((names.length - 1) / 2) || 1)
-  const distance = 1 + draw(reach)
-  const step = draw(2) === 0 ? distance : names.length - distance
+function pickRecipient(names: readonly string[], at: number, randomInt: (below: number) => number): string {
+  const reach = Math.min(Math.ceil(contactsPerUser / 2), Math.floor((names.length - 1) / 2) || 1)
+  const distance = 1 + randomInt(reach)
+  const step = randomInt(2) === 0 ? distance : names.length - distance
   return names[(at + step) % names.length] ?? ''
 }
 
@@ -112,16 +112,16 @@ function makeGroups(names: readonly string[]): PlannedGroup[] {
   return groups
 }
 
-function textOf(name: string, number: number, draw: (below: number) => number): string {
-  const text = `${number} by ${name}: ${'la '.repeat(1 + draw(30))}`.trim()
-  return draw(longEach) === 0 ? text.padEnd(longCharacters, ' la') : text
+function textOf(name: string, number: number, randomInt: (below: number) => number): string {
+  const text = `${number} by ${name}: ${'la '.repeat(1 + randomInt(30))}`.trim()
+  return randomInt(messagesPerLongMessage) === 0 ? text.padEnd(longCharacters, ' la') : text
 }
 
 /**
  * Returns the message bodies that a user must have received in the end: direct messages, and those of other members in
  * the user's groups.
  */
-export function textsFor(plan: SoakPlan, name: string): ReadonlySet<string> {
+export function expectedTextsFor(plan: SoakPlan, name: string): ReadonlySet<string> {
   const titles = new Set(
     plan.groups.filter(({ members }) => members.includes(name)).map(({ title }) => title),
   )
@@ -139,7 +139,7 @@ export function textsFor(plan: SoakPlan, name: string): ReadonlySet<string> {
  * Creates a deterministic random generator from SHA-256 in counter mode.
  * @returns a function that gives an integer from 0 to below its bound
  */
-export function drawFrom(seed: string): (below: number) => number {
+export function createSeededRandomInt(seed: string): (below: number) => number {
   let count = 0
   return (below) => {
     const hash = createHash('sha256').update(`${seed} ${count++}`).digest()

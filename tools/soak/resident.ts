@@ -10,13 +10,13 @@ import type { FileTransfers } from '../../client/messaging/files/file-transfers.
 import type { Messenger, WriteOptions } from '../../client/messaging/messenger.js'
 import type { Timings } from '../../client/messaging/runtime/timings.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
-import { openFiles } from '../people/files.js'
-import { claimName, openConversing, openPerson, type Person } from '../people/person.js'
-import type { Home } from './people-asks.js'
-import type { PlannedGroup, PlannedText } from './plan.js'
+import { openFileTransfers } from '../people/files.js'
+import { claimName, openPersonMessenger, openPerson, type Person } from '../people/person.js'
+import type { UserConfig } from './people-asks.js'
+import type { PlannedGroup, PlannedMessage } from './plan.js'
 import type { UserReport } from './verdict.js'
 
-export interface ResidentOptions extends Home {
+export interface LibraryUserOptions extends UserConfig {
   readonly signal: AbortSignal
 }
 
@@ -34,17 +34,17 @@ const timings: Partial<Timings> = {
   turnMs: 5_000,
 }
 /** The most messages that the user may have sent but not yet seen delivered. */
-const underwayMax = 3
+const inFlightMax = 3
 const pageMax = 200
 /** With `isLively`, users react to each message whose number is a multiple of this. */
-const reactionEach = 5
+const messagesPerReaction = 5
 /** The size of a picture, which fits into one chunk. */
 const pictureBytes = 20_000
 
-export class Resident {
+export class LibraryUser {
   readonly name: string
   readonly warnings: string[] = []
-  readonly #texts: readonly PlannedText[]
+  readonly #texts: readonly PlannedMessage[]
   readonly #person: Person
   readonly #messenger: Messenger
   /** The bodies of received messages by message key. `#sent` holds the user's own messages with their states. */
@@ -57,33 +57,33 @@ export class Resident {
   #sending: Promise<void> = Promise.resolve()
 
   /** Opens the user's data directory, and resumes where an earlier process stopped, however it ended. */
-  static async open(options: ResidentOptions): Promise<Resident> {
+  static async open(options: LibraryUserOptions): Promise<LibraryUser> {
     const { user, homeNodes } = options
     const person = await openPerson({ ...options, name: user.name })
     const early: MessengerEvent[] = []
-    let take = (event: MessengerEvent): void => {
+    let handleEvent = (event: MessengerEvent): void => {
       early.push(event)
     }
     let messenger: Messenger
     try {
       await claimName(person, homeNodes.map(hexToBytes))
-      messenger = await openConversing(person, { timings, onEvent: (event) => take(event) })
+      messenger = await openPersonMessenger(person, { timings, onEvent: (event) => handleEvent(event) })
     } catch (error) {
       await person.close()
       throw error
     }
-    const resident = new Resident(user.name, user.texts, person, messenger)
-    await resident.#load()
-    if (options.isLively) resident.#files = await openFiles(person, messenger)
-    take = (event) => resident.#take(event)
-    for (const event of early) resident.#take(event)
-    for (const { key } of messenger.conversations()) resident.#welcome(key)
-    return resident
+    const libraryUser = new LibraryUser(user.name, user.texts, person, messenger)
+    await libraryUser.#load()
+    if (options.isLively) libraryUser.#files = await openFileTransfers(person, messenger)
+    handleEvent = (event) => libraryUser.#handleEvent(event)
+    for (const event of early) libraryUser.#handleEvent(event)
+    for (const { key } of messenger.conversations()) libraryUser.#acceptIfRequest(key)
+    return libraryUser
   }
 
   private constructor(
     name: string,
-    texts: readonly PlannedText[],
+    texts: readonly PlannedMessage[],
     person: Person,
     messenger: Messenger,
   ) {
@@ -110,7 +110,7 @@ export class Resident {
   }
 
   async #load(): Promise<void> {
-    for (const message of await this.#history()) this.#note(message)
+    for (const message of await this.#history()) this.#recordMessage(message)
   }
 
   async #history(): Promise<Message[]> {
@@ -127,26 +127,26 @@ export class Resident {
     return all.filter(({ kind }) => kind === 'text')
   }
 
-  #take(event: MessengerEvent): void {
+  #handleEvent(event: MessengerEvent): void {
     switch (event.kind) {
       case 'message':
         this.#react(event.message)
-        this.#note(event.message)
-        this.#welcome(event.message.conversation)
+        this.#recordMessage(event.message)
+        this.#acceptIfRequest(event.message.conversation)
         return
       case 'state-change':
-        this.#note(event.message)
-        this.#welcome(event.message.conversation)
+        this.#recordMessage(event.message)
+        this.#acceptIfRequest(event.message.conversation)
         return
       case 'group-changed':
-        this.#welcome(event.conversation.key)
+        this.#acceptIfRequest(event.conversation.key)
         return
       case 'warning':
         this.warnings.push(`${this.name}: ${event.code}: ${event.sentence}`)
     }
   }
 
-  #note({ key, kind, direction, text, state = 'waiting' }: Message): void {
+  #recordMessage({ key, kind, direction, text, state = 'waiting' }: Message): void {
     if (kind !== 'text') return
     if (direction === 'in') this.#received.set(key, text)
     else this.#sent.set(key, { text, state })
@@ -154,8 +154,8 @@ export class Resident {
   }
 
   #react({ key, conversation, kind, direction, text }: Message): void {
-    const isMeant = Number.parseInt(text, 10) % reactionEach === 0
-    if (this.#files === undefined || kind !== 'text' || direction === 'out' || !isMeant) return
+    const isSelected = Number.parseInt(text, 10) % messagesPerReaction === 0
+    if (this.#files === undefined || kind !== 'text' || direction === 'out' || !isSelected) return
     const react = async () => {
       await this.#messenger.acceptRequest(conversation)
       await this.#messenger.react(key, '👍')
@@ -166,7 +166,7 @@ export class Resident {
   }
 
   /** Accepts a conversation if it is a pending request. The user accepts every sender. */
-  #welcome(conversation: string): void {
+  #acceptIfRequest(conversation: string): void {
     if (this.#isClosing) return
     if (this.#messenger.conversation(conversation)?.standing !== 'request') return
     this.#messenger.acceptRequest(conversation).catch((error: unknown) => {
@@ -208,20 +208,20 @@ export class Resident {
   }
 
   async #sendAll(): Promise<void> {
-    const said = new Set([...this.#sent.values()].map(({ text }) => text))
+    const alreadySent = new Set([...this.#sent.values()].map(({ text }) => text))
     for (const { to, kind, text, hasPicture = false } of this.#texts) {
-      if (said.has(text)) continue
-      while (!this.#isClosing && this.sent - this.delivered >= underwayMax) await this.#news()
+      if (alreadySent.has(text)) continue
+      while (!this.#isClosing && this.sent - this.delivered >= inFlightMax) await this.#waitForUpdate()
       if (this.#isClosing) return
       const group = this.#group(to)?.key ?? ''
-      const options = hasPicture ? await this.#picture(kind === 'pair' ? `@${to}` : group) : {}
+      const options = hasPicture ? await this.#preparePicture(kind === 'pair' ? `@${to}` : group) : {}
       if (kind === 'pair') await this.#messenger.send(to, text, options)
       else await this.#messenger.sendGroup(group, text, options)
     }
   }
 
   /** Prepares a picture attachment. If that fails, the message is sent without it. */
-  async #picture(conversation: string): Promise<WriteOptions> {
+  async #preparePicture(conversation: string): Promise<WriteOptions> {
     const content = new Uint8Array(randomBytes(pictureBytes))
     // The JPEG magic bytes, by which clients recognize a picture.
     content.set([0xff, 0xd8, 0xff])
@@ -235,7 +235,7 @@ export class Resident {
     }
   }
 
-  #news(): Promise<void> {
+  #waitForUpdate(): Promise<void> {
     return new Promise((resolve) => {
       this.#wake = resolve
     })

@@ -5,11 +5,11 @@
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Cluster } from '../cluster/cluster.js'
-import type { Surroundings } from '../people/person.js'
-import { People } from './people.js'
-import type { PeopleStatus } from './people-asks.js'
-import { makePlan, type SoakPlan, textsFor } from './plan.js'
-import { type Fault, faultsOf } from './verdict.js'
+import type { PersonEnvironment } from '../people/person.js'
+import { UserProcess } from './people.js'
+import type { UserProcessStatus } from './people-asks.js'
+import { makePlan, type SoakPlan, expectedTextsFor } from './plan.js'
+import { type DeliveryFault, findDeliveryFaults } from './verdict.js'
 
 export interface SoakOptions {
   readonly directory: string
@@ -39,7 +39,7 @@ export interface SoakOptions {
 
 export interface SoakResult {
   readonly plan: SoakPlan
-  readonly faults: readonly Fault[]
+  readonly faults: readonly DeliveryFault[]
   readonly warnings: readonly string[]
   /** The number of expected deliveries: each message counts once per recipient. */
   readonly due: number
@@ -55,31 +55,31 @@ export interface SoakResult {
   }
 }
 
-const members = 4
+const memberCount = 4
 /** The number of lossy links on a route through the mixnet. Each has the same loss rate. */
 const links = 3
 /** The number of users in one process. They are killed together, and their messengers share its main thread. */
 const usersPerProcess = 8
 const pollMs = 1_000
 /** The timeout for fetching the mixnet's counters, which allows for an overloaded machine. */
-const answerMsMax = 10_000
+const countersTimeoutMs = 10_000
 /** The fractions of all messages after which one user process is killed, and then one node. */
 const killUsersAt = 0.25
 const killNodeAt = 0.4
 /** The killed node restarts after this further fraction of the messages has been sent, or after `nodeDownMsMax`. */
-const nodeMissesPart = 0.15
-const nodeAwayMsMax = 20_000
+const nodeDownShare = 0.15
+const nodeDownMsMax = 20_000
 /** The interval at which users fetch their mailboxes while messages are outstanding. */
-const fetchEachMs = 30_000
+const fetchIntervalMs = 30_000
 
 export async function soak(options: SoakOptions): Promise<SoakResult> {
   const { directory, users, messages, seed, loss, meanDelayMs, signal, tell } = options
   const { isLively: hasPictures = false } = options
-  const plan = makePlan({ users, messages, seed, nodes: members, hasPictures })
+  const plan = makePlan({ users, messages, seed, nodes: memberCount, hasPictures })
   const startedMs = performance.now()
   const cluster = await Cluster.open({
     directory: join(directory, 'c'),
-    wishes: { members },
+    wishes: { members: memberCount },
     founding: {},
     meanDelayMs,
     loss: 1 - (1 - loss) ** (1 / links),
@@ -88,20 +88,20 @@ export async function soak(options: SoakOptions): Promise<SoakResult> {
     recordsIn: options.recordsIn,
     onEvent: (source, text) => tell(`${source}: ${text}`),
   })
-  const town: People[] = []
+  const town: UserProcess[] = []
   try {
     await cluster.startAll()
     const isPageNeeded = (options.browsers ?? 0) > 0
     const page = isPageNeeded ? await cluster.serveWeb(tell) : undefined
     if (isPageNeeded && page === undefined) throw new Error('The chat page is not served.')
-    town.push(...peopleOf(plan, cluster, options, page))
-    const run = new Run(plan, cluster, town, options)
+    town.push(...createUserProcesses(plan, cluster, options, page))
+    const run = new SoakRun(plan, cluster, town, options)
     await run.open()
     const openedMs = performance.now() - startedMs
     await run.talk()
     await run.removeMember()
     await options.beforeEnd?.(cluster)
-    return { ...(await run.judge()), figures: { ...run.figures, openedMs } }
+    return { ...(await run.collectResults()), figures: { ...run.figures, openedMs } }
   } finally {
     await Promise.all(town.map((one) => (signal.aborted ? one.kill() : one.close())))
     await cluster.close()
@@ -112,15 +112,15 @@ export async function soak(options: SoakOptions): Promise<SoakResult> {
  * Distributes the users over processes.
  * @param page The URL of the chat page, if any user needs it.
  */
-function peopleOf(
+function createUserProcesses(
   plan: SoakPlan,
   cluster: Cluster,
   options: SoakOptions,
   page: string | undefined,
-): People[] {
+): UserProcess[] {
   const { invite, mixnet, apiUrls, nodes } = cluster
   if (invite === undefined) throw new Error('No node has started.')
-  const surroundings: Surroundings = {
+  const surroundings: PersonEnvironment = {
     apiUrl: apiUrls,
     gateways: mixnet.gateways,
     invite,
@@ -135,30 +135,30 @@ function peopleOf(
     isLively: options.isLively ?? false,
     homeNodes: user.homes.map((at) => nodes[at]?.ready?.nodeKey ?? ''),
   }))
-  const withPrograms = homes.slice(0, homes.length - (options.browsers ?? 0))
-  const withPages = homes.slice(withPrograms.length).map((home) => ({ ...home, page }))
-  const processes = Math.max(2, Math.ceil(withPrograms.length / usersPerProcess))
+  const libraryUsers = homes.slice(0, homes.length - (options.browsers ?? 0))
+  const browserUsers = homes.slice(libraryUsers.length).map((home) => ({ ...home, page }))
+  const processes = Math.max(2, Math.ceil(libraryUsers.length / usersPerProcess))
   const programs = Array.from(
     { length: processes },
-    (_, at) => new People(withPrograms.filter((_, i) => i % processes === at)),
+    (_, at) => new UserProcess(libraryUsers.filter((_, i) => i % processes === at)),
   )
-  return withPages.length === 0 ? programs : [...programs, new People(withPages)]
+  return browserUsers.length === 0 ? programs : [...programs, new UserProcess(browserUsers)]
 }
 
-class Run {
+class SoakRun {
   figures = { talkedMs: 0, nodeAwayMs: 0, peopleBytesMax: 0, killedUsers: 0 }
-  readonly #due: number
+  readonly #expectedDeliveries: number
   /** The last known status of each process. It is not updated while the process is down. */
-  readonly #statuses = new Map<People, PeopleStatus>()
-  readonly #away = new Set<People>()
+  readonly #statuses = new Map<UserProcess, UserProcessStatus>()
+  readonly #killed = new Set<UserProcess>()
 
   constructor(
     private readonly plan: SoakPlan,
     private readonly cluster: Cluster,
-    private readonly town: readonly People[],
+    private readonly town: readonly UserProcess[],
     private readonly options: SoakOptions,
   ) {
-    this.#due = plan.users.reduce((sum, { name }) => sum + textsFor(plan, name).size, 0)
+    this.#expectedDeliveries = plan.users.reduce((sum, { name }) => sum + expectedTextsFor(plan, name).size, 0)
   }
 
   async open(): Promise<void> {
@@ -167,7 +167,7 @@ class Run {
     tell(`${plan.users.length} users open their homes and take their names`)
     await Promise.all(town.map((one) => one.open()))
     await this.#until('all mailboxes are live', async () => {
-      const { live } = await this.#total()
+      const { live } = await this.#totalStatus()
       return live === plan.users.length ? true : `${live} of ${plan.users.length}`
     })
     // After this fetch, the users' key packages are available to the others.
@@ -186,26 +186,26 @@ class Run {
     const { tell } = this.options
     const { messages } = this.options
     const startedMs = performance.now()
-    tell(`${messages} texts, ${this.#due} to arrive`)
+    tell(`${messages} texts, ${this.#expectedDeliveries} to arrive`)
     await Promise.all(this.town.map((one) => one.ask('send', {})))
-    const disturbing = this.#disturb()
+    const crashing = this.#injectCrashes()
     // Only log the error here. It is thrown below, when sending has ended.
-    disturbing.catch((error: unknown) => tell(`What was gone does not come back: ${String(error)}`))
+    crashing.catch((error: unknown) => tell(`What was gone does not come back: ${String(error)}`))
     const fetching = this.#keepFetching()
     try {
       await this.#until('every text is delivered', async () => {
-        const { sent, delivered, received } = await this.#total()
-        const isDone = delivered === messages && received >= this.#due
+        const { sent, delivered, received } = await this.#totalStatus()
+        const isDone = delivered === messages && received >= this.#expectedDeliveries
         if (isDone) return true
-        return `${sent} sent, ${received} of ${this.#due} arrived, ${delivered} receipted`
+        return `${sent} sent, ${received} of ${this.#expectedDeliveries} arrived, ${delivered} receipted`
       })
     } catch (error) {
       if (!(error instanceof StuckError)) throw error
       tell(error.message)
-      tell(await this.#whereItStands())
+      tell(await this.#describeState())
     } finally {
       fetching.stop()
-      await Promise.race([disturbing, pause(nodeAwayMsMax * 4, undefined, { ref: false })])
+      await Promise.race([crashing, pause(nodeDownMsMax * 4, undefined, { ref: false })])
     }
     this.figures.talkedMs = performance.now() - startedMs
   }
@@ -227,20 +227,20 @@ class Run {
   }
 
   /** Sums the answers of all processes. */
-  async #count(ask: (one: People) => Promise<number>): Promise<number> {
+  async #count(ask: (one: UserProcess) => Promise<number>): Promise<number> {
     const counts = await Promise.all(this.town.map(ask))
     return counts.reduce((sum, one) => sum + one, 0)
   }
 
   /** Describes the state of the nodes, the processes and the mixnet, for diagnosing a stall. */
-  async #whereItStands(): Promise<string> {
+  async #describeState(): Promise<string> {
     const { nodes, mixnet } = this.cluster
-    const counters = await fetch(mixnet.countersUrl, { signal: AbortSignal.timeout(answerMsMax) })
+    const counters = await fetch(mixnet.countersUrl, { signal: AbortSignal.timeout(countersTimeoutMs) })
       .then((answer) => answer.text())
       .catch(String)
     const processes = this.town.map((one) => ({
       users: one.homes.map(({ user }) => user.name),
-      isAway: this.#away.has(one),
+      isAway: this.#killed.has(one),
       ...this.#statuses.get(one),
     }))
     const states = nodes.map(({ name, state }) => `${name} ${state}`)
@@ -248,34 +248,34 @@ class Run {
   }
 
   /** Kills and restarts first one user process and then one node, both without warning. */
-  async #disturb(): Promise<void> {
+  async #injectCrashes(): Promise<void> {
     const { options, cluster, town } = this
-    const sentPart = async () => (await this.#total()).sent / options.messages
+    const sentShare = async () => (await this.#totalStatus()).sent / options.messages
     const [victims] = town
-    await this.#whenSent(killUsersAt, sentPart)
+    await this.#whenSent(killUsersAt, sentShare)
     if (victims !== undefined) {
-      this.#away.add(victims)
+      this.#killed.add(victims)
       await victims.kill()
       this.figures.killedUsers = victims.homes.length
       options.tell(`${victims.homes.length} users are gone (SIGKILL)`)
       await victims.open()
       await victims.ask('send', {})
-      this.#away.delete(victims)
+      this.#killed.delete(victims)
       options.tell('and are back, with their homes')
     }
-    await this.#whenSent(killNodeAt, sentPart)
+    await this.#whenSent(killNodeAt, sentShare)
     const node = cluster.nodes[1]
     if (node === undefined) return
     const killedMs = performance.now()
     await node.kill()
-    await this.#whenSent(killNodeAt + nodeMissesPart, sentPart, nodeAwayMsMax)
+    await this.#whenSent(killNodeAt + nodeDownShare, sentShare, nodeDownMsMax)
     await cluster.startNode(node.name)
     this.figures.nodeAwayMs = performance.now() - killedMs
   }
 
-  async #whenSent(part: number, sentPart: () => Promise<number>, msMax = Infinity): Promise<void> {
+  async #whenSent(part: number, sentShare: () => Promise<number>, msMax = Infinity): Promise<void> {
     const startedMs = performance.now()
-    while ((await sentPart()) < part && performance.now() - startedMs < msMax) {
+    while ((await sentShare()) < part && performance.now() - startedMs < msMax) {
       await pause(pollMs / 4, undefined, { signal: this.options.signal })
     }
   }
@@ -283,26 +283,26 @@ class Run {
   #keepFetching(): { stop(): void } {
     const timer = setInterval(() => {
       for (const one of this.town) {
-        if (!this.#away.has(one)) one.ask('fetch', {}).catch(() => {})
+        if (!this.#killed.has(one)) one.ask('fetch', {}).catch(() => {})
       }
-    }, fetchEachMs)
+    }, fetchIntervalMs)
     return { stop: () => clearInterval(timer) }
   }
 
-  async #total(): Promise<PeopleStatus> {
+  async #totalStatus(): Promise<UserProcessStatus> {
     await Promise.all(
       this.town.map(async (one) => {
-        if (this.#away.has(one)) return
+        if (this.#killed.has(one)) return
         try {
           this.#statuses.set(one, await one.ask('status', {}))
         } catch (error) {
           // The process may have been killed during the request.
-          if (!this.#away.has(one)) throw error
+          if (!this.#killed.has(one)) throw error
         }
       }),
     )
     const all = [...this.#statuses.values()]
-    const sum = (of: (one: PeopleStatus) => number) => all.reduce((s, one) => s + of(one), 0)
+    const sum = (of: (one: UserProcessStatus) => number) => all.reduce((s, one) => s + of(one), 0)
     const rssBytes = sum((one) => one.rssBytes)
     this.figures.peopleBytesMax = Math.max(this.figures.peopleBytesMax, rssBytes)
     return {
@@ -320,31 +320,31 @@ class Run {
    * @param check Returns true, or a description of the progress. Any change in the description counts as progress.
    * @throws StuckError if there is no progress for too long
    */
-  async #until(what: string, isSo: () => Promise<true | string>): Promise<void> {
+  async #until(what: string, check: () => Promise<true | string>): Promise<void> {
     const { signal, patienceMs, tell } = this.options
     let last = ''
     let movedMs = performance.now()
     for (let round = 0; ; round++) {
-      const far = await isSo()
-      if (far === true) return
-      if (far !== last) movedMs = performance.now()
+      const progress = await check()
+      if (progress === true) return
+      if (progress !== last) movedMs = performance.now()
       if (performance.now() - movedMs > patienceMs) {
         throw new StuckError(
-          `No progress for ${patienceMs / 1_000} s while waiting until ${what}: ${far}.`,
+          `No progress for ${patienceMs / 1_000} s while waiting until ${what}: ${progress}.`,
         )
       }
-      if (far !== last && round % 5 === 0) tell(far)
-      last = far
+      if (progress !== last && round % 5 === 0) tell(progress)
+      last = progress
       await pause(pollMs, undefined, { signal })
     }
   }
 
-  async judge() {
+  async collectResults() {
     const reports = await Promise.all(this.town.map((one) => one.ask('report', {})))
     return {
       plan: this.plan,
-      due: this.#due,
-      faults: faultsOf(
+      due: this.#expectedDeliveries,
+      faults: findDeliveryFaults(
         this.plan,
         reports.flatMap(({ users }) => users),
       ),

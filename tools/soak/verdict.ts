@@ -2,7 +2,7 @@
  * Checks from the users' histories that every message has reached each of its recipients exactly once. All functions
  * are pure.
  */
-import { type SoakPlan, textsFor } from './plan.js'
+import { type SoakPlan, expectedTextsFor } from './plan.js'
 
 /** The content of one user's history at the end of a run. */
 export interface UserReport {
@@ -13,7 +13,7 @@ export interface UserReport {
   readonly sent: readonly { readonly text: string; readonly state: string }[]
 }
 
-export interface Fault {
+export interface DeliveryFault {
   readonly kind: 'missing' | 'repeated' | 'foreign' | 'unsent' | 'sent twice' | 'not delivered'
   readonly user: string
   readonly text: string
@@ -21,7 +21,7 @@ export interface Fault {
   readonly state?: string
 }
 
-export function faultsOf(plan: SoakPlan, reports: readonly UserReport[]): Fault[] {
+export function findDeliveryFaults(plan: SoakPlan, reports: readonly UserReport[]): DeliveryFault[] {
   const states = new Map(
     reports.flatMap(({ sent }) => sent.map(({ text, state }) => [text, state] as const)),
   )
@@ -29,7 +29,7 @@ export function faultsOf(plan: SoakPlan, reports: readonly UserReport[]): Fault[
     const report = reports.find(({ name }) => name === user.name)
     const { received, sent } = report ?? { received: [], sent: [] }
     return [
-      ...receivedFaults(user.name, textsFor(plan, user.name), received, states),
+      ...receivedFaults(user.name, expectedTextsFor(plan, user.name), received, states),
       ...sentFaults(user.name, new Set(user.texts.map(({ text }) => text)), sent),
     ]
   })
@@ -37,36 +37,36 @@ export function faultsOf(plan: SoakPlan, reports: readonly UserReport[]): Fault[
 
 function receivedFaults(
   user: string,
-  due: ReadonlySet<string>,
+  expected: ReadonlySet<string>,
   received: readonly string[],
   states: ReadonlyMap<string, string>,
-): Fault[] {
+): DeliveryFault[] {
   const counts = countEach(received)
-  const missing = [...due].filter((text) => !counts.has(text))
-  const odd = [...counts].flatMap(([text, count]): Fault[] => {
-    if (!due.has(text)) return [{ kind: 'foreign', user, text }]
+  const missing = [...expected].filter((text) => !counts.has(text))
+  const odd = [...counts].flatMap(([text, count]): DeliveryFault[] => {
+    if (!expected.has(text)) return [{ kind: 'foreign', user, text }]
     return count > 1 ? [{ kind: 'repeated', user, text }] : []
   })
   return [
     ...missing.map(
-      (text): Fault => ({ kind: 'missing', user, text, state: states.get(text) ?? 'unsent' }),
+      (text): DeliveryFault => ({ kind: 'missing', user, text, state: states.get(text) ?? 'unsent' }),
     ),
     ...odd,
   ]
 }
 
-function sentFaults(user: string, planned: ReadonlySet<string>, sent: UserReport['sent']): Fault[] {
+function sentFaults(user: string, planned: ReadonlySet<string>, sent: UserReport['sent']): DeliveryFault[] {
   const counts = countEach(sent.map(({ text }) => text))
   return [
     ...[...planned]
       .filter((text) => !counts.has(text))
-      .map((text): Fault => ({ kind: 'unsent', user, text })),
+      .map((text): DeliveryFault => ({ kind: 'unsent', user, text })),
     ...[...counts]
       .filter(([, count]) => count > 1)
-      .map(([text]): Fault => ({ kind: 'sent twice', user, text })),
+      .map(([text]): DeliveryFault => ({ kind: 'sent twice', user, text })),
     ...sent
       .filter(({ state }) => state !== 'delivered')
-      .map(({ text, state }): Fault => ({ kind: 'not delivered', user, text, state })),
+      .map(({ text, state }): DeliveryFault => ({ kind: 'not delivered', user, text, state })),
   ]
 }
 
@@ -77,7 +77,7 @@ function countEach(texts: readonly string[]): Map<string, number> {
 }
 
 /** Formats a fault as one human-readable line. */
-export function showFault({ kind, user, text, state }: Fault): string {
+export function formatFault({ kind, user, text, state }: DeliveryFault): string {
   const short = text.length > 60 ? `${text.slice(0, 57)}...` : text
   return `${kind} at ${user}: '${short}'${state === undefined ? '' : `, which is '${state}' at its sender`}`
 }

@@ -2,16 +2,16 @@
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { heedReaders, outliveReaders } from '../../node/cli/readers.js'
+import { exitOnOutputError, ignoreOutputErrors } from '../../node/cli/readers.js'
 import { Cluster } from '../cluster/cluster.js'
-import { interruptedExitCode, interruption } from '../cluster/interruption.js'
-import { untilOver } from '../cluster/until-over.js'
+import { interruptedExitCode, createInterruptSignal } from '../cluster/interruption.js'
+import { waitForShutdown } from '../cluster/until-over.js'
 import { withMeanDelay } from './mean-delay-option.js'
-import { narrator } from './narrator.js'
-import { openPlace } from './place.js'
-import { type Story, storyMembers, tellStory } from './story.js'
+import { createNarrator } from './narrator.js'
+import { openWorkDirectory } from './place.js'
+import { type StoryResult, storyMembers, runStartStory } from './story.js'
 
-heedReaders('npm start')
+exitOnOutputError('npm start')
 const program = yargs(hideBin(process.argv))
   .scriptName('npm start --')
   .usage(
@@ -42,70 +42,70 @@ const options = await withMeanDelay(program, 15)
   .version(false)
   .parseAsync()
 
-const interrupted = interruption()
-if (!options.once) outliveReaders()
-const talk = (text: string): void => {
+const interrupted = createInterruptSignal()
+if (!options.once) ignoreOutputErrors()
+const printNotice = (text: string): void => {
   process.stderr.write(`${text}\n`)
 }
 
-const place = openPlace(options.data ?? (options.once ? undefined : '.rookery'))
-process.once('exit', () => place.leave())
+const workDirectory = openWorkDirectory(options.data ?? (options.once ? undefined : '.rookery'))
+process.once('exit', () => workDirectory.leave())
 let exitCode = 0
 try {
   exitCode = await run()
 } catch (error) {
   const reason = error instanceof Error ? error.message : String(error)
   if (options.json) process.stdout.write(`${JSON.stringify({ ok: false, error: reason })}\n`)
-  talk(interrupted.aborted ? 'Interrupted.' : reason)
+  printNotice(interrupted.aborted ? 'Interrupted.' : reason)
   exitCode = interrupted.aborted ? interruptedExitCode : 1
 }
 process.exit(exitCode)
 
 async function run(): Promise<number> {
   const { meanDelayMs, once } = options
-  const tells = narrator(talk)
-  tells.say('Starting Rookery on this machine: a mixnet, four nodes, and clients on the Nym SDK.')
+  const storyNarrator = createNarrator(printNotice)
+  storyNarrator.say('Starting Rookery on this machine: a mixnet, four nodes, and clients on the Nym SDK.')
   // Cluster events are printed only after the demonstration, which narrates what it does to the nodes itself.
-  let isOver = false
+  let isStoryOver = false
   const onEvent = (source: string, text: string): void => {
-    if (isOver && !interrupted.aborted) talk(`${source}: ${text}`)
+    if (isStoryOver && !interrupted.aborted) printNotice(`${source}: ${text}`)
   }
-  const wishes = { members: storyMembers }
-  const directory = place.path
-  const opening = {
+  const layout = { members: storyMembers }
+  const directory = workDirectory.path
+  const clusterOptions = {
     directory,
-    wishes,
+    wishes: layout,
     founding: {},
     meanDelayMs,
     signal: interrupted,
     onEvent,
     dashboard: !once,
   }
-  const { value: cluster, ms: mixnetMs } = await tells.timed(() => Cluster.open(opening))
-  tells.tell('mixnet', `6 mixes, 2 gateways, ${meanDelayMs} ms a hop; each node is its nym-api`)
+  const { value: cluster, ms: mixnetMs } = await storyNarrator.timed(() => Cluster.open(clusterOptions))
+  storyNarrator.tell('mixnet', `6 mixes, 2 gateways, ${meanDelayMs} ms a hop; each node is its nym-api`)
   try {
-    const story = await tellStory({ cluster, narrator: tells, meanDelayMs, interrupted })
+    const story = await runStartStory({ cluster, narrator: storyNarrator, meanDelayMs, interrupted })
     const isStaying = !once && !interrupted.aborted
-    const web = isStaying ? await cluster.serveWeb(talk) : undefined
+    const web = isStaying ? await cluster.serveWeb(printNotice) : undefined
     if (options.json) {
       process.stdout.write(
         `${JSON.stringify({ ...resultOf(story, mixnetMs), web, dashboard: cluster.dashboard })}\n`,
       )
     }
     if (!isStaying) return 0
-    isOver = true
-    talk(whereToLook(cluster, web))
-    const reason = await untilOver(cluster, interrupted)
+    isStoryOver = true
+    printNotice(formatNextSteps(cluster, web))
+    const reason = await waitForShutdown(cluster, interrupted)
     if (reason === undefined) return 0
-    talk(reason)
+    printNotice(reason)
     return 1
   } finally {
-    if (!once) talk('Stopping …')
+    if (!once) printNotice('Stopping …')
     await cluster.close()
   }
 }
 
-function resultOf(story: Story, mixnetMs: number): Readonly<Record<string, unknown>> {
+function resultOf(story: StoryResult, mixnetMs: number): Readonly<Record<string, unknown>> {
   const { nodes, register, contested, caughtUp, invite } = story
   const lookups = story.lookups.map(({ node, ms, verified }) => ({
     node,
@@ -132,12 +132,12 @@ function resultOf(story: Story, mixnetMs: number): Readonly<Record<string, unkno
   }
 }
 
-function whereToLook(
+function formatNextSteps(
   { mixnet, apiUrls, invite, dashboard }: Cluster,
   web: string | undefined,
 ): string {
-  const home = place.shown('home')
-  const data = place.shown('.')
+  const home = workDirectory.shown('home')
+  const data = workDirectory.shown('.')
   const chat = [
     'Open the chat in your browser:',
     '',
@@ -157,6 +157,6 @@ function whereToLook(
     `  npx rookery-cluster kill 2 --data ${data}     # and: start 2, partition 1, heal, load, down`,
     ...(dashboard === undefined ? [] : [`Dashboard: ${dashboard}`]),
     `Mixnet counters: ${mixnet.countersUrl}`,
-    `Logs: ${place.shown('log')}`,
+    `Logs: ${workDirectory.shown('log')}`,
   ].join('\n')
 }

@@ -11,7 +11,7 @@ export interface Narrator {
   timed<T>(work: () => Promise<T>): Promise<{ readonly value: T; readonly ms: number }>
 }
 
-export function narrator(write: (line: string) => void): Narrator {
+export function createNarrator(write: (line: string) => void): Narrator {
   const startedMs = performance.now()
   return {
     say: write,

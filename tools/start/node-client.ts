@@ -1,9 +1,9 @@
 /** A client that sends requests to only one node of the cluster, so that every answer comes from that node. */
 import { type Client, connect } from '../../client/core/connect.js'
 import type { Memory } from '../../client/core/ports.js'
-import { forgetfulMemory } from '../../client/core/store-in-memory.js'
-import { type Asker, CarrierError } from '../../client/mixnet/carrier.js'
-import { openNymWasmCarrier } from '../../client/mixnet/nym-wasm-carrier.js'
+import { createInMemoryStore } from '../../client/core/store-in-memory.js'
+import { type ClientTransport, CarrierError } from '../../client/mixnet/carrier.js'
+import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-carrier.js'
 import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { RunningMixnet } from '../cluster/cluster.js'
@@ -20,7 +20,7 @@ export interface NodeClient {
   beforeSending: (draft: Registration) => Promise<void>
 }
 
-export interface ClientSurroundings {
+export interface ClientEnvironment {
   readonly mixnet: Pick<RunningMixnet, 'gateways'>
   /** The base URLs of nym-api. */
   readonly apiUrls: readonly string[]
@@ -35,12 +35,12 @@ export interface ClientSurroundings {
 export async function openNodeClient(
   { name, ready }: SupervisedNode,
   gateway: number,
-  { mixnet, apiUrls, meanDelayMs, signal }: ClientSurroundings,
+  { mixnet, apiUrls, meanDelayMs, signal }: ClientEnvironment,
 ): Promise<NodeClient> {
   if (ready === undefined) throw new Error(`${name} has not been ready yet.`)
   const { address, invite } = ready
   const { federationId } = parseInvite(invite)
-  const memory = forgetfulMemory()
+  const memory = createInMemoryStore()
   const preferredGateway = mixnet.gateways[gateway % mixnet.gateways.length]
   const opened: Omit<NodeClient, 'client'> = {
     node: name,
@@ -64,7 +64,7 @@ export async function openNodeClient(
         averageHopDelayMs: meanDelayMs,
         ...(preferredGateway === undefined ? {} : { preferredGateway }),
       }
-      return onlyTo(address, await openNymWasmCarrier(settings, events))
+      return restrictToNode(address, await openNymWasmTransport(settings, events))
     },
     signal,
   })
@@ -72,7 +72,7 @@ export async function openNodeClient(
 }
 
 /** Restricts a transport to one node. If the client learns of other nodes, their addresses are rejected as invalid. */
-function onlyTo(node: string, carrier: Asker): Asker {
+function restrictToNode(node: string, carrier: ClientTransport): ClientTransport {
   return {
     get address() {
       return carrier.address

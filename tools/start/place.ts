@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
 import process from 'node:process'
 
-export interface Place {
+export interface WorkDirectory {
   readonly temporary: boolean
   readonly path: string
   /** Returns the path of an entry in the directory, as a user would type it. */
@@ -18,7 +18,7 @@ export interface Place {
  * @param directory its path, or undefined for a temporary one
  * @param parent the folder in which a temporary one is created
  */
-export function openPlace(directory: string | undefined, parent = tmpdir()): Place {
+export function openWorkDirectory(directory: string | undefined, parent = tmpdir()): WorkDirectory {
   const temporary = directory === undefined
   const root = temporary ? mkdtempSync(join(parent, 'rookery-')) : resolve(directory)
   const pathOf = (name: string): string => join(root, name)

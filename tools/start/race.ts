@@ -4,7 +4,7 @@ import { fingerprintOf } from '../../client/core/fingerprint.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import type { NodeClient } from './node-client.js'
 
-export interface Raced {
+export interface RaceResult {
   readonly name: string
   /** The node at which the winning claim was submitted. */
   readonly winner: string
@@ -24,14 +24,14 @@ export interface Raced {
  * @param onSigned called when both have signed and done their proof of work, before anything is sent
  * @throws ClientError, or Error unless exactly one of them wins
  */
-export async function race(
+export async function raceForName(
   name: string,
   rivals: readonly [NodeClient, NodeClient],
   onSigned: () => void,
   signal: AbortSignal,
-): Promise<Raced> {
+): Promise<RaceResult> {
   let startedMs = 0
-  const bothSigned = meeting(rivals.length, () => {
+  const bothSigned = createBarrier(rivals.length, () => {
     startedMs = performance.now()
     onSigned()
   })
@@ -79,7 +79,7 @@ async function claim(
  * Returns a barrier at which callers wait until `count` of them have arrived. Later callers, such as a client that
  * signs again, pass at once.
  */
-function meeting(count: number, onMet: () => void): () => Promise<void> {
+function createBarrier(count: number, onAllArrived: () => void): () => Promise<void> {
   let missing = count
   let open = (): void => {}
   const opened = new Promise<void>((resolve) => {
@@ -88,7 +88,7 @@ function meeting(count: number, onMet: () => void): () => Promise<void> {
   return () => {
     missing -= 1
     if (missing === 0) {
-      onMet()
+      onAllArrived()
       open()
     }
     return opened

@@ -12,7 +12,7 @@ import { parseInvite } from '../../proto/invites/invite.js'
 import type { Cluster } from '../cluster/cluster.js'
 import { type Narrator, shortAddress, shortKey } from './narrator.js'
 import { type NodeClient, openNodeClient } from './node-client.js'
-import { type Raced, race } from './race.js'
+import { type RaceResult, raceForName } from './race.js'
 
 export interface StoryOptions {
   readonly cluster: Cluster
@@ -28,12 +28,12 @@ export interface NodeLookup {
 }
 
 /** The results and timings of the demonstration. */
-export interface Story {
+export interface StoryResult {
   readonly nodes: number
   readonly invite: string
   readonly register: { readonly name: string; readonly ms: number }
   readonly lookups: readonly NodeLookup[]
-  readonly contested: Raced
+  readonly contested: RaceResult
   readonly caughtUp: boolean
   /** The time from restarting the killed node until it returned the name that it had missed. */
   readonly caughtUpMs: number
@@ -45,22 +45,22 @@ export interface Story {
 /** The smallest federation that tolerates one faulty or offline member. */
 export const storyMembers = 4
 /** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
-const patienceMs = 120_000
-const askAgainMs = 50
+const timeoutMs = 120_000
+const retryIntervalMs = 50
 
 /**
  * Runs the demonstration.
  * @throws ClientError, ClusterError, or Error if a step has a wrong result
  */
-export async function tellStory(options: StoryOptions): Promise<Story> {
+export async function runStartStory(options: StoryOptions): Promise<StoryResult> {
   const { cluster, narrator } = options
   const { invite, nodesMs } = await startNodes(options)
   const clients = await narrator.timed(() => openClients(options))
   narrator.tell('clients', 'four clients, each uses one node; the federation is verified')
   try {
     const { register, lookups } = await registerAndLookUp(options, clients.value)
-    const contested = await contest(options, clients.value)
-    const caughtUpMs = await missSomething(options, clients.value)
+    const contested = await showContest(options, clients.value)
+    const caughtUpMs = await showCatchUp(options, clients.value)
     return {
       nodes: cluster.nodes.length,
       invite,
@@ -96,8 +96,8 @@ async function startNodes({ cluster, narrator }: StoryOptions) {
 async function openClients(options: StoryOptions): Promise<readonly NodeClient[]> {
   const { cluster, meanDelayMs, interrupted } = options
   const { mixnet, apiUrls } = cluster
-  const surroundings = { mixnet, apiUrls, meanDelayMs, signal: interrupted }
-  const opening = cluster.nodes.map((node, i) => openNodeClient(node, i, surroundings))
+  const environment = { mixnet, apiUrls, meanDelayMs, signal: interrupted }
+  const opening = cluster.nodes.map((node, i) => openNodeClient(node, i, environment))
   const opened = await Promise.allSettled(opening)
   const clients = opened.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
   const failed = opened.find((one) => one.status === 'rejected')
@@ -119,11 +119,11 @@ async function registerAndLookUp(
   const { ownerKey } = value.certificate.registration
   narrator.tell(
     'register',
-    `'${name}' at ${owner.node}: registered in ${inMs(ms)}, including proof of work`,
+    `'${name}' at ${owner.node}: registered in ${formatMs(ms)}, including proof of work`,
   )
   const lookups: NodeLookup[] = []
   for (const visitor of visitors) {
-    const found = await narrator.timed(() => heldAt(visitor, name, interrupted))
+    const found = await narrator.timed(() => waitUntilRegisteredAt(visitor, name, interrupted))
     const { holder } = found.value
     if (!equalBytes(holder.ownerKey, ownerKey)) {
       throw new Error(`The lookup of '${name}' at ${visitor.node} did not give its owner.`)
@@ -131,16 +131,16 @@ async function registerAndLookUp(
     const { node } = visitor
     lookups.push({ node, ms: found.ms, verified: true })
     const owned = `belongs to ${fingerprintOf(holder.ownerKey)}`
-    narrator.tell('lookup', `at ${node}: ${owned}, found and verified in ${inMs(found.ms)}`)
+    narrator.tell('lookup', `at ${node}: ${owned}, found and verified in ${formatMs(found.ms)}`)
   }
   return { register: { name, ms }, lookups }
 }
 
 /** Lets two owners claim one name at the same time, at two nodes. */
-async function contest(
+async function showContest(
   { narrator, interrupted }: StoryOptions,
   clients: readonly NodeClient[],
-): Promise<Raced> {
+): Promise<RaceResult> {
   const [, one, other] = clients
   if (one === undefined || other === undefined) throw new RangeError('Two rivals')
   const name = `wanted-${randomBytes(3).toString('hex')}`
@@ -149,20 +149,20 @@ async function contest(
     `two people register '${name}' at the same time, at ${one.node} and ${other.node}`,
   )
   const onSigned = () => narrator.tell('', 'both send their registration at the same moment')
-  const raced = await race(name, [one, other], onSigned, interrupted)
-  const { winner, loser, fingerprint, loserVerified, votes, ms, round } = raced
-  const by = `round ${round}, ${votes} votes, ${inMs(ms)}`
+  const result = await raceForName(name, [one, other], onSigned, interrupted)
+  const { winner, loser, fingerprint, loserVerified, votes, ms, round } = result
+  const by = `round ${round}, ${votes} votes, ${formatMs(ms)}`
   narrator.tell('', `the person at ${winner} gets the name, ${fingerprint} (${by})`)
   if (!loserVerified) throw new Error(`The loser of '${name}' has another certificate.`)
   narrator.tell('', `the person at ${loser} gets 'taken', with a proof`)
-  return raced
+  return result
 }
 
 /**
  * Kills the last node, registers a name without it, and restarts it.
  * @returns the ms from the restart until the node had the name
  */
-async function missSomething(
+async function showCatchUp(
   { cluster, narrator, interrupted }: StoryOptions,
   clients: readonly NodeClient[],
 ): Promise<number> {
@@ -176,44 +176,44 @@ async function missSomething(
   const { ms } = await narrator.timed(() => owner.client.register(name, { signal: interrupted }))
   narrator.tell(
     'register',
-    `'${name}' at ${owner.node}: the other nodes register it in ${inMs(ms)}`,
+    `'${name}' at ${owner.node}: the other nodes register it in ${formatMs(ms)}`,
   )
   const startedMs = performance.now()
   await cluster.startNode(node.name)
   narrator.tell('start', `${node.name} is restarted`)
-  await heldAt(visitor, name, interrupted)
+  await waitUntilRegisteredAt(visitor, name, interrupted)
   const caughtUpMs = performance.now() - startedMs
-  narrator.tell('', `and finds '${name}' ${inMs(caughtUpMs)} after its start`)
+  narrator.tell('', `and finds '${name}' ${formatMs(caughtUpMs)} after its start`)
   return caughtUpMs
 }
 
-type Held = Extract<LookupResult, { readonly certificate: unknown }>
+type RegisteredLookup = Extract<LookupResult, { readonly certificate: unknown }>
 
 /**
  * Looks a name up at one node until the node returns its certificate, which the client verifies.
  * @throws ClientError, or Error on timeout
  */
-async function heldAt(
+async function waitUntilRegisteredAt(
   { client, address, node }: NodeClient,
   name: string,
   signal: AbortSignal,
-): Promise<Held> {
-  const deadline = performance.now() + patienceMs
+): Promise<RegisteredLookup> {
+  const deadline = performance.now() + timeoutMs
   while (performance.now() < deadline) {
     try {
       const found = await client.lookup(name, { signal })
       if (found.status === 'held' && found.node === address) return found
     } catch (error) {
       // A node that has just restarted may not be able to answer yet.
-      if (!(error instanceof ClientError) || !mendedByTime.includes(error.code)) throw error
+      if (!(error instanceof ClientError) || !transientErrorCodes.includes(error.code)) throw error
     }
-    await pause(askAgainMs, undefined, { signal })
+    await pause(retryIntervalMs, undefined, { signal })
   }
-  throw new Error(`${node} did not give '${name}' within ${patienceMs / 1_000} s.`)
+  throw new Error(`${node} did not give '${name}' within ${timeoutMs / 1_000} s.`)
 }
 
-const mendedByTime: readonly ClientError['code'][] = ['refused', 'timeout', 'pending']
+const transientErrorCodes: readonly ClientError['code'][] = ['refused', 'timeout', 'pending']
 
-function inMs(ms: number): string {
+function formatMs(ms: number): string {
   return `${Math.round(ms)} ms`
 }

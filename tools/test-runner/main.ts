@@ -55,8 +55,8 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
 // A closed pipe, as in `npm test | head`, ends the run like Ctrl-C.
 process.stdout.on('error', () => process.kill(process.pid, 'SIGTERM'))
 
-const together = files.filter((file) => !runsAlone(file))
-await Promise.all(Array.from({ length: options.jobs }, () => runJobs(together)))
+const parallelFiles = files.filter((file) => !runsAlone(file))
+await Promise.all(Array.from({ length: options.jobs }, () => runJobs(parallelFiles)))
 await runJobs(files.filter(runsAlone))
 
 const failures = results.filter(({ counts }) => counts.fail > 0)

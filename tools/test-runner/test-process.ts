@@ -94,10 +94,10 @@ export class TestProcess {
   /** Runs one file and ends the process. */
   async runLast(file: string): Promise<Result> {
     const result = await this.run(file)
-    const late = await this.close()
-    if (late === undefined) return result
+    const exitFailure = await this.close()
+    if (exitFailure === undefined) return result
     const counts = { ...result.counts, fail: result.counts.fail + 1 }
-    return { ...result, counts, lines: [...result.lines, ...late.lines] }
+    return { ...result, counts, lines: [...result.lines, ...exitFailure.lines] }
   }
 
   /** Lets the process end. Returns a failure if it does not end by itself, or fails after its last file. */
@@ -109,8 +109,8 @@ export class TestProcess {
     const reason = await this.#ended
     cancel()
     if (reason === undefined) return undefined
-    const sentence = `${reason}, after ${this.#files.join(', ')}`
-    return failure('the end of a test process', sentence, performance.now() - startedMs)
+    const message = `${reason}, after ${this.#files.join(', ')}`
+    return failure('the end of a test process', message, performance.now() - startedMs)
   }
 
   #nextReport(): Promise<FileReport> {

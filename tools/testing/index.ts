@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { ClientError } from '../../client/core/errors.js'
-import { normalName } from '../../client/core/names/lookup.js'
-import { takeInput, takeOptions } from '../../client/library/checked-calls.js'
+import { normaliseName } from '../../client/core/names/lookup.js'
+import { validateInput, validateOptions } from '../../client/library/checked-calls.js'
 import { openRookery, type Rookery, type RookeryOptions } from '../../client/library/index.js'
 import {
   count,
@@ -69,16 +69,16 @@ const namesKind = listOf(text)
 export async function openTogether<const Name extends string>(
   names: readonly Name[],
 ): Promise<UsersTogether<Name>> {
-  const asked = takeInput(namesKind, names, "'names' of openTogether()").map(normalName)
-  if (asked.length === 0 || new Set(asked).size < asked.length) {
+  const normalNames = validateInput(namesKind, names, "'names' of openTogether()").map(normaliseName)
+  if (normalNames.length === 0 || new Set(normalNames).size < normalNames.length) {
     throw new ClientError('invalid-input', 'openTogether() needs names, each of them once.')
   }
   const { openUsers } = await import('./open-together.js')
-  const users = await openUsers(asked, receiptDelayMs)
+  const users = await openUsers(normalNames, receiptDelayMs)
   const close = async () => {
     await Promise.all([...users.values()].map((one) => one.close()))
   }
-  const entries = names.map((name) => [name, users.get(normalName(name))])
+  const entries = names.map((name) => [name, users.get(normaliseName(name))])
   return { ...Object.fromEntries(entries), [Symbol.asyncDispose]: close }
 }
 
@@ -97,13 +97,13 @@ const optionKinds = optionsOf({
 export async function startCluster<const Name extends string = never>(
   options: TestClusterOptions<Name> = {},
 ): Promise<TestCluster<Name>> {
-  const taken = takeOptions(optionKinds, options, 'startCluster()')
-  const { nodes = 1, users = [], meanDelayMs = 0, signal } = taken
+  const validated = validateOptions(optionKinds, options, 'startCluster()')
+  const { nodes = 1, users = [], meanDelayMs = 0, signal } = validated
   const directory = mkdtempSync(join(tmpdir(), 'rookery-'))
   // Retries, because a node that was just killed may still be writing.
   const remove = () => rmSync(directory, { recursive: true, force: true, maxRetries: 5 })
   process.once('exit', remove)
-  const leave = () => {
+  const cleanUp = () => {
     process.off('exit', remove)
     remove()
   }
@@ -118,13 +118,13 @@ export async function startCluster<const Name extends string = never>(
     onEvent: () => {},
   })
   const cluster = await opening.catch((error: unknown) => {
-    leave()
+    cleanUp()
     throw error
   })
   const opened: Promise<Rookery>[] = []
   let closing: Promise<void> | undefined
   const close = () => {
-    closing ??= closeAll(opened, cluster).finally(leave)
+    closing ??= closeAll(opened, cluster).finally(cleanUp)
     return closing
   }
   try {
@@ -138,7 +138,7 @@ export async function startCluster<const Name extends string = never>(
       return one
     }
     const entries = await Promise.all(
-      users.map(async (name) => [name, await registered(await open(), name)] as const),
+      users.map(async (name) => [name, await registerUser(await open(), name)] as const),
     )
     return {
       invite,
@@ -166,11 +166,11 @@ async function startNodes(cluster: Cluster): Promise<void> {
   if (failed !== undefined) throw new ClusterError(`${failed.name} ${failed.lastEvent.text}`)
 }
 
-async function registered(rookery: Rookery, name: string): Promise<Rookery> {
+async function registerUser(rookery: Rookery, name: string): Promise<Rookery> {
   const { homes } = await rookery.register(name)
-  const away = homes.find(({ isSupplied }) => isSupplied !== true)
-  if (away === undefined) return rookery
-  throw new ClusterError(`'${name}' cannot be written to: ${away.reason ?? away.state}`)
+  const unready = homes.find(({ isSupplied }) => isSupplied !== true)
+  if (unready === undefined) return rookery
+  throw new ClusterError(`'${name}' cannot be written to: ${unready.reason ?? unready.state}`)
 }
 
 async function closeAll(opened: readonly Promise<Rookery>[], cluster: Cluster): Promise<void> {

@@ -40,11 +40,11 @@ const memoryFolder = '/dev/shm'
 export async function startMemoryNode(
   openCarrier: NodeOptions['openCarrier'],
 ): Promise<MemoryNode> {
-  const place = existsSync(memoryFolder) ? memoryFolder : tmpdir()
-  const dataDirectory = mkdtempSync(join(place, 'rookery-'))
+  const parentFolder = existsSync(memoryFolder) ? memoryFolder : tmpdir()
+  const dataDirectory = mkdtempSync(join(parentFolder, 'rookery-'))
   const remove = () => rmSync(dataDirectory, { recursive: true, force: true })
   process.once('exit', remove)
-  const leave = () => {
+  const cleanUp = () => {
     process.off('exit', remove)
     remove()
   }
@@ -57,9 +57,9 @@ export async function startMemoryNode(
       clock: Date.now,
       openCarrier,
     })
-    return { node, close: () => node.close().finally(leave) }
+    return { node, close: () => node.close().finally(cleanUp) }
   } catch (error) {
-    leave()
+    cleanUp()
     throw error
   }
 }

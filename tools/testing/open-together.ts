@@ -1,6 +1,6 @@
 /** Users for fast tests: real messengers and a real node in this process, on an in-memory mixnet. */
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
-import { forgetfulPlace, type Place } from '../../client/library/homes/storage-location.js'
+import { createInMemoryStorage, type HomeStorage } from '../../client/library/homes/storage-location.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { HomeKeys } from '../../client/store/portable-home.js'
@@ -25,13 +25,13 @@ export async function openUsers(
     openSeparateCarrier: (events: Parameters<typeof network.open>[0]) => network.open(events),
   }
   let open = names.length
-  const place = (): Place => {
-    const { keys, ...kept } = forgetfulPlace()
-    const leave = async () => {
+  const place = (): HomeStorage => {
+    const { keys, ...kept } = createInMemoryStorage()
+    const release = async () => {
       open -= 1
       if (open === 0) await close()
     }
-    return { ...kept, keys: quickKeys(keys), close: leave }
+    return { ...kept, keys: withNativeSigning(keys), close: release }
   }
   const opening = names.map(async (name) => {
     const parts = { place: place(), invite, ways, signatures: nodeSignatures, settings: {} }
@@ -40,7 +40,7 @@ export async function openUsers(
   })
   const opened = new Map(await Promise.all(opening))
   try {
-    await Promise.all([...opened].map(([name, rookery]) => enter(rookery, name)))
+    await Promise.all([...opened].map(([name, rookery]) => registerUser(rookery, name)))
     return opened
   } catch (error) {
     await Promise.all([...opened.values()].map((one) => one.close()))
@@ -48,15 +48,15 @@ export async function openUsers(
   }
 }
 
-async function enter(rookery: Rookery, name: string): Promise<void> {
+async function registerUser(rookery: Rookery, name: string): Promise<void> {
   const { homes } = await rookery.register(name)
-  const away = homes.find(({ isSupplied }) => isSupplied !== true)
-  if (away === undefined) return
-  throw new ClusterError(`'${name}' cannot be written to: ${away.reason ?? away.state}`)
+  const unready = homes.find(({ isSupplied }) => isSupplied !== true)
+  if (unready === undefined) return
+  throw new ClusterError(`'${name}' cannot be written to: ${unready.reason ?? unready.state}`)
 }
 
 /** Makes the keys sign with OpenSSL, because signing in plain JavaScript would take most of a short test's time. */
-function quickKeys(keys: HomeKeys): HomeKeys {
+function withNativeSigning(keys: HomeKeys): HomeKeys {
   const signer = async (publicKey: Uint8Array) => {
     const key = await keys.privateKey(publicKey)
     return key && nodeP256Signer(key)

@@ -5,51 +5,51 @@
 import { ClientError } from '../../client/core/errors.js'
 import { messageOf } from '../../client/messaging/conversations/history.js'
 import type { Message } from '../../client/messaging/events.js'
-import type { Decisions, Surroundings } from './decisions.js'
+import type { ContactDecisions, SimulationContext } from './decisions.js'
 import type { Device } from './device.js'
-import { type Circumstances, differenceOf, patienceMs, type Written } from './ledger.js'
+import { type DeliveryConditions, describeDifference, deliveryDeadlineMs, type TrackedMessage } from './ledger.js'
 import { trace } from './traces.js'
 
 const emojis = ['👍', '❤️', '😂', '🎉', ''] as const
 /** The number of most recent messages of a conversation from which a user picks one to update. */
-const lastMax = 8
+const recentMessagesMax = 8
 /** The maximum time for which an update counts as in flight. The envelopes of older updates have expired. */
-const underwayMs = 30 * 86_400_000
+const inFlightMs = 30 * 86_400_000
 
 /** The parts of the simulation that `MessageUpdates` needs. */
-interface LifeWithDecisions extends Surroundings {
-  readonly decisions: Decisions
-  circumstancesOf(written: Written, name: string, nowMs: number): Circumstances
+interface MessageUpdatesContext extends SimulationContext {
+  readonly decisions: ContactDecisions
+  circumstancesOf(written: TrackedMessage, name: string, nowMs: number): DeliveryConditions
 }
 
 /**
  * The updates of one message, which `head`, its first line, identifies. In each update, `from` is the user who made it.
  */
-interface Amended {
+interface UpdatedMessage {
   readonly head: string
-  readonly amendments: Written[]
+  readonly updates: TrackedMessage[]
 }
 
 const keyOf = ({ sender, id }: Pick<Message, 'sender' | 'id'>) => `${sender}/${id}`
 
-export class Amendments {
-  readonly #life: LifeWithDecisions
-  readonly #texts = new Map<string, Amended>()
+export class MessageUpdates {
+  readonly #simulation: MessageUpdatesContext
+  readonly #messages = new Map<string, UpdatedMessage>()
   readonly #excluded = new Set<string>()
   count = 0
   /** The number of updated messages that were compared across at least two devices at the end of the run. */
   compared = 0
 
-  constructor(life: LifeWithDecisions) {
-    this.#life = life
+  constructor(simulation: MessageUpdatesContext) {
+    this.#simulation = simulation
   }
 
   /**
    * Lets a random user react to a recent message in one of their conversations. If it is the user's own message, they
    * may edit or delete it instead.
    */
-  async amend(): Promise<void> {
-    const { chance, here, town, decisions } = this.#life
+  async updateRandomMessage(): Promise<void> {
+    const { chance, here, town, decisions } = this.#simulation
     const person = chance.pick(here.filter(({ isStranger }) => !isStranger))
     const device = person && chance.pick(person.open)
     if (person === undefined || device === undefined) return
@@ -58,31 +58,31 @@ export class Amendments {
     const conversation = chance.pick(open)?.key
     if (conversation === undefined || decisions.isBlocked(person.name, conversation.slice(1)))
       return
-    const last = await device.do((one) => one.history(conversation, { limit: lastMax }))
+    const last = await device.do((one) => one.history(conversation, { limit: recentMessagesMax }))
     const message = chance.pick(last.filter(({ kind }) => kind === 'text'))
     if (message === undefined) return
     const [head = ''] = message.text.split('\n', 1)
-    const isChange = message.sender === person.name && chance.oneIn(2)
-    const isDeletion = isChange && chance.oneIn(3)
+    const isEditOrDeletion = message.sender === person.name && chance.oneIn(2)
+    const isDeletion = isEditOrDeletion && chance.oneIn(3)
     const emoji = chance.pick(emojis) ?? ''
     this.count += 1
-    if (isDeletion) this.#life.ledger.rights.allow(trace.deletion(message.sender, message.id))
+    if (isDeletion) this.#simulation.ledger.rights.allow(trace.deletion(message.sender, message.id))
     try {
       await device.do((one) => {
         if (isDeletion) return one.deleteForAll(message.key)
-        if (isChange) return one.edit(message.key, `${head}\nedited ${this.count}`)
+        if (isEditOrDeletion) return one.edit(message.key, `${head}\nedited ${this.count}`)
         return one.react(message.key, emoji)
       })
     } catch (error) {
-      this.#failed(device, error)
+      this.#handleFailure(device, error)
       return
     }
-    if (isDeletion) this.#life.ledger.delete(head)
+    if (isDeletion) this.#simulation.ledger.delete(head)
     const atMs = town.time.elapsedMs
     const facts = { text: head, from: person.name, device: device.id, conversation, atMs }
-    const known = this.#texts.get(keyOf(message)) ?? { head, amendments: [] }
-    this.#texts.set(keyOf(message), known)
-    known.amendments.push({ ...facts, fates: new Map() })
+    const known = this.#messages.get(keyOf(message)) ?? { head, updates: [] }
+    this.#messages.set(keyOf(message), known)
+    known.updates.push({ ...facts, fates: new Map() })
   }
 
   /**
@@ -93,19 +93,19 @@ export class Amendments {
     this.#excluded.add(keyOf(message))
   }
 
-  #failed(device: Device, error: unknown): void {
+  #handleFailure(device: Device, error: unknown): void {
     const { code = '', message } = error as ClientError
     // These errors tell the user why the message was not updated, so they are not faults.
     if (error instanceof ClientError && ['key-changed', 'refused'].includes(code)) return
     if (device.disk !== 'works') return
     const sentence = `${device.id} could not amend a text: ${code} ${message}`
-    this.#life.fault({ kind: 'not amended', sentence, about: `amend ${device.id} ${code}` })
+    this.#simulation.fault({ kind: 'not amended', sentence, about: `amend ${device.id} ${code}` })
   }
 
   /** Returns the number of updates made on a device that may still be in flight. */
-  openOf(device: string): number {
-    const sinceMs = this.#life.town.time.elapsedMs - underwayMs
-    const all = [...this.#texts.values()].flatMap(({ amendments }) => amendments)
+  countInFlight(device: string): number {
+    const sinceMs = this.#simulation.town.time.elapsedMs - inFlightMs
+    const all = [...this.#messages.values()].flatMap(({ updates }) => updates)
     return all.filter((one) => one.device === device && one.atMs > sinceMs).length
   }
 
@@ -118,30 +118,30 @@ export class Amendments {
      * The messages with an edit that is shown to its sender as failed, with a reason. They may differ between devices.
      */
     const failed = new Set<string>()
-    for (const device of this.#life.here.flatMap(({ open }) => open)) {
+    for (const device of this.#simulation.here.flatMap(({ open }) => open)) {
       const rows = (await device.memory?.all('history')) ?? []
       const messages = rows.filter(({ amends }) => amends === undefined).map(messageOf)
       seen.set(device.id, new Map(messages.map((one) => [keyOf(one), viewOf(one)])))
       for (const one of messages) if (one.edited?.state === 'failed') failed.add(keyOf(one))
     }
-    for (const [key, { head, amendments }] of this.#texts) {
+    for (const [key, { head, updates }] of this.#messages) {
       const views = new Map<string, string>()
-      for (const device of this.#devicesFor(head, amendments)) {
+      for (const device of this.#devicesFor(head, updates)) {
         const view = seen.get(device)?.get(key)
         if (view !== undefined) views.set(device, view)
       }
       if (failed.has(key) || this.#excluded.has(key)) continue
       if (views.size > 1) this.compared += 1
-      const difference = differenceOf(views)
+      const difference = describeDifference(views)
       if (difference === undefined) continue
       const sentence = `'${head}' is not the same everywhere: ${difference}`
-      this.#life.fault({ kind: 'differs', sentence, about: `differs ${head}` })
+      this.#simulation.fault({ kind: 'differs', sentence, about: `differs ${head}` })
     }
   }
 
   /** Returns the ids of the devices that should have received both the message and all of its updates. */
-  #devicesFor(head: string, amendments: readonly Written[]): readonly string[] {
-    const { ledger, people, town } = this.#life
+  #devicesFor(head: string, updates: readonly TrackedMessage[]): readonly string[] {
+    const { ledger, people, town } = this.#simulation
     const nowMs = town.time.elapsedMs
     const written = ledger.find(head)
     if (written === undefined) return []
@@ -149,12 +149,12 @@ export class Amendments {
     return names.flatMap((name) => {
       const person = people.find((one) => one.name === name)
       if (person === undefined || ledger.isGone(written.conversation, name)) return []
-      return amendments.reduce<readonly string[]>(
-        (devices, amendment) => {
-          const can = this.#life.circumstancesOf(amendment, name, nowMs)
-          const isWanted = amendment.from === name || can.wantedMs > patienceMs
-          const isThere = can.togetherMs > patienceMs && isWanted
-          return isThere ? devices.filter((device) => can.devices.includes(device)) : []
+      return updates.reduce<readonly string[]>(
+        (devices, update) => {
+          const conditions = this.#simulation.circumstancesOf(update, name, nowMs)
+          const isWanted = update.from === name || conditions.wantedMs > deliveryDeadlineMs
+          const hasHadTime = conditions.togetherMs > deliveryDeadlineMs && isWanted
+          return hasHadTime ? devices.filter((device) => conditions.devices.includes(device)) : []
         },
         person.devicesFor(written.atMs, nowMs),
       )

@@ -5,15 +5,15 @@
 import 'fake-indexeddb/auto'
 import { ClientError } from '../../client/core/errors.js'
 import { openInPlace, readInvite } from '../../client/library/homes/open-in-place.js'
-import type { Place } from '../../client/library/homes/storage-location.js'
+import type { HomeStorage } from '../../client/library/homes/storage-location.js'
 import { openPageHome } from '../../client/library/page/home.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
 import {
-  type Change,
-  type MessageMemory,
+  type RowChange,
+  type MessageStore,
   NothingSavedError,
 } from '../../client/messaging/store/message-store.js'
-import type { CarrierEvents } from '../../client/mixnet/carrier.js'
+import type { TransportEvents } from '../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import { openHome } from '../../client/store/home.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
@@ -21,10 +21,10 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import type { SimulatedTime } from './simulated-time.js'
 
 /** The storage backends of a device: that of the command line (`sqlite`), and that of the chat page (`page`). */
-export const stores = ['sqlite', 'page'] as const
-export type Store = (typeof stores)[number]
+export const storeKinds = ['sqlite', 'page'] as const
+export type StoreKind = (typeof storeKinds)[number]
 
-interface Surroundings {
+interface DeviceEnvironment {
   readonly time: SimulatedTime
   readonly network: MemoryNetwork
   readonly invite: string
@@ -32,10 +32,10 @@ interface Surroundings {
   readonly folder: string
 }
 
-interface DeviceFacts {
+interface DeviceInfo {
   readonly id: string
   readonly name: string
-  readonly store: Store
+  readonly store: StoreKind
 }
 
 export const passphrase = 'horse'
@@ -49,7 +49,7 @@ const scryptCost = { costLog2: 4, blockSize: 1, parallelism: 1 }
 export class Device {
   readonly id: string
   readonly name: string
-  readonly store: Store
+  readonly store: StoreKind
   /** The offset of the device's clock, in milliseconds. Positive if the clock is ahead, negative if it is behind. */
   aheadMs = 0
   /**
@@ -72,13 +72,13 @@ export class Device {
   /** The signer for the device key. Undefined until the device has a name. */
   signer: Signer | undefined
   onEvent: (event: RookeryEvent) => void = () => {}
-  onSaved: (changes: readonly Change[]) => void = () => {}
-  readonly #around: Surroundings
+  onSaved: (changes: readonly RowChange[]) => void = () => {}
+  readonly #environment: DeviceEnvironment
   #rookery: Rookery | undefined
-  #memory: MessageMemory | undefined
+  #messageStore: MessageStore | undefined
 
-  constructor(around: Surroundings, { id, name, store }: DeviceFacts) {
-    this.#around = around
+  constructor(environment: DeviceEnvironment, { id, name, store }: DeviceInfo) {
+    this.#environment = environment
     this.id = id
     this.name = name
     this.store = store
@@ -86,7 +86,7 @@ export class Device {
 
   /** The path of the data directory, if the device stores its data on disk. */
   get folder(): string {
-    return this.#around.folder
+    return this.#environment.folder
   }
 
   get isOpen(): boolean {
@@ -94,15 +94,15 @@ export class Device {
   }
 
   /** The messenger's store. Undefined until the device has been opened. */
-  get memory(): MessageMemory | undefined {
-    return this.#memory
+  get memory(): MessageStore | undefined {
+    return this.#messageStore
   }
 
   /** Opens the device's storage and client, and goes online if the device has a name. */
   async open(): Promise<void> {
-    const { time, network, invite } = this.#around
-    const place = await time.outcome(time.awaiting(() => this.#openPlace()))
-    const openCarrier = (events: CarrierEvents) => network.open(events)
+    const { time, network, invite } = this.#environment
+    const storage = await time.outcome(time.awaiting(() => this.#openStorage()))
+    const openCarrier = (events: TransportEvents) => network.open(events)
     const clock = {
       nowMs: () => Date.now() + this.aheadMs,
       elapsedMs: () => performance.now(),
@@ -114,7 +114,7 @@ export class Device {
     // The device's clock is injected into the client together with the transports.
     const ways = { openCarrier, openSeparateCarrier: openCarrier, clock }
     const opening = openInPlace({
-      place,
+      place: storage,
       invite: readInvite(invite),
       ways,
       options: { onEvent: (event) => this.onEvent(event), fetchesPictures: this.fetchesPictures },
@@ -123,7 +123,7 @@ export class Device {
     try {
       this.#rookery = await time.outcome(opening)
     } catch (error) {
-      await place.close()
+      await storage.close()
       throw error
     }
     this.openedAtMs = time.elapsedMs
@@ -134,7 +134,7 @@ export class Device {
     const rookery = this.#rookery
     this.#rookery = undefined
     this.openedAtMs = undefined
-    if (rookery !== undefined) await this.#around.time.outcome(rookery.close())
+    if (rookery !== undefined) await this.#environment.time.outcome(rookery.close())
   }
 
   async restart(): Promise<void> {
@@ -148,11 +148,11 @@ export class Device {
    */
   do<Value>(work: (rookery: Rookery) => Promise<Value>): Promise<Value> {
     if (this.#rookery === undefined) throw new Error(`${this.id} is closed.`)
-    return this.#around.time.outcome(work(this.#rookery))
+    return this.#environment.time.outcome(work(this.#rookery))
   }
 
   /** Like `do`, but if the call fails with `key-changed`, the user accepts the new key and tries again. */
-  async trusting<Value>(work: (rookery: Rookery) => Promise<Value>): Promise<Value> {
+  async doAcceptingKeys<Value>(work: (rookery: Rookery) => Promise<Value>): Promise<Value> {
     for (let attempt = 1; ; attempt++) {
       try {
         return await this.do(work)
@@ -172,15 +172,15 @@ export class Device {
   }
 
   /** Stops the client, lets `work` modify its store directly, and starts the client again. */
-  async tamper<Value>(work: (memory: MessageMemory) => Promise<Value>): Promise<Value> {
-    const { time } = this.#around
+  async tamper<Value>(work: (messageStore: MessageStore) => Promise<Value>): Promise<Value> {
+    const { time } = this.#environment
     await this.close()
-    const place = await time.outcome(time.awaiting(() => this.#openPlace()))
+    const storage = await time.outcome(time.awaiting(() => this.#openStorage()))
     try {
       const deviceKey = this.signer?.publicKey ?? new Uint8Array()
-      return await time.outcome(place.messages(this.name, deviceKey).then(work))
+      return await time.outcome(storage.messages(this.name, deviceKey).then(work))
     } finally {
-      await place.close()
+      await storage.close()
       await this.open()
     }
   }
@@ -191,46 +191,46 @@ export class Device {
     return messages.filter(({ kind }) => kind === 'text').map(({ text }) => text)
   }
 
-  async #openPlace(): Promise<Place> {
-    const { folder } = this.#around
-    const place: Place =
+  async #openStorage(): Promise<HomeStorage> {
+    const { folder } = this.#environment
+    const storage: HomeStorage =
       this.store === 'page'
         ? await openPageHome({ name: this.id, passphrase, scryptCost })
         : openHome({ folder, create: true, passphrase: async () => passphrase, scryptCost })
     return {
-      ...place,
+      ...storage,
       messages: async (name, deviceKey) => {
-        const memory = await place.messages(name, deviceKey)
-        const signer = await place.keys.signer(deviceKey)
+        const messageStore = await storage.messages(name, deviceKey)
+        const signer = await storage.keys.signer(deviceKey)
         // The library also opens the stores of a name's other keys, but only to read them. Keep the store that the
         // messenger writes to.
-        if (equalBytes(this.signer?.publicKey ?? deviceKey, deviceKey)) this.#memory = memory
-        return this.#watched(memory, signer)
+        if (equalBytes(this.signer?.publicKey ?? deviceKey, deviceKey)) this.#messageStore = messageStore
+        return this.#instrumentStore(messageStore, signer)
       },
     }
   }
 
-  #watched(memory: MessageMemory, signer: Signer | undefined): MessageMemory {
+  #instrumentStore(messageStore: MessageStore, signer: Signer | undefined): MessageStore {
     const { work } = this
     return {
-      ...memory,
+      ...messageStore,
       get: (table, key) => {
         work.rows += 1
-        return memory.get(table, key)
+        return messageStore.get(table, key)
       },
       page: async (table, shelf, before, limit) => {
-        const rows = await memory.page(table, shelf, before, limit)
+        const rows = await messageStore.page(table, shelf, before, limit)
         work.rows += rows.length
         return rows
       },
       commit: async (changes) => {
         if (this.disk === 'full') throw new NothingSavedError('The disk is full.')
         if (this.disk === 'broken') throw new Error('The disk does not answer.')
-        this.#memory = memory
+        this.#messageStore = messageStore
         this.signer = signer
         work.steps += 1
         work.rows += changes.length
-        await memory.commit(changes)
+        await messageStore.commit(changes)
         this.onSaved(changes)
       },
     }

@@ -10,14 +10,14 @@ import '../../client/messaging/files/picture-details/without-details.js'
 import type { Rookery, SentMessage } from '../../client/library/rookery.js'
 import type { Message } from '../../client/messaging/events.js'
 import type { Device } from './device.js'
-import { type Fault, patienceMs } from './ledger.js'
-import { groupsOf, type Resident } from './resident.js'
-import type { Chance } from './seeded-chance.js'
+import { type Fault, deliveryDeadlineMs } from './ledger.js'
+import { listOpenGroups, type SimulatedUser } from './resident.js'
+import type { SeededRandom } from './seeded-chance.js'
 import { dayMs, hourMs } from './simulated-time.js'
-import type { Town } from './town.js'
+import type { SimulatedFederation } from './town.js'
 
 /** The file sizes in bytes: the smallest possible files, files of one chunk, and files of several chunks. */
-const sizes = [0, 1, 2_000, 24_000, 60_000, 150_000] as const
+const fileSizes = [0, 1, 2_000, 24_000, 60_000, 150_000] as const
 /**
  * The delays before a recipient downloads a file, picked at random. Most are short, and some exceed the 14 days for
  * which nodes keep files.
@@ -29,25 +29,25 @@ const fetchedAfterDays = [0, 0, 0, 1, 3, 8, 12, 16, 25] as const
  */
 const surelyKeptMs = 14 * dayMs - 2 * hourMs
 const surelyGoneMs = 15 * dayMs
-const lookedThrough = 200
+const searchedMessagesMax = 200
 
 /** The parts of the simulation that `SentFiles` needs. */
-interface Surroundings {
-  readonly town: Town
-  readonly chance: Chance
-  readonly here: readonly Resident[]
-  readonly people: readonly Resident[]
-  readonly calmSinceMs: number
+interface SentFilesContext {
+  readonly town: SimulatedFederation
+  readonly chance: SeededRandom
+  readonly here: readonly SimulatedUser[]
+  readonly people: readonly SimulatedUser[]
+  readonly stableSinceMs: number
   fault(fault: Fault): void
   later(days: number, work: () => Promise<unknown>): void
-  write(from: Resident, to: string, length?: number, file?: Uint8Array): Promise<string | undefined>
+  write(from: SimulatedUser, to: string, length?: number, file?: Uint8Array): Promise<string | undefined>
 }
 
 /**
  * Sends a message, with an optional file, to a name or a group. Resolves once the message is saved on the sending
  * device.
  */
-export function say(
+export function sendToNameOrGroup(
   { groups, send, sendFile }: Rookery,
   to: string,
   text: string,
@@ -61,7 +61,7 @@ export function say(
 interface SentFile {
   /** The text of the message that carries the file. */
   readonly head: string
-  readonly from: Resident
+  readonly from: SimulatedUser
   /** The recipient's name, or the key of a group. */
   readonly to: string
   readonly size: number
@@ -73,12 +73,12 @@ const hashOf = (content: Uint8Array) => createHash('sha256').update(content).dig
 const isGroup = (to: string) => to.length >= 32
 
 export class SentFiles {
-  readonly #life: Surroundings
+  readonly #simulation: SentFilesContext
   readonly #sent: SentFile[] = []
   readonly #counts = { whole: 0, expired: 0, late: 0 }
 
-  constructor(life: Surroundings) {
-    this.#life = life
+  constructor(simulation: SentFilesContext) {
+    this.#simulation = simulation
   }
 
   get summary(): string {
@@ -91,35 +91,35 @@ export class SentFiles {
    * @returns A description for the log, or undefined if nothing was sent.
    */
   async send(): Promise<string | undefined> {
-    const { chance, here, people, town } = this.#life
+    const { chance, here, people, town } = this.#simulation
     const from = chance.pick(here.filter(({ isStranger }) => !isStranger))
     const device = from && chance.pick(from.open)
     if (from === undefined || device === undefined) return undefined
-    const group = chance.oneIn(3) ? chance.pick(await groupsOf(device)) : undefined
+    const group = chance.oneIn(3) ? chance.pick(await listOpenGroups(device)) : undefined
     const other = chance.pick(people.filter((one) => one !== from && !one.isStranger))
     const to = group?.key ?? other?.name
     if (to === undefined) return undefined
-    const size = chance.pick(sizes) ?? 0
+    const size = chance.pick(fileSizes) ?? 0
     const content = new Uint8Array(randomBytes(size))
     // The JPEG signature makes the file a picture, which the chat page downloads automatically.
     if (chance.oneIn(2)) content.set([0xff, 0xd8, 0xff].slice(0, size))
-    const head = await this.#life.write(from, to, 0, content)
+    const head = await this.#simulation.write(from, to, 0, content)
     if (head === undefined) return undefined
     const file = { head, from, to, size, hash: hashOf(content), atMs: town.time.elapsedMs }
     this.#sent.push(file)
-    const readers = group?.members ?? [to]
-    for (const name of readers) {
-      const reader = people.find((one) => one.name === name)
-      if (reader !== undefined) this.#fetchLater(reader, file, chance.pick(fetchedAfterDays) ?? 0)
+    const recipients = group?.members ?? [to]
+    for (const name of recipients) {
+      const recipient = people.find((one) => one.name === name)
+      if (recipient !== undefined) this.#fetchLater(recipient, file, chance.pick(fetchedAfterDays) ?? 0)
     }
     return `'${head}' with ${size} bytes to ${group?.title ?? to}`
   }
 
   /** Schedules a download. If the recipient is offline on that day, it is postponed until they are back. */
-  #fetchLater(reader: Resident, file: SentFile, days: number): void {
-    this.#life.later(Math.max(1, days), async () => {
-      const device = this.#life.chance.pick(reader.open)
-      if (device === undefined) this.#fetchLater(reader, file, 1)
+  #fetchLater(recipient: SimulatedUser, file: SentFile, days: number): void {
+    this.#simulation.later(Math.max(1, days), async () => {
+      const device = this.#simulation.chance.pick(recipient.open)
+      if (device === undefined) this.#fetchLater(recipient, file, 1)
       else await this.#fetch(device, file)
     })
   }
@@ -127,7 +127,7 @@ export class SentFiles {
   async #fetch(device: Device, file: SentFile): Promise<void> {
     const { from, to } = file
     const conversation = isGroup(to) ? to : `@${from.name}`
-    const message = await messageWith(device, conversation, file.head)
+    const message = await findMessage(device, conversation, file.head)
     // A missing message is not reported here: the ledger decides whether it should have arrived.
     if (message?.file === undefined || device.disk !== 'works') return
     try {
@@ -137,12 +137,12 @@ export class SentFiles {
         return all
       })
       if (hashOf(Buffer.concat(parts)) === file.hash) this.#counts.whole += 1
-      else this.#tell('changed', file, `came to ${device.id} as something else`)
+      else this.#reportFault('changed', file, `came to ${device.id} as something else`)
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
       // The message has disappeared during the download, which explains the failure.
-      if ((await messageWith(device, conversation, file.head)) === undefined) return
-      await this.#judge(device, file, error)
+      if ((await findMessage(device, conversation, file.head)) === undefined) return
+      await this.#checkFailure(device, file, error)
     }
   }
 
@@ -150,33 +150,33 @@ export class SentFiles {
    * Reports a failed download as a fault unless its error is truthful. The code `timeout` claims that the file has
    * expired or is not fully uploaded, so one of these must be true, or the nodes must have been unreachable.
    */
-  async #judge(device: Device, file: SentFile, { code, message }: ClientError): Promise<void> {
-    const { town, calmSinceMs } = this.#life
+  async #checkFailure(device: Device, file: SentFile, { code, message }: ClientError): Promise<void> {
+    const { town, stableSinceMs: calmSinceMs } = this.#simulation
     const nowMs = town.time.elapsedMs
     const ageMs = nowMs - file.atMs
-    const isSaidSo = code === 'timeout'
-    if (isSaidSo && ageMs > surelyGoneMs) {
+    const isTimeout = code === 'timeout'
+    if (isTimeout && ageMs > surelyGoneMs) {
       this.#counts.expired += 1
       return
     }
-    const isReachable = town.nodes.every(({ isOn }) => isOn) && nowMs - calmSinceMs > patienceMs
-    const hasLeft = await this.#hasLeft(file)
-    if (isSaidSo && (!hasLeft || !isReachable || ageMs > surelyKeptMs)) {
+    const isReachable = town.nodes.every(({ isOn }) => isOn) && nowMs - calmSinceMs > deliveryDeadlineMs
+    const isUploaded = await this.#isUploaded(file)
+    if (isTimeout && (!isUploaded || !isReachable || ageMs > surelyKeptMs)) {
       this.#counts.late += 1
       return
     }
-    this.#tell('not fetched', file, `does not come to ${device.id}: ${code} ${message}`)
+    this.#reportFault('not fetched', file, `does not come to ${device.id}: ${code} ${message}`)
   }
 
   /** Returns whether the upload is complete, according to the sender's online devices. */
-  async #hasLeft(file: SentFile): Promise<boolean> {
-    const messages = await this.#ownOf(file)
+  async #isUploaded(file: SentFile): Promise<boolean> {
+    const messages = await this.#findSenderCopies(file)
     return messages.some(({ upload }) => upload === undefined)
   }
 
-  async #ownOf({ from, to, head }: SentFile): Promise<readonly Message[]> {
+  async #findSenderCopies({ from, to, head }: SentFile): Promise<readonly Message[]> {
     const conversation = isGroup(to) ? to : `@${to}`
-    const found = from.open.map((device) => messageWith(device, conversation, head))
+    const found = from.open.map((device) => findMessage(device, conversation, head))
     return (await Promise.all(found)).filter((message) => message !== undefined)
   }
 
@@ -186,27 +186,27 @@ export class SentFiles {
    */
   async checkUploads(): Promise<void> {
     for (const file of this.#sent) {
-      for (const { upload } of await this.#ownOf(file)) {
+      for (const { upload } of await this.#findSenderCopies(file)) {
         if (upload?.state !== 'waiting') continue
-        this.#tell('not sent', file, 'still waits to be sent, and everybody is here')
+        this.#reportFault('not sent', file, 'still waits to be sent, and everybody is here')
       }
     }
   }
 
-  #tell(kind: string, { head, size, atMs, from }: SentFile, what: string): void {
+  #reportFault(kind: string, { head, size, atMs, from }: SentFile, what: string): void {
     const day = Math.floor(atMs / dayMs) + 1
     const sentence = `The file of '${head}' of day ${day}, with ${size} bytes, ${what}`
-    this.#life.fault({ kind: `file ${kind}`, sentence, about: `file ${kind} ${from.name}` })
+    this.#simulation.fault({ kind: `file ${kind}`, sentence, about: `file ${kind} ${from.name}` })
   }
 }
 
-async function messageWith(
+async function findMessage(
   device: Device,
   conversation: string,
   head: string,
 ): Promise<Message | undefined> {
   const all = await device.do((one) => one.conversations())
   if (!all.some(({ key }) => key === conversation)) return undefined
-  const last = await device.do((one) => one.history(conversation, { limit: lookedThrough }))
+  const last = await device.do((one) => one.history(conversation, { limit: searchedMessagesMax }))
   return last.find(({ text }) => text.split('\n', 1)[0] === head)
 }

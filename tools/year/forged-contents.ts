@@ -8,7 +8,7 @@ import type { Message } from '../../client/messaging/events.js'
 import { sequencerGoneReason } from '../../client/messaging/groups/commits/successors.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { random } from './forger.js'
-import type { Chance } from './seeded-chance.js'
+import type { SeededRandom } from './seeded-chance.js'
 import { dayMs, minuteMs } from './simulated-time.js'
 import { trace } from './traces.js'
 
@@ -18,7 +18,7 @@ import { trace } from './traces.js'
  * - `author`: only the author of the message that it refers to may send it.
  * - `pair`: it is for direct conversations, and has no effect in a group.
  */
-export type Needs =
+export type RequiredRight =
   | 'member'
   | 'rename'
   | 'timer'
@@ -29,16 +29,16 @@ export type Needs =
   | 'pair'
   | 'nobody'
 
-export interface Forged {
+export interface ForgedContent {
   /** The contents to send, in this order. */
   readonly contents: readonly Content[]
-  readonly needs: Needs
+  readonly needs: RequiredRight
   readonly traces: readonly string[]
   readonly isRelayed?: boolean
 }
 
-export interface Setting {
-  readonly chance: Chance
+export interface ForgeryContext {
+  readonly chance: SeededRandom
   readonly conversation: string
   readonly sender: string
   /** The sender's device key. */
@@ -57,23 +57,23 @@ const offsetsMs = [0, 0, -minuteMs, -dayMs, -400 * dayMs, dayMs, 3_650 * dayMs] 
 const timerSeconds = [0, 60, 3_600, 86_400, 28 * 86_400] as const
 
 /** Returns a time in the past, the present or the future. A random offset makes it recognisable in saved rows. */
-function anyTime({ chance }: Setting): number {
+function randomTime({ chance }: ForgeryContext): number {
   return Date.now() + (chance.pick(offsetsMs) ?? 0) - chance.below(10_000)
 }
 
-function anyTimer(setting: Setting) {
-  return { seconds: setting.chance.pick(timerSeconds) ?? 0, setAtMs: anyTime(setting) }
+function randomTimer(context: ForgeryContext) {
+  return { seconds: context.chance.pick(timerSeconds) ?? 0, setAtMs: randomTime(context) }
 }
 
-function textOf(setting: Setting, text = setting.marker()) {
-  return { kind: 'text', id: random(16), text, sentAtMs: anyTime(setting) } as const
+function forgeText(context: ForgeryContext, text = context.marker()) {
+  return { kind: 'text', id: random(16), text, sentAtMs: randomTime(context) } as const
 }
 
-function editOf(setting: Setting, of: Uint8Array) {
-  return { ...textOf(setting), kind: 'edit', of, editedAtMs: Date.now() + 1 } as const
+function forgeEdit(context: ForgeryContext, of: Uint8Array) {
+  return { ...forgeText(context), kind: 'edit', of, editedAtMs: Date.now() + 1 } as const
 }
 
-function deletionOf({ id, sender }: Message, writer?: string): Omit<Forged, 'needs'> {
+function forgeDeletion({ id, sender }: Message, writer?: string): Omit<ForgedContent, 'needs'> {
   const content = { kind: 'deletion', id: random(16), of: hexToBytes(id) } as const
   return {
     contents: [{ ...content, ...(writer && { writer }) }],
@@ -81,11 +81,11 @@ function deletionOf({ id, sender }: Message, writer?: string): Omit<Forged, 'nee
   }
 }
 
-function labelled(needs: Needs, label: string, content: Content): Forged {
+function withLabelTrace(needs: RequiredRight, label: string, content: Content): ForgedContent {
   return { needs, contents: [content], traces: [trace.label(label)] }
 }
 
-function identified(needs: Needs, id: Uint8Array, content: Content): Forged {
+function withIdTrace(needs: RequiredRight, id: Uint8Array, content: Content): ForgedContent {
   return { needs, contents: [content], traces: [trace.id(bytesToHex(id))] }
 }
 
@@ -94,52 +94,52 @@ function identified(needs: Needs, id: Uint8Array, content: Content): Forged {
  * to target.
  */
 export const forgeries = {
-  text(setting) {
-    const content = { ...textOf(setting), replyTo: random(16) }
+  text(context) {
+    const content = { ...forgeText(context), replyTo: random(16) }
     return {
       needs: 'member',
       contents: [content],
-      traces: [trace.text(setting.sender, content.text)],
+      traces: [trace.text(context.sender, content.text)],
     }
   },
-  'text with a timer'(setting) {
-    const lifetime = anyTimer(setting)
+  'text with a timer'(context) {
+    const lifetime = randomTimer(context)
     const traces = [trace.timer(lifetime.seconds, lifetime.setAtMs)]
-    return { needs: 'timer', contents: [{ ...textOf(setting), lifetime }], traces, isRelayed: true }
+    return { needs: 'timer', contents: [{ ...forgeText(context), lifetime }], traces, isRelayed: true }
   },
-  timer(setting) {
-    const lifetime = anyTimer(setting)
-    const isKnown = setting.chance.oneIn(2)
+  timer(context) {
+    const lifetime = randomTimer(context)
+    const isKnown = context.chance.oneIn(2)
     const contents = [{ kind: 'lifetime', id: random(16), lifetime, isKnown } as const]
     const traces = [trace.timer(lifetime.seconds, lifetime.setAtMs)]
     return { needs: 'timer', contents, traces, isRelayed: true }
   },
-  edit(setting) {
-    if (setting.own === undefined) return undefined
-    const edit = editOf(setting, hexToBytes(setting.own.id))
-    return { needs: 'author', contents: [edit], traces: [trace.text(setting.sender, edit.text)] }
+  edit(context) {
+    if (context.own === undefined) return undefined
+    const edit = forgeEdit(context, hexToBytes(context.own.id))
+    return { needs: 'author', contents: [edit], traces: [trace.text(context.sender, edit.text)] }
   },
-  'edit of a foreign message'(setting) {
-    const { foreign } = setting
+  'edit of a foreign message'(context) {
+    const { foreign } = context
     if (foreign === undefined) return undefined
-    const edit = editOf(setting, hexToBytes(foreign.id))
+    const edit = forgeEdit(context, hexToBytes(foreign.id))
     return { needs: 'nobody', contents: [edit], traces: [trace.text(foreign.sender, edit.text)] }
   },
-  'edit of a poll'(setting) {
-    const poll = textOf(setting, openPollText(setting.marker(), ['Yes', 'No']))
-    const text = openPollText(setting.marker(), ['No', 'Yes'])
-    const edit = { ...editOf(setting, poll.id), text, editedAtMs: poll.sentAtMs + 1 }
-    return { needs: 'nobody', contents: [poll, edit], traces: [trace.text(setting.sender, text)] }
+  'edit of a poll'(context) {
+    const poll = forgeText(context, openPollText(context.marker(), ['Yes', 'No']))
+    const text = openPollText(context.marker(), ['No', 'Yes'])
+    const edit = { ...forgeEdit(context, poll.id), text, editedAtMs: poll.sentAtMs + 1 }
+    return { needs: 'nobody', contents: [poll, edit], traces: [trace.text(context.sender, text)] }
   },
-  deletion: ({ own }) => own && { ...deletionOf(own), needs: 'author' },
+  deletion: ({ own }) => own && { ...forgeDeletion(own), needs: 'author' },
   'deletion of a foreign message': ({ foreign }) =>
-    foreign && { ...deletionOf(foreign), needs: 'nobody' },
+    foreign && { ...forgeDeletion(foreign), needs: 'nobody' },
   'deletion as an admin': ({ foreign }) =>
-    foreign && { ...deletionOf(foreign, foreign.sender), needs: 'admin' },
-  reaction(setting) {
-    const { foreign, sender } = setting
+    foreign && { ...forgeDeletion(foreign, foreign.sender), needs: 'admin' },
+  reaction(context) {
+    const { foreign, sender } = context
     if (foreign === undefined) return undefined
-    const [of, sentAtMs] = [hexToBytes(foreign.id), anyTime(setting)]
+    const [of, sentAtMs] = [hexToBytes(foreign.id), randomTime(context)]
     return {
       needs: 'member',
       contents: [
@@ -150,20 +150,20 @@ export const forgeries = {
   },
   rename({ marker }) {
     const text = marker()
-    return labelled('rename', text, { kind: 'group-note', note: 'renamed', text })
+    return withLabelTrace('rename', text, { kind: 'group-note', note: 'renamed', text })
   },
   'overlong title'({ marker }) {
     const text = marker().padEnd(65, '!')
-    return labelled('nobody', text, { kind: 'group-note', note: 'renamed', text })
+    return withLabelTrace('nobody', text, { kind: 'group-note', note: 'renamed', text })
   },
-  link(setting) {
+  link(context) {
     const [id, link] = [random(16), { secret: random(16), entry: 'anybody' } as const]
-    const content = { kind: 'group-link', id, link, setAtMs: anyTime(setting), former: [] } as const
-    return { ...identified('manage', id, content), isRelayed: true }
+    const content = { kind: 'group-link', id, link, setAtMs: randomTime(context), former: [] } as const
+    return { ...withIdTrace('manage', id, content), isRelayed: true }
   },
   recreate({ marker, chance }) {
     const [groupId, text] = [random(32), chance.oneIn(2) ? sequencerGoneReason : marker()]
-    return identified('manage', groupId, { kind: 'group-note', note: 'recreated', text, groupId })
+    return withIdTrace('manage', groupId, { kind: 'group-note', note: 'recreated', text, groupId })
   },
   'announced removal': ({ conversation, sender, member: name }) => ({
     needs: 'manage',
@@ -172,15 +172,15 @@ export const forgeries = {
   }),
   'history note'({ marker }) {
     const text = marker()
-    return labelled('member', text, { kind: 'history-note', note: 'messages-lost', text })
+    return withLabelTrace('member', text, { kind: 'history-note', note: 'messages-lost', text })
   },
   'direct address'({ marker }) {
     const [address, expiresAtMs] = [marker(), Date.now() + dayMs]
-    return labelled('pair', address, { kind: 'direct-address', address, expiresAtMs })
+    return withLabelTrace('pair', address, { kind: 'direct-address', address, expiresAtMs })
   },
-  profile(setting) {
-    const [id, picture, setAtMs] = [random(16), new Uint8Array(), anyTime(setting)]
-    return identified('pair', id, {
+  profile(context) {
+    const [id, picture, setAtMs] = [random(16), new Uint8Array(), randomTime(context)]
+    return withIdTrace('pair', id, {
       kind: 'profile',
       id,
       displayName: 'Some One',
@@ -201,13 +201,13 @@ export const forgeries = {
     const where = { id: random(32), key: random(32), node: random(32) }
     const file = { ...where, size: 1, pieces: 1, type: 'application/gzip', name: '' }
     const part = { number: 1, file, messages: 1, allMessages: 1, isLast: true }
-    return identified('own-device', transfer, { kind: 'history', transfer, step: 'part', ...part })
+    return withIdTrace('own-device', transfer, { kind: 'history', transfer, step: 'part', ...part })
   },
   // The remaining kinds leave no trace in saved rows. The ledger would still notice their effects: a non-member being
   // let in, or a false delivery state.
-  'invented join request'(setting) {
-    const { outsider: name, deviceKey } = setting
-    const sentAtMs = anyTime(setting)
+  'invented join request'(context) {
+    const { outsider: name, deviceKey } = context
+    const sentAtMs = randomTime(context)
     const contents = [{ kind: 'knock', id: random(16), name, deviceKey, sentAtMs } as const]
     return { needs: 'member', contents, traces: [] }
   },
@@ -227,14 +227,14 @@ export const forgeries = {
       traces: [],
     }
   },
-} as const satisfies Record<string, (setting: Setting) => Forged | undefined>
+} as const satisfies Record<string, (context: ForgeryContext) => ForgedContent | undefined>
 
 export type ForgeryName = keyof typeof forgeries
 
 /** Returns one forgery of each kind that is possible in the given conversation. */
-export function forgeAll(setting: Setting): (Forged & { readonly name: ForgeryName })[] {
+export function forgeAll(context: ForgeryContext): (ForgedContent & { readonly name: ForgeryName })[] {
   return (Object.keys(forgeries) as ForgeryName[]).flatMap((name) => {
-    const forged: Forged | undefined = forgeries[name](setting)
+    const forged: ForgedContent | undefined = forgeries[name](context)
     return forged ? [{ ...forged, name }] : []
   })
 }

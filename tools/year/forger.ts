@@ -5,13 +5,13 @@ import { ClientError } from '../../client/core/errors.js'
 import { deadlineIn } from '../../client/core/waiting.js'
 import { type Content, encodeContent } from '../../client/messaging/content/content.js'
 import { encodeInner } from '../../client/messaging/content/envelope-content.js'
-import { seal } from '../../client/messaging/envelope/envelope.js'
+import { sealEnvelope } from '../../client/messaging/envelope/envelope.js'
 import { createMail } from '../../client/messaging/mail/create-mail.js'
-import { type Change, commit } from '../../client/messaging/mls/committing.js'
+import { type MembershipChange, commit } from '../../client/messaging/mls/committing.js'
 import { type Engine, openEngine } from '../../client/messaging/mls/engine.js'
 import { decodeGroup, encodeGroup, membersOf } from '../../client/messaging/mls/group.js'
 import { encrypt } from '../../client/messaging/mls/messages.js'
-import type { MessageMemory } from '../../client/messaging/store/message-store.js'
+import type { MessageStore } from '../../client/messaging/store/message-store.js'
 import { hexToBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { Device } from './device.js'
@@ -36,11 +36,11 @@ export class Forger {
   /** Copies a device's MLS state for a conversation. Returns undefined if the device has no active keys for it. */
   static async copy(
     { name, signer }: Device,
-    memory: MessageMemory | undefined,
+    messageStore: MessageStore | undefined,
     conversation: string,
   ): Promise<Forger | undefined> {
-    const key = (await memory?.get('conversations', conversation))?.groups.at(-1) ?? ''
-    const row = await memory?.get('states', key)
+    const key = (await messageStore?.get('conversations', conversation))?.groups.at(-1) ?? ''
+    const row = await messageStore?.get('states', key)
     if (row === undefined || signer === undefined) return undefined
     const signatures = portableSignatures
     const engine = await openEngine({ name, signer, signatures, random, isCertified: () => true })
@@ -65,7 +65,7 @@ export class Forger {
   }
 
   /** Creates a commit, which optionally removes a member. The forger does not apply the commit to its own state. */
-  async commit(claim: Change['claim'], removedName?: string): Promise<Uint8Array> {
+  async commit(claim: MembershipChange['claim'], removedName?: string): Promise<Uint8Array> {
     const group = decodeGroup(this.#engine, this.#state)
     const leaves = membersOf(group.mls.ratchetTree).filter(({ name }) => name === removedName)
     const remove = leaves.map(({ leafIndex }) => leafIndex)
@@ -75,8 +75,8 @@ export class Forger {
   }
 
   /** Stores the advanced state, so that the device's own client can continue. */
-  save(memory: MessageMemory): Promise<void> {
-    return memory.commit([{ table: 'states', put: { key: this.#group, state: this.#state } }])
+  save(messageStore: MessageStore): Promise<void> {
+    return messageStore.commit([{ table: 'states', put: { key: this.#group, state: this.#state } }])
   }
 }
 
@@ -84,7 +84,7 @@ export class Forger {
  * Sends MLS messages to the mailboxes of the given names, in order. Envelopes do not name their sender, so any open
  * device can act as the courier.
  */
-export function post(
+export function postToMailboxes(
   courier: Device,
   names: readonly string[],
   messages: readonly Uint8Array[],
@@ -99,7 +99,7 @@ export function post(
       const { devices: deviceKeys } = await mail.addressee(name, deadline, { isFresh: true })
       for (const message of messages) {
         const inner = encodeInner(message)
-        const envelope = await seal({ federationId, name, deviceKeys, inner, random })
+        const envelope = await sealEnvelope({ federationId, name, deviceKeys, inner, random })
         const receiptHash = new Uint8Array(createHash('sha256').update(random(32)).digest())
         await mail.post({ recipient: name, messageId: random(16), envelope, receiptHash }, deadline)
       }

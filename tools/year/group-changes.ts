@@ -18,7 +18,7 @@ export interface RequestedChange {
 }
 
 /** The state of the device that requested a change. */
-export interface Progress {
+export interface ChangeProgress {
   /** The group or its current successor. Undefined if the device is no longer a member. */
   readonly group: Conversation | undefined
   /** The time for which the device has been online since it requested the change. */
@@ -37,25 +37,25 @@ export interface Progress {
 export const changeMsMax = 4.5 * dayMs
 
 export class GroupChanges {
-  readonly #fault: (fault: Fault) => void
-  #open: RequestedChange[] = []
+  readonly #reportFault: (fault: Fault) => void
+  #pending: RequestedChange[] = []
 
   constructor(fault: (fault: Fault) => void) {
-    this.#fault = fault
+    this.#reportFault = fault
   }
 
   request(change: RequestedChange): void {
     this.withdraw(change.group, change.topic)
-    this.#open.push(change)
+    this.#pending.push(change)
   }
 
   withdraw(group: string, topic: string): void {
-    this.#open = this.#open.filter((one) => one.group !== group || one.topic !== topic)
+    this.#pending = this.#pending.filter((one) => one.group !== group || one.topic !== topic)
   }
 
   /** Records that a device has warned its user that it gave up a change of the group. */
   refused(device: string, group: string): void {
-    this.#open = this.#open.filter((one) => one.group !== group || one.device !== device)
+    this.#pending = this.#pending.filter((one) => one.group !== group || one.device !== device)
   }
 
   /**
@@ -63,9 +63,9 @@ export class GroupChanges {
    * @param progressOf Returns the state of the requesting device, or undefined while that device is closed.
    */
   async check(
-    progressOf: (change: RequestedChange) => Promise<Progress | undefined>,
+    progressOf: (change: RequestedChange) => Promise<ChangeProgress | undefined>,
   ): Promise<void> {
-    for (const change of this.#open) {
+    for (const change of this.#pending) {
       const progress = await progressOf(change)
       if (progress === undefined) continue
       const { group, onlineMs, needsAdmin } = progress
@@ -73,9 +73,9 @@ export class GroupChanges {
         if (needsAdmin || onlineMs <= changeMsMax) continue
         const day = Math.floor(change.atMs / dayMs) + 1
         const sentence = `'${change.description}' of day ${day} was never made on ${change.device}`
-        this.#fault({ kind: 'not changed', sentence, about: `not changed ${change.group}` })
+        this.#reportFault({ kind: 'not changed', sentence, about: `not changed ${change.group}` })
       }
-      this.#open = this.#open.filter((one) => one !== change)
+      this.#pending = this.#pending.filter((one) => one !== change)
     }
   }
 }

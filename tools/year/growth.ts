@@ -3,30 +3,30 @@ import { join } from 'node:path'
 import type { Table } from '../../client/messaging/store/message-store.js'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { Device } from './device.js'
-import type { TownNode } from './town.js'
+import type { SimulatedNode } from './town.js'
 
 /** The tables whose rows are in flight or await a response. They should be almost empty after a few quiet days. */
-const passingTables = [
+const transientTables = [
   ...(['pendings', 'unproven', 'wishes', 'drafts', 'outbox', 'waiting', 'owed', 'doubts'] as const),
 ] satisfies readonly Table[]
 /** The tables with one or a few rows per conversation, contact or home node. */
-const lastingTables = [
+const boundedTables = [
   ...(['conversations', 'groups', 'states', 'packages', 'contacts', 'homes', 'returns'] as const),
 ] satisfies readonly Table[]
 const growingTables = ['history', 'seen', 'news'] as const
 
-export type Rows = Readonly<Record<string, number>>
+export type RowCounts = Readonly<Record<string, number>>
 
-export async function rowsOfDevice({ memory }: Device): Promise<Rows> {
+export async function countDeviceRows({ memory }: Device): Promise<RowCounts> {
   const rows: Record<string, number> = {}
-  for (const table of [...passingTables, ...lastingTables, ...growingTables]) {
+  for (const table of [...transientTables, ...boundedTables, ...growingTables]) {
     rows[table] = (await memory?.all(table))?.length ?? 0
   }
   return rows
 }
 
 /** Returns the highest row count of each table among the given devices or nodes. */
-export function mostOf(all: readonly Rows[]): Rows {
+export function maxRowCounts(all: readonly RowCounts[]): RowCounts {
   const most: Record<string, number> = {}
   for (const rows of all) {
     for (const [table, count] of Object.entries(rows)) {
@@ -37,7 +37,7 @@ export function mostOf(all: readonly Rows[]): Rows {
 }
 
 /** Counts the rows in every table of a node's databases of names and messages. */
-export function rowsOfNode({ directory }: TownNode): Rows {
+export function countNodeRows({ directory }: SimulatedNode): RowCounts {
   const rows: Record<string, number> = {}
   for (const file of ['names.sqlite', 'messages.sqlite']) {
     const database = openSqlite(join(directory, file), { readonly: true })
@@ -53,40 +53,40 @@ export function rowsOfNode({ directory }: TownNode): Rows {
   return rows
 }
 
-const passingMax = 20
+const transientRowsMax = 20
 /**
  * The maximum number of rows in the `waiting` table. Messages that cannot be decrypted, such as those of a group whose
  * invitation has expired, stay there for two weeks.
  */
-const unreadableMax = 256
+const undecryptableRowsMax = 256
 /**
  * The maximum number of MLS states per conversation: the newest MLS group of a direct conversation, and older ones that
  * are still read.
  */
-const statesOfConversationMax = 4
+const statesPerConversationMax = 4
 
 /** The maximum number of rows in the `homes` table: the three current home nodes, and a few former ones. */
-const homesMax = 8
+const homeNodeRowsMax = 8
 /**
  * The maximum number of rows per table (envelopes, drafts, receipts) for each message that is in flight to a recipient.
  */
-const rowsOfTextMax = 6
+const rowsPerMessageMax = 6
 
 /**
  * Describes the tables in which a device stores more rows than it needs, or returns undefined if there are none.
  * @param inFlight The number of the device's own messages that are in flight or withheld. It is 0 once all users have
  *   been online for several days.
  */
-export function needlessRows(rows: Rows, underway = 0): string | undefined {
-  const mostOfTable = (table: string) => (table === 'waiting' ? unreadableMax : passingMax)
-  const passing = passingTables.filter(
-    (table) => (rows[table] ?? 0) > mostOfTable(table) + rowsOfTextMax * underway,
+export function describeExcessRows(rows: RowCounts, inFlight = 0): string | undefined {
+  const limitOf = (table: string) => (table === 'waiting' ? undecryptableRowsMax : transientRowsMax)
+  const overfull = transientTables.filter(
+    (table) => (rows[table] ?? 0) > limitOf(table) + rowsPerMessageMax * inFlight,
   )
   const { states = 0, conversations = 0, homes = 0 } = rows
   const tables = [
-    ...passing,
-    ...(states > statesOfConversationMax * conversations ? ['states'] : []),
-    ...(homes > homesMax ? ['homes'] : []),
+    ...overfull,
+    ...(states > statesPerConversationMax * conversations ? ['states'] : []),
+    ...(homes > homeNodeRowsMax ? ['homes'] : []),
   ]
   if (tables.length === 0) return undefined
   return tables.map((table) => `${rows[table]} rows in ${table}`).join(', ')
@@ -98,7 +98,7 @@ const comparedFromDay = 10
 const workGrowthMax = 3
 
 /** The work done on one day. It is counted rather than timed, so that the load on the machine does not affect it. */
-export interface Work {
+export interface DailyWork {
   /** The number of timers that fired, per open device. */
   readonly timers: number
   /** The number of transactions of all devices. `rows` is the number of rows that they read and wrote. */
@@ -110,12 +110,12 @@ export interface Work {
  * Compares the work of the last days with that of the baseline period.
  * @returns The growth factor of each measure that has grown by more than `workGrowthMax`.
  */
-export function workGrowth(days: readonly Work[]): ReadonlyMap<string, number> {
+export function findWorkGrowth(days: readonly DailyWork[]): ReadonlyMap<string, number> {
   const grown = new Map<string, number>()
   if (days.length < comparedFromDay + 2 * comparedDays) return grown
   const early = days.slice(comparedFromDay, comparedFromDay + comparedDays)
   const late = days.slice(-comparedDays)
-  const sum = (some: readonly Work[], of: keyof Work) => some.reduce((so, day) => so + day[of], 0)
+  const sum = (some: readonly DailyWork[], of: keyof DailyWork) => some.reduce((total, day) => total + day[of], 0)
   const ratios = {
     'timers of a device on a day': sum(late, 'timers') / sum(early, 'timers'),
     'rows for each transaction':
@@ -127,7 +127,7 @@ export function workGrowth(days: readonly Work[]): ReadonlyMap<string, number> {
   return grown
 }
 
-export function showRows(rows: Rows): string {
+export function formatRowCounts(rows: RowCounts): string {
   return Object.entries(rows)
     .filter(([, count]) => count > 0)
     .map(([table, count]) => `${table} ${count}`)

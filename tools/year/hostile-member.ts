@@ -3,12 +3,12 @@
  * effect, and content that its role allows must not harm anything else.
  */
 import type { Conversation } from '../../client/messaging/events.js'
-import { encryptAll, settingOf } from './attacks.js'
-import { type Forged, type ForgeryName, forgeAll } from './forged-contents.js'
-import { Forger, post } from './forger.js'
-import { type Membership, remainingMembers, someGroup } from './group-occasions.js'
-import type { Life, Occasion } from './life.js'
-import { groupsOf, may } from './resident.js'
+import { encryptAll, createForgeryContext } from './attacks.js'
+import { type ForgedContent, type ForgeryName, forgeAll } from './forged-contents.js'
+import { Forger, postToMailboxes } from './forger.js'
+import { type Membership, remainingMembers, pickMembership } from './group-occasions.js'
+import type { Simulation, SimulationEvent } from './life.js'
+import { listOpenGroups, hasRight } from './resident.js'
 import { minuteMs } from './simulated-time.js'
 import { trace } from './traces.js'
 
@@ -16,7 +16,7 @@ import { trace } from './traces.js'
  * The kinds of content that are forged only if the member lacks the right. With the right they are ordinary actions.
  * Other events perform those through the member's real client, so that the ledger knows what every device must show.
  */
-const ordinary: readonly ForgeryName[] = [
+const ordinaryActions: readonly ForgeryName[] = [
   'edit',
   'deletion',
   'deletion as an admin',
@@ -25,25 +25,25 @@ const ordinary: readonly ForgeryName[] = [
   'announced removal',
 ]
 
-function isAllowed({ needs }: Forged, group: Conversation, name: string): boolean {
+function isAllowed({ needs }: ForgedContent, group: Conversation, name: string): boolean {
   if (needs === 'member' || needs === 'author') return true
   if (needs === 'own-device' || needs === 'pair' || needs === 'nobody') return false
-  return needs === 'admin' ? (group.roles?.admins.includes(name) ?? false) : may(group, name, needs)
+  return needs === 'admin' ? (group.roles?.admins.includes(name) ?? false) : hasRight(group, name, needs)
 }
 
 /**
  * Returns whether all online members see the same roles. If they do not, the sender's rights are in the middle of a
  * change.
  */
-async function areRolesSettled(life: Life, { group }: Membership): Promise<boolean> {
-  const { rights } = life.ledger
+async function areRolesSettled(simulation: Simulation, { group }: Membership): Promise<boolean> {
+  const { rights } = simulation.ledger
   const hasLeft = (name: string): boolean =>
-    life.retired.has(name) || rights.isRevoked(rights.memberSubject(group.key, name))
+    simulation.retired.has(name) || rights.isRevoked(rights.memberSubject(group.key, name))
   // docs/protocol/messages.md: if all admins have left, their successor may recreate the group even before taking over.
   if (group.roles?.admins.every(hasLeft)) return false
   const rolesOf = ({ roles }: Conversation) => JSON.stringify([roles?.admins, roles?.rights])
-  for (const device of life.here.flatMap(({ open }) => open)) {
-    const seen = (await groupsOf(device)).find(({ key }) => key === group.key)
+  for (const device of simulation.here.flatMap(({ open }) => open)) {
+    const seen = (await listOpenGroups(device)).find(({ key }) => key === group.key)
     if (seen && (seen.changesWaiting > 0 || rolesOf(seen) !== rolesOf(group))) return false
   }
   return true
@@ -53,8 +53,8 @@ async function areRolesSettled(life: Life, { group }: Membership): Promise<boole
  * Creates a commit in which a member who is not an admin appoints itself or removes another member. Returns an empty
  * list if the member is an admin or the group has none.
  */
-async function forbiddenCommit(
-  life: Life,
+async function createForbiddenCommit(
+  simulation: Simulation,
   forger: Forger,
   { device, group }: Membership,
 ): Promise<Uint8Array[]> {
@@ -63,12 +63,12 @@ async function forbiddenCommit(
   const claim = { admins: roles.admins, rights: roles.rights, isFirst: false, requests: [] }
   const forbid = (what: string, seen: string) => {
     const description = `a commit of the member ${device.name} that ${what}`
-    life.ledger.rights.forbid({ description, traces: [seen], sentAtMs: Date.now() })
+    simulation.ledger.rights.forbid({ description, traces: [seen], sentAtMs: Date.now() })
   }
-  const removed = life.chance.pick(
-    remainingMembers(life, group).filter((name) => !roles.admins.includes(name)),
+  const removed = simulation.chance.pick(
+    remainingMembers(simulation, group).filter((name) => !roles.admins.includes(name)),
   )
-  if (removed !== undefined && life.chance.oneIn(2)) {
+  if (removed !== undefined && simulation.chance.oneIn(2)) {
     forbid('removes a member', trace.removal(key, device.name, removed))
     return [await forger.commit(claim, removed)]
   }
@@ -77,12 +77,12 @@ async function forbiddenCommit(
   return [await forger.commit({ ...claim, admins })]
 }
 
-async function misbehave(life: Life, found: Membership): Promise<string> {
-  const { device, group } = found
-  const { chance, ledger, lifetimes } = life
-  const chosen = forgeAll(await settingOf(life, device, group)).filter((forged) =>
+async function misbehave(simulation: Simulation, membership: Membership): Promise<string> {
+  const { device, group } = membership
+  const { chance, ledger, lifetimes } = simulation
+  const chosen = forgeAll(await createForgeryContext(simulation, device, group)).filter((forged) =>
     isAllowed(forged, group, device.name)
-      ? !ordinary.includes(forged.name) && chance.oneIn(2)
+      ? !ordinaryActions.includes(forged.name) && chance.oneIn(2)
       : true,
   )
   const messages = await device.tamper(async (memory) => {
@@ -90,7 +90,7 @@ async function misbehave(life: Life, found: Membership): Promise<string> {
     if (forger === undefined) return []
     const all = [
       ...(await encryptAll(forger, chosen)),
-      ...(await forbiddenCommit(life, forger, found)),
+      ...(await createForbiddenCommit(simulation, forger, membership)),
     ]
     await forger.save(memory)
     return all
@@ -100,19 +100,19 @@ async function misbehave(life: Life, found: Membership): Promise<string> {
     const description = `'${name}' from the member ${device.name}`
     if (!isAllowed(forged, group, device.name)) {
       ledger.rights.forbid({ description, traces, sentAtMs: Date.now() })
-    } else if (needs === 'timer') lifetimes.unsettle(device.name, group.key)
+    } else if (needs === 'timer') lifetimes.markUncertain(device.name, group.key)
   }
-  await post(device, group.members, messages)
-  await life.town.time.pass(minuteMs)
+  await postToMailboxes(device, group.members, messages)
+  await simulation.town.time.pass(minuteMs)
   return `${device.name} sends ${messages.length} messages in ${group.title}`
 }
 
-export const hostileMember: Occasion = {
+export const hostileMemberEvent: SimulationEvent = {
   name: 'hostile-member',
   describe: 'a member sends any content with any values, and commits that its role forbids',
   everyDays: 12,
-  async happen(life) {
-    const found = await someGroup(life)
-    return found && (await areRolesSettled(life, found)) ? misbehave(life, found) : undefined
+  async perform(simulation) {
+    const membership = await pickMembership(simulation)
+    return membership && (await areRolesSettled(simulation, membership)) ? misbehave(simulation, membership) : undefined
   },
 }

@@ -1,7 +1,7 @@
 /** Attackers who have lost their rights: a thief, a former member, and a blocked stranger. */
 import type { Rookery } from '../../client/library/rookery.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { attackFromCopy, attackRepeatedly, type Copy, copyChat } from './attacks.js'
+import { attackFromCopy, attackRepeatedly, type KeyCopy, copyConversationKeys } from './attacks.js'
 import type { Device } from './device.js'
 import { ignoreRefusal, random } from './forger.js'
 import {
@@ -9,53 +9,53 @@ import {
   leaveGroup,
   remainingMembers,
   removeMember,
-  someGroup,
+  pickMembership,
 } from './group-occasions.js'
-import type { Life, Occasion } from './life.js'
+import type { Simulation, SimulationEvent } from './life.js'
 import { recover, reportLoss, revokeDevices } from './name-occasions.js'
-import { groupsOf, may, type Resident } from './resident.js'
-import { contactSubject, deviceSubject, type Subject } from './rights.js'
+import { listOpenGroups, hasRight, type SimulatedUser } from './resident.js'
+import { contactSubject, deviceSubject, type RevocableRight } from './rights.js'
 import { dayMs, minuteMs } from './simulated-time.js'
-import { others, somebody } from './somebody.js'
+import { namesExcept, pickOnlineUser } from './somebody.js'
 import { trace } from './traces.js'
 
-const written = { wait: 'written' } as const
+const untilWritten = { wait: 'written' } as const
 
 /** Makes a call with an unmodified client. Returns undefined if the client refuses the call. */
 function tryCall<Value>(
   device: Device,
   call: (rookery: Rookery) => Promise<Value>,
 ): Promise<Value | undefined> {
-  return device.trusting(call).catch(ignoreRefusal)
+  return device.doAcceptingKeys(call).catch(ignoreRefusal)
 }
 
 /**
  * Lets the thief use the stolen device normally. Until the owner reacts, the thief has the owner's rights: SECURITY.md,
  * "act as you until then".
  */
-async function actAsOwner(life: Life, device: Device): Promise<void> {
-  const group = life.chance.pick(await groupsOf(device))
-  const to = life.chance.pick(others(life, [device.name]))
-  if (to !== undefined && !life.decisions.isBlocked(device.name, to)) {
-    await tryCall(device, (one) => one.send(to, life.marker(), written))
+async function actAsOwner(simulation: Simulation, device: Device): Promise<void> {
+  const group = simulation.chance.pick(await listOpenGroups(device))
+  const to = simulation.chance.pick(namesExcept(simulation, [device.name]))
+  if (to !== undefined && !simulation.decisions.isBlocked(device.name, to)) {
+    await tryCall(device, (one) => one.send(to, simulation.marker(), untilWritten))
   }
   if (group === undefined) return
   const { key, members } = group
   await tryCall(device, async (one) => {
-    const message = await one.groups.send(key, life.marker(), written)
+    const message = await one.groups.send(key, simulation.marker(), untilWritten)
     await one.react(message.key, '💰')
-    await one.edit(message.key, life.marker())
+    await one.edit(message.key, simulation.marker())
     await one.deleteForAll(message.key)
   })
-  await tryCall(device, (one) => one.groups.rename(key, life.marker()))
+  await tryCall(device, (one) => one.groups.rename(key, simulation.marker()))
   await tryCall(device, (one) => one.groups.changeLink(key, { entry: 'by-hand', isNew: true }))
-  if (may(group, device.name, 'timer')) life.lifetimes.set(device, key, 7 * dayMs)
+  if (hasRight(group, device.name, 'timer')) simulation.lifetimes.set(device, key, 7 * dayMs)
   await tryCall(device, (one) => one.setLifetime(key, 7 * dayMs))
-  if (life.chance.oneIn(3)) {
-    const next = await tryCall(device, (one) => one.groups.recreate(key, life.marker()))
-    if (next !== undefined) life.ledger.rights.admit(next.key, [device.name, ...members])
+  if (simulation.chance.oneIn(3)) {
+    const next = await tryCall(device, (one) => one.groups.recreate(key, simulation.marker()))
+    if (next !== undefined) simulation.ledger.rights.admit(next.key, [device.name, ...members])
   }
-  await life.town.time.pass(minuteMs)
+  await simulation.town.time.pass(minuteMs)
 }
 
 /**
@@ -63,14 +63,14 @@ async function actAsOwner(life: Life, device: Device): Promise<void> {
  * revoked.
  */
 function forbiddenMarker(
-  life: Life,
+  simulation: Simulation,
   sender: Device,
   description: string,
-  subject: Subject,
+  subject: RevocableRight,
 ): string {
-  const marker = life.marker()
+  const marker = simulation.marker()
   const traces = [trace.text(sender.name, marker), trace.label(marker)]
-  life.ledger.rights.forbid({
+  simulation.ledger.rights.forbid({
     description,
     traces,
     sentAtMs: Date.now(),
@@ -84,72 +84,72 @@ function forbiddenMarker(
  * Attacks after the owner has revoked the stolen device. The device stays online for three days, so that the ledger
  * sees what it can still read and send.
  */
-async function attackAfterLoss(life: Life, device: Device, copies: readonly Copy[]): Promise<void> {
+async function attackAfterLoss(simulation: Simulation, device: Device, copies: readonly KeyCopy[]): Promise<void> {
   const subject = deviceSubject(bytesToHex(device.signer?.publicKey ?? new Uint8Array()))
-  const who = `the thief of ${device.id}`
-  await attackRepeatedly(life, async () => {
-    for (const copy of copies) await attackFromCopy(life, copy, who, subject)
+  const attacker = `the thief of ${device.id}`
+  await attackRepeatedly(simulation, async () => {
+    for (const copy of copies) await attackFromCopy(simulation, copy, attacker, subject)
   })
-  life.later(2, async () => {
-    const names = others(life, [device.name]).slice(0, 2)
-    const title = forbiddenMarker(life, device, `a new group from ${who}`, subject)
+  simulation.later(2, async () => {
+    const names = namesExcept(simulation, [device.name]).slice(0, 2)
+    const title = forbiddenMarker(simulation, device, `a new group from ${attacker}`, subject)
     await tryCall(device, (one) => one.groups.create(title, names))
     for (const name of names) {
-      const text = forbiddenMarker(life, device, `a message from ${who}`, subject)
-      await tryCall(device, (one) => one.send(name, text, written))
+      const text = forbiddenMarker(simulation, device, `a message from ${attacker}`, subject)
+      await tryCall(device, (one) => one.send(name, text, untilWritten))
     }
   })
-  life.later(3, () => device.close())
+  simulation.later(3, () => device.close())
 }
 
 /**
  * Steals one of a user's devices. If it is a second device, the user runs `devices lost`. If it holds the owner key,
  * the user runs `recover`.
  */
-async function steal(life: Life, person: Resident): Promise<string> {
+async function stealDevice(simulation: Simulation, person: SimulatedUser): Promise<string> {
   const device = person.open.at(-1) ?? person.first
   const hasOwnerKey = device === person.first
-  await actAsOwner(life, device)
+  await actAsOwner(simulation, device)
   const chats = (await device.do((one) => one.conversations())).filter(
     ({ standing }) => standing === 'open',
   )
-  const copies: Copy[] = []
+  const copies: KeyCopy[] = []
   for (const kind of ['pair', 'group']) {
-    const chat = life.chance.pick(chats.filter((one) => one.kind === kind))
-    const copy = chat && (await copyChat(life, device, chat))
+    const chat = simulation.chance.pick(chats.filter((one) => one.kind === kind))
+    const copy = chat && (await copyConversationKeys(simulation, device, chat))
     if (copy !== undefined) copies.push(copy)
   }
   person.remove(device)
-  await (hasOwnerKey ? recover(life, person, device) : reportLoss(life, person))
-  revokeDevices(life, [device])
-  await life.decisions.repeatAfterLoss(person, device)
+  await (hasOwnerKey ? recover(simulation, person, device) : reportLoss(simulation, person))
+  revokeDevices(simulation, [device])
+  await simulation.decisions.repeatAfterLoss(person, device)
   // One contact learns of the loss at once. The others may have to wait for their own periodic check.
-  const contact = life.here.find(({ name }) => name === copies[0]?.setting.member)
+  const contact = simulation.here.find(({ name }) => name === copies[0]?.setting.member)
   for (const one of contact?.open ?? [])
     await tryCall(one, ({ contacts }) => contacts.check(person.name))
-  await attackAfterLoss(life, device, copies)
+  await attackAfterLoss(simulation, device, copies)
   return `${device.id} is stolen, and its owner runs '${hasOwnerKey ? 'recover' : 'devices lost'}'`
 }
 
-async function formerMember(life: Life): Promise<string | undefined> {
-  const found = await someGroup(life, 'manage')
-  const name = found && life.chance.pick(remainingMembers(life, found.group))
-  const device = life.here.find((person) => person.name === name)?.open[0]
-  if (found === undefined || device === undefined) return undefined
+async function attackAsFormerMember(simulation: Simulation): Promise<string | undefined> {
+  const membership = await pickMembership(simulation, 'manage')
+  const name = membership && simulation.chance.pick(remainingMembers(simulation, membership.group))
+  const device = simulation.here.find((person) => person.name === name)?.open[0]
+  if (membership === undefined || device === undefined) return undefined
   const group = (await device.do(({ groups }) => groups.list())).find(
-    ({ key, standing }) => key === found.group.key && ['open', 'request'].includes(standing),
+    ({ key, standing }) => key === membership.group.key && ['open', 'request'].includes(standing),
   )
-  const copy = group && (await copyChat(life, device, group))
+  const copy = group && (await copyConversationKeys(simulation, device, group))
   if (group === undefined || copy === undefined) return undefined
-  const outcome = life.chance.oneIn(3)
-    ? await leaveGroup(life, { device, group })
-    : await removeMember(life, found, device.name)
-  const subject = life.ledger.rights.memberSubject(group.key, device.name)
-  const who = `the former member ${device.name}`
+  const outcome = simulation.chance.oneIn(3)
+    ? await leaveGroup(simulation, { device, group })
+    : await removeMember(simulation, membership, device.name)
+  const subject = simulation.ledger.rights.memberSubject(group.key, device.name)
+  const attacker = `the former member ${device.name}`
   // Do not attack the former member's own devices: they rightly accept that user's decisions and profile, and forward
   // them.
   const onOthers = { ...copy, names: group.members, isFormerMember: true } as const
-  await attackRepeatedly(life, () => attackFromCopy(life, onOthers, who, subject))
+  await attackRepeatedly(simulation, () => attackFromCopy(simulation, onOthers, attacker, subject))
   return outcome
 }
 
@@ -157,73 +157,73 @@ async function formerMember(life: Life): Promise<string | undefined> {
  * Lets a blocked stranger attack. The victim joins the stranger's group, leaves it, and blocks the stranger, who also
  * knows the join link of one of the victim's groups.
  */
-async function blockedStranger(life: Life, victim: Resident): Promise<string> {
-  const { rights } = life.ledger
-  const { time } = life.town
-  const name = `pest-${life.today}`
-  const device = life.newDevice(name)
+async function attackAsBlockedStranger(simulation: Simulation, victim: SimulatedUser): Promise<string> {
+  const { rights } = simulation.ledger
+  const { time } = simulation.town
+  const name = `pest-${simulation.today}`
+  const device = simulation.newDevice(name)
   await device.open()
   await device.do((one) => one.register(name))
-  life.later(6, () => device.close())
-  const known = await createGroup(life, device, [victim.name], { hasAdmins: false })
+  simulation.later(6, () => device.close())
+  const strangersGroup = await createGroup(simulation, device, [victim.name], { hasAdmins: false })
   await time.pass(minuteMs)
-  await victim.first.do(({ groups }) => groups.accept(known.key))
-  await leaveGroup(life, { device: victim.first, group: known })
-  const own = (await groupsOf(victim.first)).find((group) => may(group, victim.name, 'manage'))
+  await victim.first.do(({ groups }) => groups.accept(strangersGroup.key))
+  await leaveGroup(simulation, { device: victim.first, group: strangersGroup })
+  const own = (await listOpenGroups(victim.first)).find((group) => hasRight(group, victim.name, 'manage'))
   const link =
     own &&
     (await tryCall(victim.first, ({ groups }) => groups.changeLink(own.key, { entry: 'by-hand' })))
   await time.pass(minuteMs)
   const subject = contactSubject(victim.name, name)
   rights.revoke(subject, Date.now())
-  await life.decisions.answer(victim, `@${name}`, 'block', victim.first)
+  await simulation.decisions.answer(victim, `@${name}`, 'block', victim.first)
   const marker = (what: string) =>
-    forbiddenMarker(life, device, `${what} from the blocked ${name}`, subject)
+    forbiddenMarker(simulation, device, `${what} from the blocked ${name}`, subject)
   const attack = async () => {
-    const traces = [trace.joined(victim.name, known.key), trace.joinRequest(victim.name, name)]
+    const traces = [trace.joined(victim.name, strangersGroup.key), trace.joinRequest(victim.name, name)]
     const description = `an invitation or a join request from the blocked ${name}`
     rights.forbid({ description, traces, sentAtMs: Date.now(), subject })
-    await tryCall(device, (one) => one.send(victim.name, marker('a message'), written))
+    await tryCall(device, (one) => one.send(victim.name, marker('a message'), untilWritten))
     await tryCall(device, (one) =>
-      one.sendFile(victim.name, random(60_000), { ...written, text: marker('a file') }),
+      one.sendFile(victim.name, random(60_000), { ...untilWritten, text: marker('a file') }),
     )
-    await tryCall(device, ({ groups }) => groups.invite(known.key, [victim.name]))
+    await tryCall(device, ({ groups }) => groups.invite(strangersGroup.key, [victim.name]))
     await tryCall(device, ({ groups }) =>
-      groups.send(known.key, marker('a group message'), written),
+      groups.send(strangersGroup.key, marker('a group message'), untilWritten),
     )
     await tryCall(device, ({ groups }) => groups.create(marker('a new group'), [victim.name]))
     if (link !== undefined) await tryCall(device, ({ groups }) => groups.join(link))
     await time.pass(minuteMs)
   }
   await attack()
-  life.later(4, () => life.attempt(`${name} tries again`, attack))
+  simulation.later(4, () => simulation.attempt(`${name} tries again`, attack))
   return `${victim.name} blocks ${name}`
 }
 
-export const hostileOutsiders: readonly Occasion[] = [
+export const hostileOutsiderEvents: readonly SimulationEvent[] = [
   {
     name: 'former-member',
     describe: 'a member leaves or is removed, and uses an old copy of its home for weeks',
     everyDays: 30,
-    happen: formerMember,
+    perform: attackAsFormerMember,
   },
   {
     name: 'thief',
     describe: "a thief uses a device before and after 'devices lost' or 'recover'",
     everyDays: 60,
-    async happen(life) {
-      const withTwo = life.here.filter(({ open }) => open.length > 1)
-      const person = life.chance.pick(withTwo) ?? somebody(life)
-      return person && steal(life, person)
+    async perform(simulation) {
+      const withTwo = simulation.here.filter(({ open }) => open.length > 1)
+      const person = simulation.chance.pick(withTwo) ?? pickOnlineUser(simulation)
+      return person && stealDevice(simulation, person)
     },
   },
   {
     name: 'blocked-stranger',
     describe: 'a blocked stranger sends messages, files, invitations and join requests',
     everyDays: 45,
-    async happen(life) {
-      const victim = somebody(life)
-      return victim && blockedStranger(life, victim)
+    async perform(simulation) {
+      const victim = pickOnlineUser(simulation)
+      return victim && attackAsBlockedStranger(simulation, victim)
     },
   },
 ]

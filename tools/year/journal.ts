@@ -3,20 +3,20 @@
  * 200 can be diagnosed without a second run.
  */
 import { openSync, writeSync } from 'node:fs'
-import type { Change, Table } from '../../client/messaging/store/message-store.js'
+import type { RowChange, Table } from '../../client/messaging/store/message-store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { momentOf } from './follower.js'
+import { formatDayAndTime } from './follower.js'
 
-export type Journal = (elapsedMs: number, device: string, changes: readonly Change[]) => void
+export type Journal = (elapsedMs: number, device: string, changes: readonly RowChange[]) => void
 
-const silentTables: readonly Table[] = ['states', 'packages', 'seen', 'news', 'pieces', 'homes']
+const omittedTables: readonly Table[] = ['states', 'packages', 'seen', 'news', 'pieces', 'homes']
 const charactersMax = 40
 
 /**
  * A JSON replacer that shortens keys and ids to their first eight hex digits, which are enough to search for, and
  * truncates long strings.
  */
-function shortened(_: string, value: unknown): unknown {
+function shortenValue(_: string, value: unknown): unknown {
   if (value instanceof Uint8Array) return bytesToHex(value.subarray(0, 4))
   if (typeof value !== 'string') return value
   return value.replaceAll(/([0-9a-f]{8})[0-9a-f]{24,}/g, '$1').slice(0, charactersMax)
@@ -26,10 +26,10 @@ function shortened(_: string, value: unknown): unknown {
 export function openJournal(path: string): Journal {
   const file = openSync(path, 'w')
   return (elapsedMs, device, changes) => {
-    const begin = `${momentOf(elapsedMs)} ${device}`
+    const prefix = `${formatDayAndTime(elapsedMs)} ${device}`
     const lines = changes
-      .filter(({ table }) => !silentTables.includes(table))
-      .map(({ table, ...change }) => `${begin} ${table} ${JSON.stringify(change, shortened)}\n`)
+      .filter(({ table }) => !omittedTables.includes(table))
+      .map(({ table, ...change }) => `${prefix} ${table} ${JSON.stringify(change, shortenValue)}\n`)
     writeSync(file, lines.join(''))
   }
 }

@@ -7,15 +7,15 @@ import { equalBytes } from '../../proto/basics/bytes.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
 import type { Signatures } from '../../proto/signatures/signatures.js'
 
-const knownMax = 20_000
+const cacheSizeMax = 20_000
 
 /**
  * Makes both nodes and clients use a cached version of the nodes' verifier. The portable verifier of clients gives the
  * same results, but is slow.
  */
-export function rememberSignatures(): void {
-  const verifyEd25519 = remembered(nodeSignatures.verifyEd25519)
-  const verifyP256 = remembered(nodeSignatures.verifyP256)
+export function cacheSignatureChecks(): void {
+  const verifyEd25519 = withCache(nodeSignatures.verifyEd25519)
+  const verifyP256 = withCache(nodeSignatures.verifyP256)
   for (const one of [portableSignatures, nodeSignatures]) {
     Object.assign(one, { verifyEd25519, verifyP256 })
   }
@@ -23,15 +23,15 @@ export function rememberSignatures(): void {
 
 type Verify = Signatures['verifyP256']
 
-function remembered(verify: Verify): Verify {
-  const known = new Map<string, { readonly message: Uint8Array; readonly isValid: boolean }>()
+function withCache(verify: Verify): Verify {
+  const cache = new Map<string, { readonly message: Uint8Array; readonly isValid: boolean }>()
   return (publicKey, message, signature) => {
     const key = Buffer.concat([publicKey, signature]).toString('latin1')
-    const before = known.get(key)
-    if (before !== undefined && equalBytes(before.message, message)) return before.isValid
+    const cached = cache.get(key)
+    if (cached !== undefined && equalBytes(cached.message, message)) return cached.isValid
     const isValid = verify(publicKey, message, signature)
-    if (known.size >= knownMax) known.clear()
-    known.set(key, { message: message.slice(), isValid })
+    if (cache.size >= cacheSizeMax) cache.clear()
+    cache.set(key, { message: message.slice(), isValid })
     return isValid
   }
 }

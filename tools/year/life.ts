@@ -5,40 +5,40 @@
 
 import type { ClientError } from '../../client/core/errors.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { Amendments } from './amendments.js'
-import { Decisions } from './decisions.js'
-import { type Device, type Store, stores } from './device.js'
-import { SentFiles, say } from './files.js'
-import { follow } from './follower.js'
-import type { Progress, RequestedChange } from './group-changes.js'
+import { MessageUpdates } from './amendments.js'
+import { ContactDecisions } from './decisions.js'
+import { type Device, type StoreKind, storeKinds } from './device.js'
+import { SentFiles, sendToNameOrGroup } from './files.js'
+import { followMessages } from './follower.js'
+import type { ChangeProgress, RequestedChange } from './group-changes.js'
 import {
-  mostOf,
-  needlessRows,
-  rowsOfDevice,
-  rowsOfNode,
-  showRows,
-  type Work,
-  workGrowth,
+  maxRowCounts,
+  describeExcessRows,
+  countDeviceRows,
+  countNodeRows,
+  formatRowCounts,
+  type DailyWork,
+  findWorkGrowth,
 } from './growth.js'
 import type { Journal } from './journal.js'
 import {
   type Fault,
-  keptMsMin,
-  type Latecomers,
+  giveUpMsMin,
+  type LateDevices,
   Ledger,
-  patienceMs,
-  type Written,
+  deliveryDeadlineMs,
+  type TrackedMessage,
 } from './ledger.js'
-import { Lifetimes } from './lifetimes.js'
-import { groupsOf, listen, may, type OwnedDevice, Resident } from './resident.js'
-import { deviceSubject, type Witness } from './rights.js'
-import { type Chance, seededChance } from './seeded-chance.js'
+import { LifetimeChecker } from './lifetimes.js'
+import { listOpenGroups, listenToDevice, hasRight, type OwnedDevice, SimulatedUser } from './resident.js'
+import { deviceSubject, type DeviceMoment } from './rights.js'
+import { type SeededRandom, createSeededRandom } from './seeded-chance.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
-import type { Town } from './town.js'
-import { forgedPrefix, headOf, observeChanges } from './traces.js'
+import type { SimulatedFederation } from './town.js'
+import { forgedPrefix, firstLineOf, observeChanges } from './traces.js'
 
 /** A random event that happens besides ordinary messaging, such as a holiday or a node outage. */
-export interface Occasion {
+export interface SimulationEvent {
   readonly name: string
   readonly describe: string
   /** The average number of days between two occurrences. */
@@ -48,19 +48,19 @@ export interface Occasion {
    * @returns A description for the log, or undefined if nothing happened because no suitable user or node was
    *   available.
    */
-  happen(life: Life): Promise<string | undefined>
+  perform(life: Simulation): Promise<string | undefined>
 }
 
-export interface LifeOptions {
+export interface SimulationOptions {
   readonly days: number
   readonly seed: number
-  readonly store: Store | 'mixed'
+  readonly store: StoreKind | 'mixed'
   readonly people: number
-  readonly textsPerDay: number
+  readonly messagesPerDay: number
   /** The factor by which events are more frequent than usual. */
   readonly often: number
   /** The events that can happen in this run. */
-  readonly occasions: readonly Occasion[]
+  readonly events: readonly SimulationEvent[]
   /** The first lines of the messages whose every event is logged. */
   readonly follow?: readonly string[]
   readonly journal?: Journal | undefined
@@ -79,30 +79,30 @@ const peopleMax = 12
  * The time that all members may need to follow a group again, after its creator has moved away from a node that is gone
  * for good.
  */
-const movingMs = 3 * dayMs
+const groupRecoveryMs = 3 * dayMs
 
-export class Life {
-  readonly town: Town
-  readonly options: LifeOptions
-  readonly chance: Chance
-  readonly people: Resident[] = []
+export class Simulation {
+  readonly town: SimulatedFederation
+  readonly options: SimulationOptions
+  readonly chance: SeededRandom
+  readonly people: SimulatedUser[] = []
   readonly faults = new Map<string, CountedFault>()
   readonly happened = new Map<string, number>()
   readonly warnings = new Map<string, number>()
   readonly ledger = new Ledger((fault) => this.fault(fault))
-  readonly decisions = new Decisions(this)
-  readonly amendments = new Amendments(this)
-  readonly lifetimes = new Lifetimes(this)
+  readonly decisions = new ContactDecisions(this)
+  readonly updates = new MessageUpdates(this)
+  readonly lifetimes = new LifetimeChecker(this)
   readonly files = new SentFiles(this)
   readonly retired = new Set<string>()
   today = 0
   texts = 0
   /** The time at which the last disruption that affected all users ended, such as an outage or a wrong clock. */
-  calmSinceMs = 0
+  stableSinceMs = 0
   /** The time at which a node last disappeared for good, with all messages that were stored there. */
-  lostAtMs = 0
+  nodeLostAtMs = 0
   readonly #startMs: number
-  readonly #appointments: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
+  readonly #scheduled: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
   /** The name of each group's creator, by group key. */
   readonly #creators = new Map<string, string>()
   /** By the keys of groups, as the last writer saw them. */
@@ -110,16 +110,16 @@ export class Life {
   /** Each entry is a device and the key of a group that it has ever joined. */
   readonly #joined = new Set<string>()
   #markers = 0
-  #names = firstNames.split(' ')
+  #unusedNames = firstNames.split(' ')
 
-  constructor(town: Town, options: LifeOptions) {
+  constructor(town: SimulatedFederation, options: SimulationOptions) {
     this.town = town
     this.options = options
-    this.chance = seededChance(options.seed)
+    this.chance = createSeededRandom(options.seed)
     this.#startMs = town.time.elapsedMs
   }
 
-  get here(): readonly Resident[] {
+  get here(): readonly SimulatedUser[] {
     return this.people.filter(({ isHere }) => isHere)
   }
 
@@ -140,15 +140,15 @@ export class Life {
 
   /** Schedules `work` for the morning of the day that is `days` days from today. */
   later(days: number, work: () => Promise<unknown>): void {
-    this.#appointments.push({ day: this.today + days, work })
+    this.#scheduled.push({ day: this.today + days, work })
   }
 
   /**
    * Adds a user with one device, registered and online. Returns undefined if the maximum number of users is reached.
    */
-  async settle(name = this.#names.shift()): Promise<Resident | undefined> {
+  async settle(name = this.#unusedNames.shift()): Promise<SimulatedUser | undefined> {
     if (name === undefined || this.people.length >= peopleMax) return undefined
-    const person = new Resident(name)
+    const person = new SimulatedUser(name)
     const device = this.newDevice(name)
     await device.open()
     await device.do((rookery) => rookery.register(name))
@@ -161,35 +161,35 @@ export class Life {
     const { store } = this.options
     const device = this.town.device(name, store === 'mixed' ? this.#nextStore() : store)
     const { id } = device
-    listen(device, {
+    listenToDevice(device, {
       removed: (event) => this.lifetimes.remove(device, event),
       shown: (message) => {
         const { kind, text, conversation, sender, direction } = message
         this.lifetimes.show(device, message)
         if (kind !== 'text') return
         const listing = device.signer && deviceSubject(bytesToHex(device.signer.publicKey))
-        this.ledger.show(headOf(text), name, id, listing)
+        this.ledger.show(firstLineOf(text), name, id, listing)
         if (direction === 'out') return
         if (conversation !== `@${sender}` || !this.decisions.isHidden(name, id, sender)) return
-        const sentence = `${id} shows '${headOf(text)}', whose writer is blocked there`
+        const sentence = `${id} shows '${firstLineOf(text)}', whose writer is blocked there`
         this.fault({ kind: 'blocked', sentence, about: `blocked ${id} ${sender}` })
       },
       told: (message) => {
         const { text, deliveries = {} } = message
         this.lifetimes.told(device, message)
         for (const [to, { state, reason }] of Object.entries(deliveries)) {
-          this.ledger.tell(headOf(text), to, id, { state, reason, atMs: this.town.time.elapsedMs })
+          this.ledger.tell(firstLineOf(text), to, id, { state, reason, atMs: this.town.time.elapsedMs })
         }
       },
       warned: (code, sentence, group = '') => {
         if (code === 'not-changed')
           this.ledger.changes.refused(id, this.ledger.rights.originOf(group))
-        this.#warned(id, code, sentence)
+        this.#handleWarning(id, code, sentence)
       },
     })
     const { follow: followed = [], journal, tell } = this.options
     const elapsedMs = () => this.town.time.elapsedMs - this.#startMs
-    if (followed.length > 0) follow(device, followed, { elapsedMs, tell })
+    if (followed.length > 0) followMessages(device, followed, { elapsedMs, tell })
     device.onSaved = (changes) => {
       journal?.(elapsedMs(), id, changes)
       for (const change of changes)
@@ -200,21 +200,21 @@ export class Life {
     return device
   }
 
-  #witness({ id, openedAtMs }: Device): Witness {
+  #witness({ id, openedAtMs }: Device): DeviceMoment {
     const nowMs = Date.now()
     return { device: id, nowMs, onlineSinceMs: nowMs - this.#onlineMs(openedAtMs) }
   }
 
   #onlineMs(sinceMs: number | undefined): number {
     const { elapsedMs } = this.town.time
-    return elapsedMs - Math.max(sinceMs ?? elapsedMs, this.calmSinceMs)
+    return elapsedMs - Math.max(sinceMs ?? elapsedMs, this.stableSinceMs)
   }
 
   async #progressOf({
     device: id,
     group: origin,
     atMs,
-  }: RequestedChange): Promise<Progress | undefined> {
+  }: RequestedChange): Promise<ChangeProgress | undefined> {
     const device = this.here.flatMap(({ open }) => open).find((one) => one.id === id)
     if (device === undefined) return undefined
     const groups = await device.do((rookery) => rookery.groups.list())
@@ -222,7 +222,7 @@ export class Life {
       return standing === 'open' && !successor && this.ledger.rights.originOf(key) === origin
     })
     const isNodeOff = this.town.nodes.some(({ isOn }) => !isOn)
-    const needsAdmin = isNodeOff && group !== undefined && !may(group, device.name, 'manage')
+    const needsAdmin = isNodeOff && group !== undefined && !hasRight(group, device.name, 'manage')
     return { group, needsAdmin, onlineMs: this.#onlineMs(Math.max(atMs, device.openedAtMs ?? 0)) }
   }
 
@@ -234,7 +234,7 @@ export class Life {
    * @returns The message's first line, which is unique, or undefined if it was not sent.
    */
   async write(
-    from: Resident,
+    from: SimulatedUser,
     to: string,
     length = 0,
     file?: Uint8Array,
@@ -247,7 +247,7 @@ export class Life {
     const head = `${from.name} ${this.texts}`
     const text = length > head.length ? `${head}\n`.padEnd(length, '.') : head
     const isGroup = /^[0-9a-f]{32,}$/.test(to)
-    const group = isGroup ? (await groupsOf(device)).find(({ key }) => key === to) : undefined
+    const group = isGroup ? (await listOpenGroups(device)).find(({ key }) => key === to) : undefined
     if (isGroup && group === undefined) return undefined
     if (group !== undefined) {
       this.#creators.set(to, group.creator)
@@ -259,21 +259,21 @@ export class Life {
     const revoked = new Set(this.ledger.rights.knownTo(this.#witness(device)))
     if (group !== undefined && this.#isUnanswered(from, device, group.members))
       revoked.delete(this.ledger.rights.memberSubject(to, from.name))
-    const readers = (group?.members ?? [to]).filter((name) => !this.retired.has(name))
-    this.ledger.write({ ...facts, revoked }, readers)
+    const recipients = (group?.members ?? [to]).filter((name) => !this.retired.has(name))
+    this.ledger.write({ ...facts, revoked }, recipients)
     try {
-      await device.trusting(async (rookery) => {
-        const message = await say(rookery, to, text, file)
+      await device.doAcceptingKeys(async (rookery) => {
+        const message = await sendToNameOrGroup(rookery, to, text, file)
         // docs/messages.md, "Groups": "Members stop sending to a removed person as soon as they hear of the removal."
-        for (const name of isGroup ? readers : []) {
-          const isOut = revoked.has(this.ledger.rights.memberSubject(to, name))
-          if (isOut && message.deliveries?.[name] === undefined) this.ledger.skip(head, name)
+        for (const name of isGroup ? recipients : []) {
+          const hasRecipientLeft = revoked.has(this.ledger.rights.memberSubject(to, name))
+          if (hasRecipientLeft && message.deliveries?.[name] === undefined) this.ledger.skip(head, name)
         }
         const all = await rookery.conversations()
         const lifetimeMs = all.find(({ key }) => key === conversation)?.lifetimeMs ?? 0
-        this.lifetimes.wrote(device, message, lifetimeMs)
+        this.lifetimes.recordSend(device, message, lifetimeMs)
       })
-      if (!isGroup) this.decisions.wrote(from, conversation, device)
+      if (!isGroup) this.decisions.recordSend(from, conversation, device)
       return head
     } catch (error) {
       this.ledger.withdraw(head)
@@ -289,9 +289,9 @@ export class Life {
    * Whether a device is back from a long absence, and no other member of a group has had time to answer it. docs/messages.md,
    * "New keys": "If you have left the group or were removed meanwhile, the device may show the group until another member is online."
    */
-  #isUnanswered({ owned }: Resident, device: Device, members: readonly string[]): boolean {
-    const sinceMs = this.town.time.elapsedMs - patienceMs
-    const isAnswering = ({ name, hereSinceMs = Number.POSITIVE_INFINITY }: Resident) =>
+  #isUnanswered({ owned }: SimulatedUser, device: Device, members: readonly string[]): boolean {
+    const sinceMs = this.town.time.elapsedMs - deliveryDeadlineMs
+    const isAnswering = ({ name, onlineSinceMs: hereSinceMs = Number.POSITIVE_INFINITY }: SimulatedUser) =>
       members.includes(name) && hereSinceMs < sinceMs
     const isBack = owned.some((one) => one.device === device && Boolean(one.returnedAtMs))
     return isBack && !this.here.some(isAnswering)
@@ -312,18 +312,18 @@ export class Life {
   }
 
   async live(): Promise<void> {
-    const { days, people, occasions, tell } = this.options
+    const { days, people, events: occasions, tell } = this.options
     const { time } = this.town
     for (let i = 0; i < people; i++) await this.settle()
     const startedMs = time.wallMs()
-    const work: Work[] = []
+    const work: DailyWork[] = []
     for (this.today = 1; this.today <= days; this.today++) {
       const stepsBefore = time.steps
-      await this.#day(occasions)
+      await this.#runDay(occasions)
       work.push(this.#workOfDay(time.steps - stepsBefore))
-      if (this.today % 30 === 0) await this.#tellRows()
+      if (this.today % 30 === 0) await this.#logRowCounts()
       if (this.today % 10 === 0 || this.today === days) {
-        await this.#judgeRows()
+        await this.#checkRowCounts()
         const seconds = ((time.wallMs() - startedMs) / 1_000).toFixed(0)
         const facts = [
           `${seconds} s`,
@@ -334,14 +334,14 @@ export class Life {
         tell(`day ${this.today}  ${facts.join(', ')}`)
       }
     }
-    await this.#end()
-    for (const [what, growth] of workGrowth(work)) {
+    await this.#finish()
+    for (const [what, growth] of findWorkGrowth(work)) {
       const sentence = `There are ${growth.toFixed(1)} times as many ${what} as in the beginning.`
       this.fault({ kind: 'more work', sentence, about: what })
     }
   }
 
-  #workOfDay(timers: number): Work {
+  #workOfDay(timers: number): DailyWork {
     const devices = this.people.flatMap(({ owned }) => owned.map(({ device }) => device))
     const day = { timers: timers / Math.max(1, devices.filter(({ isOpen }) => isOpen).length) }
     const done = { steps: 0, rows: 0 }
@@ -357,38 +357,38 @@ export class Life {
    * Reports devices that store more rows than they need.
    * @param isQuiet Whether to assume that no messages are in flight.
    */
-  async #judgeRows(isQuiet = false): Promise<void> {
+  async #checkRowCounts(isQuiet = false): Promise<void> {
     for (const device of this.here.flatMap(({ open }) => open)) {
       const { id } = device
-      const underway = isQuiet ? 0 : this.ledger.openOf(id) + this.amendments.openOf(id)
-      const needless = needlessRows(await rowsOfDevice(device), underway)
-      if (needless === undefined) continue
-      const sentence = `${device.id} keeps ${needless}, when ${underway} texts of it are on their way`
+      const inFlight = isQuiet ? 0 : this.ledger.countInFlight(id) + this.updates.countInFlight(id)
+      const excess = describeExcessRows(await countDeviceRows(device), inFlight)
+      if (excess === undefined) continue
+      const sentence = `${device.id} keeps ${excess}, when ${inFlight} texts of it are on their way`
       this.fault({ kind: 'rows left', sentence, about: `rows ${device.id}` })
     }
   }
 
-  async #tellRows(): Promise<void> {
-    const rows = await Promise.all(this.here.flatMap(({ open }) => open).map(rowsOfDevice))
-    this.options.tell(`day ${this.today}  most rows of a device: ${showRows(mostOf(rows))}`)
-    const nodes = this.town.nodes.filter(({ isOn }) => isOn).map(rowsOfNode)
-    this.options.tell(`day ${this.today}  most rows of a node: ${showRows(mostOf(nodes))}`)
+  async #logRowCounts(): Promise<void> {
+    const rows = await Promise.all(this.here.flatMap(({ open }) => open).map(countDeviceRows))
+    this.options.tell(`day ${this.today}  most rows of a device: ${formatRowCounts(maxRowCounts(rows))}`)
+    const nodes = this.town.nodes.filter(({ isOn }) => isOn).map(countNodeRows)
+    this.options.tell(`day ${this.today}  most rows of a node: ${formatRowCounts(maxRowCounts(nodes))}`)
   }
 
-  async #day(possible: readonly Occasion[]): Promise<void> {
+  async #runDay(events: readonly SimulationEvent[]): Promise<void> {
     const { time } = this.town
-    const due = this.#appointments.filter(({ day }) => day <= this.today)
+    const due = this.#scheduled.filter(({ day }) => day <= this.today)
     for (const one of due) {
-      this.#appointments.splice(this.#appointments.indexOf(one), 1)
+      this.#scheduled.splice(this.#scheduled.indexOf(one), 1)
       await one.work()
     }
-    for (const { name, everyDays, happen } of possible) {
+    for (const { name, everyDays, perform: happen } of events) {
       if (!this.chance.oneIn(everyDays / this.options.often)) continue
       await this.attempt(name, async () => {
-        const told = await happen(this)
-        if (told === undefined) return
+        const description = await happen(this)
+        if (description === undefined) return
         this.happened.set(name, (this.happened.get(name) ?? 0) + 1)
-        this.options.tell(`day ${this.today}  ${name}: ${told}`)
+        this.options.tell(`day ${this.today}  ${name}: ${description}`)
       })
     }
     for (const person of this.people) {
@@ -397,7 +397,7 @@ export class Life {
     }
     await this.decisions.look()
     await this.lifetimes.read()
-    await this.#talk()
+    await this.#exchangeMessages()
     await time.leap(Math.max(0, this.#startMs + this.today * dayMs - time.elapsedMs))
     await time.pass(10_000)
     this.#check()
@@ -405,18 +405,18 @@ export class Life {
     await this.ledger.changes.check((change) => this.#progressOf(change))
   }
 
-  async #talk(): Promise<void> {
+  async #exchangeMessages(): Promise<void> {
     const { time } = this.town
-    for (let i = 1; i <= this.options.textsPerDay; i++) {
+    for (let i = 1; i <= this.options.messagesPerDay; i++) {
       const from = this.chance.pick(this.here)
       if (from === undefined) break
       const device = this.chance.pick(from.open)
-      const groups = device !== undefined && this.chance.oneIn(3) ? await groupsOf(device) : []
+      const groups = device !== undefined && this.chance.oneIn(3) ? await listOpenGroups(device) : []
       const to = this.chance.pick(this.people.filter((one) => one !== from && !one.isStranger))
       const group = this.chance.pick(groups)
       if (group !== undefined) await this.write(from, group.key)
       else if (to !== undefined) await this.write(from, to.name)
-      if (this.chance.oneIn(2)) await this.amendments.amend()
+      if (this.chance.oneIn(2)) await this.updates.updateRandomMessage()
       await time.pass(this.chance.below(minuteMs))
       if (i % 4 === 0) await time.leap(this.chance.below(4) * hourMs)
     }
@@ -427,45 +427,45 @@ export class Life {
   #check(): void {
     const nowMs = this.town.time.elapsedMs
     this.ledger.check((one, name) => this.circumstancesOf(one, name, nowMs))
-    this.ledger.checkLate((one, name) => this.#latecomersOf(one, name, nowMs))
+    this.ledger.checkLate((one, name) => this.#lateDevicesOf(one, name, nowMs))
   }
 
-  #latecomersOf(written: Written, name: string, nowMs: number): Latecomers {
-    const reader = this.people.find((one) => one.name === name)
-    const { atMs } = written
-    const isKept = nowMs - atMs < keptMsMin && atMs > this.lostAtMs
-    const isOut = this.ledger.isGone(written.conversation, name)
-    if (reader === undefined || !isKept || isOut) return { expected: [], back: [] }
-    const calmMs = Math.min(nowMs - this.calmSinceMs, this.decisions.wantedMs(written, name))
-    const isCalm = calmMs > patienceMs && this.town.nodes.every((one) => one.isOn || one.isGone)
-    const back = isCalm ? reader.devicesFor(atMs, nowMs) : []
-    return { expected: reader.expectedFor(atMs), back }
+  #lateDevicesOf(tracked: TrackedMessage, name: string, nowMs: number): LateDevices {
+    const recipient = this.people.find((one) => one.name === name)
+    const { atMs } = tracked
+    const isKept = nowMs - atMs < giveUpMsMin && atMs > this.nodeLostAtMs
+    const hasRecipientLeft = this.ledger.isGone(tracked.conversation, name)
+    if (recipient === undefined || !isKept || hasRecipientLeft) return { expected: [], back: [] }
+    const stableMs = Math.min(nowMs - this.stableSinceMs, this.decisions.wantedMs(tracked, name))
+    const isStable = stableMs > deliveryDeadlineMs && this.town.nodes.every((one) => one.isOn || one.isGone)
+    const back = isStable ? recipient.devicesFor(atMs, nowMs) : []
+    return { expected: recipient.expectedFor(atMs), back }
   }
 
-  circumstancesOf(written: Written, name: string, nowMs: number) {
-    const { from, device, atMs } = written
-    const writer = this.people.find((one) => one.name === from)
-    const writing = writer?.owned.find((one) => one.device.id === device)
-    const reader = this.people.find((one) => one.name === name)
-    const isOut = this.ledger.isGone(written.conversation, name)
-    const hasLeft = this.ledger.isGone(written.conversation, from)
+  circumstancesOf(tracked: TrackedMessage, name: string, nowMs: number) {
+    const { from, device, atMs } = tracked
+    const sender = this.people.find((one) => one.name === from)
+    const sendingDevice = sender?.owned.find((one) => one.device.id === device)
+    const recipient = this.people.find((one) => one.name === name)
+    const hasRecipientLeft = this.ledger.isGone(tracked.conversation, name)
+    const hasSenderLeft = this.ledger.isGone(tracked.conversation, from)
     const { rights } = this.ledger
     const sinceMs = Math.max(
       atMs,
-      this.calmSinceMs,
-      writing?.device.openedAtMs ?? Number.POSITIVE_INFINITY,
-      reader?.hereSinceMs ?? Number.POSITIVE_INFINITY,
+      this.stableSinceMs,
+      sendingDevice?.device.openedAtMs ?? Number.POSITIVE_INFINITY,
+      recipient?.onlineSinceMs ?? Number.POSITIVE_INFINITY,
     )
     return {
       nowMs,
       togetherMs: Math.max(0, nowMs - sinceMs),
-      wantedMs: this.decisions.wantedMs(written, name),
-      devices: isOut ? [] : (reader?.devicesFor(atMs, nowMs) ?? []),
-      writerBackAtMs: hasLeft ? Number.POSITIVE_INFINITY : writing?.returnedAtMs,
-      isReaderOut: isOut && rights.isRevoked(rights.memberSubject(written.conversation, name)),
+      wantedMs: this.decisions.wantedMs(tracked, name),
+      devices: hasRecipientLeft ? [] : (recipient?.devicesFor(atMs, nowMs) ?? []),
+      writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
+      isReaderOut: hasRecipientLeft && rights.isRevoked(rights.memberSubject(tracked.conversation, name)),
       cutOff: [
-        ...this.#cutOff(written, writing, reader, nowMs),
-        ...this.#awaitingAdmin(written, reader),
+        ...this.#cutOffDevices(tracked, sendingDevice, recipient, nowMs),
+        ...this.#awaitingAdmin(tracked, recipient),
       ],
     }
   }
@@ -474,10 +474,10 @@ export class Life {
    * Returns the devices of a reader who has never joined a group whose admins are all away. docs/messages.md, "Admins": "Only an
    * admin's client repeats an invitation that has expired after 14 days."
    */
-  #awaitingAdmin({ conversation }: Written, reader: Resident | undefined): string[] {
+  #awaitingAdmin({ conversation }: TrackedMessage, recipient: SimulatedUser | undefined): string[] {
     const admins = this.#admins.get(conversation)
     if (admins === undefined || this.here.some(({ name }) => admins.includes(name))) return []
-    const devices = reader?.owned.map(({ device }) => device.id) ?? []
+    const devices = recipient?.owned.map(({ device }) => device.id) ?? []
     return devices.some((id) => this.#joined.has(`${id} ${conversation}`)) ? [] : devices
   }
 
@@ -485,29 +485,29 @@ export class Life {
    * Returns the recipient's devices that a node outage may keep from receiving a message. A device that joins a group
    * or comes back online while the group's sequencer is down may have to wait for that node.
    */
-  #cutOff(
-    { conversation, atMs }: Written,
-    writing: OwnedDevice | undefined,
-    reader: Resident | undefined,
+  #cutOffDevices(
+    { conversation, atMs }: TrackedMessage,
+    sendingDevice: OwnedDevice | undefined,
+    recipient: SimulatedUser | undefined,
     nowMs: number,
   ): string[] {
-    const off = this.town.nodes.find(({ isOn }) => !isOn)
-    if (off === undefined) return []
-    const hasCome = (one: OwnedDevice | undefined) => (one?.cameAtMs ?? 0) >= off.stoppedAtMs
+    const stoppedNode = this.town.nodes.find(({ isOn }) => !isOn)
+    if (stoppedNode === undefined) return []
+    const cameDuringOutage = (one: OwnedDevice | undefined) => (one?.cameAtMs ?? 0) >= stoppedNode.stoppedAtMs
     if (conversation.startsWith('@')) {
       // docs/messages.md, "Home nodes": the message may be stored at the node that is down.
-      const mayWait = !off.isGone && atMs < off.stoppedAtMs
-      return (mayWait ? (reader?.owned ?? []) : []).filter(hasCome).map(({ device }) => device.id)
+      const mayWait = !stoppedNode.isGone && atMs < stoppedNode.stoppedAtMs
+      return (mayWait ? (recipient?.owned ?? []) : []).filter(cameDuringOutage).map(({ device }) => device.id)
     }
     const creator = this.people.find(({ name }) => name === this.#creators.get(conversation))
-    if (off.isGone && nowMs - (creator?.movedAtMs ?? 0) > movingMs) return []
+    if (stoppedNode.isGone && nowMs - (creator?.movedAtMs ?? 0) > groupRecoveryMs) return []
     // A user who has left the group remains a member until its sequencer is back.
-    const isEach = hasCome(writing) || this.ledger.isGone(conversation, reader?.name ?? '')
-    const cut = reader?.owned.filter((one) => isEach || hasCome(one)) ?? []
+    const affectsAllDevices = cameDuringOutage(sendingDevice) || this.ledger.isGone(conversation, recipient?.name ?? '')
+    const cut = recipient?.owned.filter((one) => affectsAllDevices || cameDuringOutage(one)) ?? []
     return cut.map(({ device }) => device.id)
   }
 
-  #warned(device: string, code: string, sentence: string): void {
+  #handleWarning(device: string, code: string, sentence: string): void {
     const about = `${code}: ${sentence.replaceAll(/[0-9a-f]{8,}/g, '…')}`
     const times = this.warnings.get(about) ?? 0
     this.warnings.set(about, times + 1)
@@ -524,22 +524,22 @@ export class Life {
     } else if (times === 0) this.options.tell(`day ${this.today}  ${device} warns: ${about}`)
   }
 
-  #stores = 0
-  #nextStore(): Store {
-    return stores[this.#stores++ % stores.length] ?? 'sqlite'
+  #storeCount = 0
+  #nextStore(): StoreKind {
+    return storeKinds[this.#storeCount++ % storeKinds.length] ?? 'sqlite'
   }
 
   /**
    * Ends the run with four quiet days, in which all users are online, the network works and no new messages are sent.
    * Then runs the final checks.
    */
-  async #end(): Promise<void> {
+  async #finish(): Promise<void> {
     const { time, nodes, network } = this.town
     network.restore()
     for (const node of nodes) if (!node.isOn && !node.isGone) await node.start()
     for (const person of this.people) {
       person.awayUntilDay = 0
-      for (const one of person.owned) one.drawerUntilDay = 0
+      for (const one of person.owned) one.unusedUntilDay = 0
       await this.attempt(`${person.name} opens`, () => person.begin(this.today, time.elapsedMs))
     }
     for (let i = 0; i < 8; i++) {
@@ -552,9 +552,9 @@ export class Life {
     this.#check()
     await this.lifetimes.check()
     await this.ledger.changes.check((change) => this.#progressOf(change))
-    await this.#tellRows()
-    await this.#judgeRows(true)
-    await this.amendments.compare()
+    await this.#logRowCounts()
+    await this.#checkRowCounts(true)
+    await this.updates.compare()
     await this.files.checkUploads()
   }
 }

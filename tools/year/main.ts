@@ -5,7 +5,7 @@ import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { scratchFolder } from '../soak/scratch.js'
 import { yearOptions } from './options.js'
-import { replaceChance } from './seeded-chance.js'
+import { seedGlobalRandomness } from './seeded-chance.js'
 import { simulateTime } from './simulated-time.js'
 
 const options = await yearOptions(yargs(hideBin(process.argv))).parseAsync()
@@ -18,6 +18,6 @@ const seed = options.seed ?? Math.floor(Math.random() * 1_000_000)
 // This must come before the other modules are imported, because they keep the clocks, timers and random sources that
 // they find.
 const time = simulateTime()
-replaceChance(seed)
+seedGlobalRandomness(seed)
 const { runYear } = await import('./run.js')
 process.exit(await runYear({ ...options, seed }, directory, time))

@@ -1,12 +1,12 @@
 /** The command-line options of `npm run year`. */
 import type { Argv } from 'yargs'
-import { occasions } from './occasions.js'
-import { scenarioNames, scenarioSettings } from './scenario-settings.js'
+import { allEvents } from './occasions.js'
+import { scenarioNames, scenarioOptions } from './scenario-settings.js'
 
 const daysMax = 3_650
-const names = occasions.map(({ name }) => name)
-const widest = Math.max(...names.map(({ length }) => length))
-const occasionLines = occasions.map(
+const eventNames = allEvents.map(({ name }) => name)
+const widest = Math.max(...eventNames.map(({ length }) => length))
+const eventLines = allEvents.map(
   ({ name, describe, everyDays }) =>
     `  ${name.padEnd(widest)}  ${describe}; every ${everyDays} days`,
 )
@@ -51,7 +51,7 @@ export function yearOptions<T>(y: Argv<T>) {
       type: 'string',
       array: true,
       requiresArg: true,
-      choices: names,
+      choices: eventNames,
       default: [] as string[],
       describe: 'Leave out these events',
     })
@@ -59,7 +59,7 @@ export function yearOptions<T>(y: Argv<T>) {
       type: 'string',
       array: true,
       requiresArg: true,
-      choices: names,
+      choices: eventNames,
       describe: 'Leave out all events but these',
     })
     .option('follow', {
@@ -79,8 +79,8 @@ export function yearOptions<T>(y: Argv<T>) {
       requiresArg: true,
       describe: 'Play one short story instead of a year',
     })
-    .options(scenarioSettings)
-    .epilogue(`What happens, on average:\n${occasionLines.join('\n')}`)
+    .options(scenarioOptions)
+    .epilogue(`What happens, on average:\n${eventLines.join('\n')}`)
     .check(({ days, people, texts, often, seed = 0 }) => {
       const expect = (name: string, value: number, min: number, max: number) => {
         if (Number.isInteger(value) && value >= min && value <= max) return

@@ -20,7 +20,7 @@ export interface OwnedDevice {
   /** The time from which the user can expect every new message to arrive on this device. */
   readonly joinedAtMs: number
   /** The day until which the device stays closed, as if it were left in a drawer. */
-  drawerUntilDay: number
+  unusedUntilDay: number
   closedAtMs: number
   /** The time at which the device was added, or last came back online. */
   cameAtMs: number
@@ -28,7 +28,7 @@ export interface OwnedDevice {
   returnedAtMs: number
 }
 
-export class Resident {
+export class SimulatedUser {
   readonly owned: OwnedDevice[] = []
   /** The day until which the user is on holiday, with all devices closed. */
   awayUntilDay = 0
@@ -57,13 +57,13 @@ export class Resident {
   }
 
   /** The earliest time at which one of the user's open devices was opened. Infinity if none is open. */
-  get hereSinceMs(): number {
+  get onlineSinceMs(): number {
     return Math.min(...this.open.map(({ openedAtMs }) => openedAtMs ?? Number.POSITIVE_INFINITY))
   }
 
   add(device: Device, joinedAtMs: number): void {
     const times = { joinedAtMs, cameAtMs: joinedAtMs, closedAtMs: 0, returnedAtMs: 0 }
-    this.owned.push({ device, drawerUntilDay: 0, ...times })
+    this.owned.push({ device, unusedUntilDay: 0, ...times })
   }
 
   remove(device: Device): void {
@@ -74,7 +74,7 @@ export class Resident {
   /** Starts a day: closes the devices that are not used on it, and opens the others. */
   async begin(day: number, nowMs: number): Promise<void> {
     for (const one of this.owned) {
-      const isUsed = this.awayUntilDay <= day && one.drawerUntilDay <= day
+      const isUsed = this.awayUntilDay <= day && one.unusedUntilDay <= day
       if (one.device.isOpen && !isUsed) {
         await one.device.close()
         one.closedAtMs = nowMs
@@ -88,8 +88,8 @@ export class Resident {
   }
 
   /** Returns the ids of the devices that should by now show a message that was sent at `sentAtMs`. */
-  devicesFor(writtenAtMs: number, nowMs: number): string[] {
-    return this.#expected(writtenAtMs)
+  devicesFor(sentAtMs: number, nowMs: number): string[] {
+    return this.#expected(sentAtMs)
       .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > 36 * hourMs)
       .map(({ id }) => id)
   }
@@ -98,21 +98,21 @@ export class Resident {
    * Returns the ids of the devices that are expected to show a message that was sent at `sentAtMs`. This includes
    * offline devices, which must show it once they are back, unless they stay offline for too long.
    */
-  expectedFor(writtenAtMs: number): string[] {
-    return this.#expected(writtenAtMs).map(({ id }) => id)
+  expectedFor(sentAtMs: number): string[] {
+    return this.#expected(sentAtMs).map(({ id }) => id)
   }
 
-  #expected(writtenAtMs: number): Device[] {
+  #expected(sentAtMs: number): Device[] {
     return this.owned
-      .filter((one) => one.joinedAtMs < writtenAtMs && one.returnedAtMs < writtenAtMs)
+      .filter((one) => one.joinedAtMs < sentAtMs && one.returnedAtMs < sentAtMs)
       .map(({ device }) => device)
   }
 }
 
 /** Passes the events of a device that the ledger needs to the given handlers. */
-export function listen(
+export function listenToDevice(
   device: Device,
-  hear: {
+  handlers: {
     /** Called for a message from another name, or from another device of the same name. */
     readonly shown: (message: Message) => void
     readonly told: (message: Message) => void
@@ -121,24 +121,24 @@ export function listen(
   },
 ): void {
   device.onEvent = (event: RookeryEvent) => {
-    if (event.kind === 'message') hear.shown(event.message)
-    if (event.kind === 'message-removed') hear.removed(event)
-    if (event.kind === 'state-change') hear.told(event.message)
-    if (event.kind === 'warning') hear.warned(event.code, event.sentence, event.conversation)
-    if (event.kind === 'misbehaviour') hear.warned(event.kind, String(event.reason))
+    if (event.kind === 'message') handlers.shown(event.message)
+    if (event.kind === 'message-removed') handlers.removed(event)
+    if (event.kind === 'state-change') handlers.told(event.message)
+    if (event.kind === 'warning') handlers.warned(event.code, event.sentence, event.conversation)
+    if (event.kind === 'misbehaviour') handlers.warned(event.kind, String(event.reason))
   }
 }
 
 /**
  * Returns whether a member has a right in a group, according to docs/messages.md, "Admins". Only admins can `manage`.
  */
-export function may({ roles }: Conversation, name: string, right: MemberRight | 'manage'): boolean {
+export function hasRight({ roles }: Conversation, name: string, right: MemberRight | 'manage'): boolean {
   if (roles === undefined || roles.admins.includes(name)) return true
   return right !== 'manage' && roles.rights.includes(right)
 }
 
 /** Returns the groups in which a device can send messages. */
-export async function groupsOf(device: Device): Promise<readonly Conversation[]> {
+export async function listOpenGroups(device: Device): Promise<readonly Conversation[]> {
   const all = await device.do((rookery) => rookery.groups.list())
   return all.filter(
     ({ standing, successor, members }) =>

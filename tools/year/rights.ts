@@ -18,13 +18,13 @@ export interface Fault {
  * Identifies a right that can be revoked: a name's membership of a group, a device's listing under its name, or a
  * name's permission to contact a user.
  */
-export type Subject = `member ${string}` | `device ${string}` | `contact ${string}`
+export type RevocableRight = `member ${string}` | `device ${string}` | `contact ${string}`
 
-export const deviceSubject = (deviceKey: string): Subject => `device ${deviceKey}`
-export const contactSubject = (person: string, name: string): Subject => `contact ${person} ${name}`
+export const deviceSubject = (deviceKey: string): RevocableRight => `device ${deviceKey}`
+export const contactSubject = (person: string, name: string): RevocableRight => `contact ${person} ${name}`
 
 /** A device at the moment when it sends or stores something. */
-export interface Witness {
+export interface DeviceMoment {
   readonly device: string
   readonly nowMs: number
   /** The time since which the device has been open, with a working network and correct clocks. */
@@ -40,7 +40,7 @@ export interface Forgery {
   /** The id of the attacker's own device, if its client stores what it sends. That device is not checked. */
   readonly device?: string
   /** The right that the sender has lost. Absent if the sender never had the right to send this content. */
-  readonly subject?: Subject | undefined
+  readonly subject?: RevocableRight | undefined
   /** Whether members forward this content in good faith, as they do with the timer and the join link. */
   readonly isRelayed?: boolean
   /** Called when a device accepts the forgery without being at fault, because it could not know of the revocation. */
@@ -78,11 +78,11 @@ export const noticeMs = 1.5 * dayMs
 export const markedPrefix = 'marked '
 
 export class Rights {
-  readonly #fault: (fault: Fault) => void
+  readonly #reportFault: (fault: Fault) => void
   /** Maps an automatic successor to the group that it continues. */
   readonly #predecessors = new Map<string, string>()
-  readonly #everMembers = new Set<Subject>()
-  readonly #revocations = new Map<Subject, Revocation>()
+  readonly #everMembers = new Set<RevocableRight>()
+  readonly #revocations = new Map<RevocableRight, Revocation>()
   /**
    * The forgeries by trace. `judged` lists the devices that have been checked already, because a row is saved again
    * whenever it changes.
@@ -92,7 +92,7 @@ export class Rights {
   forged = 0
 
   constructor(fault: (fault: Fault) => void) {
-    this.#fault = fault
+    this.#reportFault = fault
   }
 
   /** Returns the first group in the chain of automatic successors to which `group` belongs. */
@@ -101,12 +101,12 @@ export class Rights {
     return predecessor === undefined ? group : this.originOf(predecessor)
   }
 
-  continueIn(group: string, successor: string): void {
+  recordSuccessor(group: string, successor: string): void {
     const [origin, other] = [this.originOf(group), this.originOf(successor)]
     if (origin !== other) this.#predecessors.set(other, origin)
   }
 
-  memberSubject(group: string, name: string): Subject {
+  memberSubject(group: string, name: string): RevocableRight {
     return `member ${this.originOf(group)} ${name}`
   }
 
@@ -119,7 +119,7 @@ export class Rights {
     }
   }
 
-  revoke(subject: Subject, atMs: number, withinMs = noticeMs, name?: string): void {
+  revoke(subject: RevocableRight, atMs: number, withinMs = noticeMs, name?: string): void {
     if (this.#revocations.has(subject)) return
     this.#revocations.set(subject, { atMs, noticeMs: withinMs, arrivals: new Map(), name })
   }
@@ -128,25 +128,25 @@ export class Rights {
    * Records a change of a name's record, which extends the grace period for its lost devices: "If you have changed your
    * name again before a contact learns of it, that contact cannot tell when the device was lost."
    */
-  changeName(name: string, atMs: number): void {
+  recordNameChange(name: string, atMs: number): void {
     for (const revocation of this.#revocations.values()) {
       if (revocation.name === name) revocation.changedAtMs = atMs
     }
   }
 
-  isRevoked(subject: Subject): boolean {
+  isRevoked(subject: RevocableRight): boolean {
     return this.#revocations.has(subject)
   }
 
   /** Records that a device has stored the notice of a revocation, which reached its mailbox at `arrivedAtMs`. */
-  notice(subject: Subject, device: string, arrivedAtMs = 0): void {
+  notice(subject: RevocableRight, device: string, arrivedAtMs = 0): void {
     const revocation = this.#revocations.get(subject)
     if (revocation === undefined || revocation.arrivals.has(device)) return
     revocation.arrivals.set(device, Math.max(revocation.atMs, arrivedAtMs))
   }
 
   /** Returns the revocations that a device knows or must know: "Members stop sending … as soon as they hear of the removal." */
-  knownTo(witness: Witness): ReadonlySet<Subject> {
+  knownTo(witness: DeviceMoment): ReadonlySet<RevocableRight> {
     const subjects = [...this.#revocations.keys()]
     return new Set(subjects.filter((subject) => this.#endMs(subject, witness) !== undefined))
   }
@@ -155,7 +155,7 @@ export class Rights {
    * Returns whether a name may read a message in a group.
    * @param known The revocations that the sending device knew of when it sent the message.
    */
-  mayRead(group: string, name: string, known: ReadonlySet<Subject>): boolean {
+  mayRead(group: string, name: string, known: ReadonlySet<RevocableRight>): boolean {
     const subject = this.memberSubject(group, name)
     return this.#everMembers.has(subject) && !(known.has(subject) && this.isRevoked(subject))
   }
@@ -180,7 +180,7 @@ export class Rights {
    * Checks one trace of a row that a device has saved, and reports a fault if it comes from a forgery that the device
    * had to refuse.
    */
-  observe(seen: string, witness: Witness): void {
+  observe(seen: string, witness: DeviceMoment): void {
     const isMarked = seen.startsWith(markedPrefix)
     const trace = isMarked ? seen.slice(markedPrefix.length) : seen
     const forgery = this.#forgeries.get(trace)
@@ -197,14 +197,14 @@ export class Rights {
     const changedAtMs = (subject && this.#revocations.get(subject)?.changedAtMs) ?? endMs
     if (isMarked && sentAtMs <= Math.max(endMs, changedAtMs) + graceMs) return
     const sentence = `${witness.device} has accepted ${description}: ${seen.slice(0, 80)}`
-    this.#fault({ kind: 'forgery accepted', sentence, about: `accepted ${description}` })
+    this.#reportFault({ kind: 'forgery accepted', sentence, about: `accepted ${description}` })
   }
 
   /**
    * Returns the time at which a right ended from a device's point of view. Undefined if the right still holds, or the
    * device cannot know yet that it has ended.
    */
-  #endMs(subject: Subject, { device, nowMs, onlineSinceMs }: Witness): number | undefined {
+  #endMs(subject: RevocableRight, { device, nowMs, onlineSinceMs }: DeviceMoment): number | undefined {
     const revocation = this.#revocations.get(subject)
     if (revocation === undefined) return undefined
     const dueMs = Math.max(revocation.atMs, onlineSinceMs) + revocation.noticeMs

@@ -2,23 +2,23 @@
 import { join } from 'node:path'
 import process from 'node:process'
 import type { NodeOptions } from '../../node/compose.js'
-import { stores } from './device.js'
+import { storeKinds } from './device.js'
 import { openJournal } from './journal.js'
-import { rememberSignatures } from './known-signatures.js'
-import { Life } from './life.js'
-import { occasions } from './occasions.js'
+import { cacheSignatureChecks } from './known-signatures.js'
+import { Simulation } from './life.js'
+import { allEvents } from './occasions.js'
 import type { YearOptions } from './options.js'
 import type { ScenarioName } from './scenario-settings.js'
 import { scenarios } from './scenarios.js'
 import type { SimulatedTime } from './simulated-time.js'
 import { playScenario } from './stage.js'
-import { buildTown } from './town.js'
+import { startSimulatedFederation } from './town.js'
 
-const faultsShown = 30
+const printedFaultsMax = 30
 /** The mailbox quota of each name. It is small enough for a bot to fill it while the user is offline. */
-const mailbox = { messagesPerName: 300, bytesPerName: 2 * 2 ** 20 }
+const mailboxQuota = { messagesPerName: 300, bytesPerName: 2 * 2 ** 20 }
 
-const tell = (line: string) => void process.stderr.write(`${line}\n`)
+const log = (line: string) => void process.stderr.write(`${line}\n`)
 
 /**
  * Runs the simulation, or the scenario that the options select.
@@ -29,49 +29,49 @@ export async function runYear(
   directory: string,
   time: SimulatedTime,
 ): Promise<number> {
-  rememberSignatures()
+  cacheSignatureChecks()
   const { scenario } = options
   if (scenario !== undefined) return runScenario(scenario, options, directory, time)
   const { days, people, texts: textsPerDay, seed, store, often, without, only } = options
-  tell(`${days} days of ${people} people, --seed ${seed} --store ${store}`)
+  log(`${days} days of ${people} people, --seed ${seed} --store ${store}`)
   const startedMs = time.wallMs()
-  const town = await buildTown(directory, 4, time, withMailbox)
-  const life = new Life(town, {
+  const town = await startSimulatedFederation(directory, 4, time, withMailboxQuota)
+  const simulation = new Simulation(town, {
     days,
     people,
-    textsPerDay,
+    messagesPerDay: textsPerDay,
     seed,
     store,
     often,
     follow: options.follow,
     journal: options.journal === undefined ? undefined : openJournal(options.journal),
-    tell,
-    occasions: occasions.filter(
+    tell: log,
+    events: allEvents.filter(
       ({ name }) => !without.includes(name) && (only?.includes(name) ?? true),
     ),
   })
   process.on('unhandledRejection', (reason) => {
     const sentence = `nobody caught: ${reason instanceof Error ? reason.stack : String(reason)}`
-    life.fault({ kind: 'not caught', sentence, about: sentence })
+    simulation.fault({ kind: 'not caught', sentence, about: sentence })
   })
-  await life.live()
-  const faults = [...life.faults.values()]
-  for (const { day, sentence, times } of faults.slice(0, faultsShown)) {
-    tell(`day ${day}: ${sentence}${times > 1 ? ` (${times} times)` : ''}`)
+  await simulation.live()
+  const faults = [...simulation.faults.values()]
+  for (const { day, sentence, times } of faults.slice(0, printedFaultsMax)) {
+    log(`day ${day}: ${sentence}${times > 1 ? ` (${times} times)` : ''}`)
   }
   const seconds = (time.wallMs() - startedMs) / 1_000
   const rows: [string, string][] = [
     ['days', `${days}`],
-    ['people', `${life.people.length}, ${people} of them from the start`],
+    ['people', `${simulation.people.length}, ${people} of them from the start`],
     ['seed', `${seed}`],
     ['store', store],
     ['took', `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`],
-    ['texts', `${life.ledger.written} written, ${life.ledger.shown} shown`],
-    ['amended', `${life.amendments.count} times, ${life.amendments.compared} texts compared`],
-    ['gone', `${life.lifetimes.gone} texts in their time`],
-    ['forged', `${life.ledger.rights.forged} contents and commits without the right`],
-    ['files', life.files.summary],
-    ['happened', [...life.happened].map(([name, times]) => `${name} ${times}`).join(', ')],
+    ['texts', `${simulation.ledger.written} written, ${simulation.ledger.shown} shown`],
+    ['amended', `${simulation.updates.count} times, ${simulation.updates.compared} texts compared`],
+    ['gone', `${simulation.lifetimes.gone} texts in their time`],
+    ['forged', `${simulation.ledger.rights.forged} contents and commits without the right`],
+    ['files', simulation.files.summary],
+    ['happened', [...simulation.happened].map(([name, times]) => `${name} ${times}`).join(', ')],
     ['faults', `${faults.length}`],
   ]
   for (const [name, value] of rows) process.stdout.write(`${name.padEnd(10)} ${value}\n`)
@@ -79,13 +79,13 @@ export async function runYear(
   const more =
     (without.length > 0 ? ` --without ${without.join(' ')}` : '') +
     (only ? ` --only ${only.join(' ')}` : '')
-  const said = `--days ${days} --seed ${seed} --store ${store} --people ${people} --texts ${textsPerDay} --often ${often}`
-  process.stdout.write(`Again: npm run year -- ${said}${more}\n`)
+  const repeatArgs = `--days ${days} --seed ${seed} --store ${store} --people ${people} --texts ${textsPerDay} --often ${often}`
+  process.stdout.write(`Again: npm run year -- ${repeatArgs}${more}\n`)
   return 1
 }
 
-function withMailbox({ settings, ...others }: NodeOptions): NodeOptions {
-  const mailboxes = { ...settings.mailboxes, ...mailbox }
+function withMailboxQuota({ settings, ...others }: NodeOptions): NodeOptions {
+  const mailboxes = { ...settings.mailboxes, ...mailboxQuota }
   return { ...others, settings: { ...settings, mailboxes } }
 }
 
@@ -98,11 +98,11 @@ async function runScenario(
 ): Promise<number> {
   const chosen = scenarios[name]
   const { away = chosen.away } = options
-  tell(`${name}: ${chosen.describe}; --away ${away}`)
+  log(`${name}: ${chosen.describe}; --away ${away}`)
   let exitCode = 0
-  for (const store of options.store === 'mixed' ? stores : [options.store]) {
-    const town = await buildTown(join(directory, store), chosen.members ?? 4, time, withMailbox)
-    const faults = await playScenario(chosen, { town, store, away }, tell)
+  for (const store of options.store === 'mixed' ? storeKinds : [options.store]) {
+    const town = await startSimulatedFederation(join(directory, store), chosen.members ?? 4, time, withMailboxQuota)
+    const faults = await playScenario(chosen, { town, store, away }, log)
     for (const node of town.nodes) await node.stop()
     process.stdout.write(`${name} ${faults.length === 0 ? 'holds' : 'fails'} on ${store}\n`)
     if (faults.length > 0) exitCode = 1

@@ -19,7 +19,7 @@ export const scenarioNames = [
 ] as const
 export type ScenarioName = (typeof scenarioNames)[number]
 
-export const scenarioSettings = {
+export const scenarioOptions = {
   away: {
     type: 'number',
     requiresArg: true,

@@ -5,30 +5,30 @@
 import { missedChange } from './missed-change.js'
 import type { ScenarioName } from './scenario-settings.js'
 import { minuteMs } from './simulated-time.js'
-import { back, groupOfThree, type Scenario, say, secondDevice, toldOf } from './stage.js'
-import { blocked, held, newDevice, twoDevices } from './stranger-scenarios.js'
+import { bringOnline, createGroupOfThree, type Scenario, sendToGroup, addSecondDevice, deliveryStatesOf } from './stage.js'
+import { blocked, withheldMessages, newDevice, twoDevices } from './stranger-scenarios.js'
 
 const fork: Scenario = {
   describe: 'somebody is invited to a group while a member is away; then all read each other',
   away: 18,
   async run(stage) {
-    const { alice, bob, carol, key } = await groupOfThree(stage)
+    const { alice, bob, carol, key } = await createGroupOfThree(stage)
     const dave = await stage.person('dave')
-    await say(carol, key, 'carol: I am off')
+    await sendToGroup(carol, key, 'carol: I am off')
     await stage.hours(1)
     await carol.close()
     await stage.days(2)
-    await alice.do((one) => one.groups.invite(key, ['dave']))
+    await alice.do((rookery) => rookery.groups.invite(key, ['dave']))
     await stage.hours(1)
-    await dave.do((one) => one.groups.accept(key))
+    await dave.do((rookery) => rookery.groups.accept(key))
     await stage.days(stage.away - 3)
-    await say(bob, key, 'bob: carol is back tomorrow')
+    await sendToGroup(bob, key, 'bob: carol is back tomorrow')
     await stage.days(1)
-    await back(carol, stage)
+    await bringOnline(carol, stage)
     await stage.days(1)
     const people = { alice, bob, carol, dave }
     for (const [name, device] of Object.entries(people)) {
-      await say(device, key, `${name}: who reads this?`)
+      await sendToGroup(device, key, `${name}: who reads this?`)
       await stage.hours(1)
     }
     await stage.days(2)
@@ -40,11 +40,11 @@ const fork: Scenario = {
       }
     }
     const late = (await carol.texts(key)).includes('bob: carol is back tomorrow')
-    const told = await toldOf(bob, key, 'bob: carol is back tomorrow')
+    const states = await deliveryStatesOf(bob, key, 'bob: carol is back tomorrow')
     stage.expect(
       'bob knows whether carol has read him',
-      late === (told.carol === 'delivered'),
-      told,
+      late === (states.carol === 'delivered'),
+      states,
     )
   },
 }
@@ -57,20 +57,20 @@ const senderAway: Scenario = {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
     const carol = await stage.person('carol')
-    await alice.do((one) => one.send('bob', 'old times'))
+    await alice.do((rookery) => rookery.send('bob', 'old times'))
     await stage.town.time.pass(minuteMs)
     await bob.close()
     await carol.close()
-    const { key } = await alice.do((one) => one.groups.create('Walks', ['bob', 'carol']))
-    await alice.do((one) => one.send('bob', 'see you'))
-    await say(alice, key, 'bye all')
+    const { key } = await alice.do((rookery) => rookery.groups.create('Walks', ['bob', 'carol']))
+    await alice.do((rookery) => rookery.send('bob', 'see you'))
+    await sendToGroup(alice, key, 'bye all')
     await stage.town.time.pass(minuteMs)
     await alice.close()
     await stage.days(1)
     await bob.open()
     await carol.open()
     await stage.days(stage.away - 1)
-    await back(alice, stage)
+    await bringOnline(alice, stage)
     await stage.days(2)
     stage.expect('bob has her text', (await bob.texts('@alice')).includes('see you'))
     for (const device of [bob, carol]) {
@@ -79,15 +79,15 @@ const senderAway: Scenario = {
         (await device.texts(key)).includes('bye all'),
       )
     }
-    const toBob = await toldOf(alice, '@bob', 'see you')
-    const toAll = await toldOf(alice, key, 'bye all')
+    const toBob = await deliveryStatesOf(alice, '@bob', 'see you')
+    const toAll = await deliveryStatesOf(alice, key, 'bye all')
     stage.expect('she knows that bob has it', toBob.bob === 'delivered', toBob)
     stage.expect(
       'and that all have the other',
       toAll.bob === 'delivered' && toAll.carol === 'delivered',
       toAll,
     )
-    const group = await alice.do(async (one) => (await one.messenger()).conversation(key))
+    const group = await alice.do(async (rookery) => (await rookery.messenger()).conversation(key))
     stage.expect(
       'they are still in the group',
       group?.members.join() === 'bob,carol',
@@ -108,20 +108,20 @@ const newcomer: Scenario = {
     for (const day of [...days, stage.away]) {
       await stage.days(day - today)
       today = day
-      if (day < stage.away) await alice.do((one) => one.send('bob', `of day ${day}`))
+      if (day < stage.away) await alice.do((rookery) => rookery.send('bob', `of day ${day}`))
     }
-    await back(bob, stage)
+    await bringOnline(bob, stage)
     await stage.days(2)
-    await alice.do((one) => one.send('bob', 'welcome back'))
+    await alice.do((rookery) => rookery.send('bob', 'welcome back'))
     await stage.days(1)
     const shown: string[] = await bob.texts('@alice').catch(() => [])
     stage.expect('bob reads what she writes now', shown.includes('welcome back'), shown)
     for (const text of days.map((day) => `of day ${day}`)) {
-      const { bob: state } = await toldOf(alice, '@bob', text)
-      const isTrue = shown.includes(text)
+      const { bob: state } = await deliveryStatesOf(alice, '@bob', text)
+      const isTruthful = shown.includes(text)
         ? state === 'delivered'
         : state === 'expired' || state === 'failed'
-      stage.expect(`she knows what became of the text ${text}`, isTrue, { state, shown })
+      stage.expect(`she knows what became of the text ${text}`, isTruthful, { state, shown })
     }
   },
 }
@@ -133,9 +133,9 @@ const nodeAway: Scenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    await alice.do((one) => one.send('bob', 'before'))
+    await alice.do((rookery) => rookery.send('bob', 'before'))
     await stage.hours(1)
-    await bob.do((one) => one.send('alice', 'yes'))
+    await bob.do((rookery) => rookery.send('alice', 'yes'))
     await stage.hours(1)
     await alice.close()
     await bob.close()
@@ -145,16 +145,16 @@ const nodeAway: Scenario = {
     await node?.start()
     await stage.town.time.pass(minuteMs)
     await alice.open()
-    await alice.do((one) => one.send('bob', 'after the pause'))
+    await alice.do((rookery) => rookery.send('bob', 'after the pause'))
     await stage.days(4)
-    const waiting = await toldOf(alice, '@bob', 'after the pause')
+    const waiting = await deliveryStatesOf(alice, '@bob', 'after the pause')
     stage.expect('the text waits for him', waiting.bob === 'stored', waiting)
-    await back(bob, stage)
+    await bringOnline(bob, stage)
     await stage.days(1)
     const shown = await bob.texts('@alice')
     stage.expect('bob reads it', shown.includes('after the pause'), shown)
-    const told = await toldOf(alice, '@bob', 'after the pause')
-    stage.expect('she knows', told.bob === 'delivered', told)
+    const states = await deliveryStatesOf(alice, '@bob', 'after the pause')
+    stage.expect('she knows', states.bob === 'delivered', states)
   },
 }
 
@@ -166,48 +166,48 @@ const stale: Scenario = {
     const bob = await stage.person('bob')
     await bob.close()
     await stage.days(stage.away)
-    await alice.do((one) => one.send('bob', 'hello'))
+    await alice.do((rookery) => rookery.send('bob', 'hello'))
     await stage.hours(1)
-    const told = await toldOf(alice, '@bob', 'hello')
-    stage.expect('the text waits for him', told.bob === 'stored', told)
+    const states = await deliveryStatesOf(alice, '@bob', 'hello')
+    stage.expect('the text waits for him', states.bob === 'stored', states)
     const made = await alice
-      .do((one) => one.groups.create('Walks', ['bob']))
+      .do((rookery) => rookery.groups.create('Walks', ['bob']))
       .then(
         ({ key }) => ({ key }),
         (error: Error) => ({ key: '', reason: error.message }),
       )
     stage.expect('he is in the group', made.key !== '', made)
-    await back(bob, stage)
+    await bringOnline(bob, stage)
     await stage.days(1)
     const shown = await bob.texts('@alice')
     stage.expect('bob reads it', shown.includes('hello'), shown)
   },
 }
 
-const orderGone: Scenario = {
+const sequencerGone: Scenario = {
   describe: 'the node that orders the changes of a pair is gone for good; a new device gets in',
   away: 3,
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    await alice.do((one) => one.send('bob', 'before'))
+    await alice.do((rookery) => rookery.send('bob', 'before'))
     await stage.hours(1)
-    await bob.do((one) => one.send('alice', 'yes'))
+    await bob.do((rookery) => rookery.send('alice', 'yes'))
     await stage.hours(1)
-    const [home] = await alice.do((one) => one.homeNodes.list())
+    const [home] = await alice.do((rookery) => rookery.homeNodes.list())
     const key = Buffer.from(home?.node ?? []).toString('hex')
     await stage.town.nodes.find((node) => node.key === key)?.stop()
     await stage.days(stage.away)
     for (const device of [alice, bob]) {
-      await device.do(async (one) => {
-        const homes = await one.homeNodes.list()
+      await device.do(async (rookery) => {
+        const homes = await rookery.homeNodes.list()
         const gone = homes.find(({ node }) => Buffer.from(node).toString('hex') === key)
-        if (gone) await one.homeNodes.move(gone.node, { leaveSilent: () => true })
+        if (gone) await rookery.homeNodes.move(gone.node, { leaveSilent: () => true })
       })
     }
-    const tablet = await secondDevice(bob, stage)
+    const tablet = await addSecondDevice(bob, stage)
     await stage.days(3)
-    await alice.do((one) => one.send('bob', 'to all devices'))
+    await alice.do((rookery) => rookery.send('bob', 'to all devices'))
     await stage.days(1)
     for (const device of [bob, tablet]) {
       const texts: string[] = await device.texts('@alice').catch(() => [])
@@ -225,32 +225,32 @@ const lateMember: Scenario = {
     const carol = await stage.person('carol')
     await bob.close()
     await stage.days(1)
-    const { key } = await alice.do((one) => one.groups.create('Walks', ['bob', 'carol']))
+    const { key } = await alice.do((rookery) => rookery.groups.create('Walks', ['bob', 'carol']))
     await stage.town.time.pass(minuteMs)
-    await carol.do((one) => one.groups.accept(key))
+    await carol.do((rookery) => rookery.groups.accept(key))
     await stage.days(9)
-    await say(carol, key, 'while bob is away')
+    await sendToGroup(carol, key, 'while bob is away')
     await stage.days(Math.max(0, stage.away - 10))
-    await back(bob, stage)
+    await bringOnline(bob, stage)
     await stage.days(4)
-    await say(alice, key, 'welcome back')
+    await sendToGroup(alice, key, 'welcome back')
     await stage.days(2)
-    const groups = await bob.do((one) => one.groups.list())
+    const groups = await bob.do((rookery) => rookery.groups.list())
     const walks = groups.find(({ title }) => title === 'Walks')
     const texts: string[] = walks === undefined ? [] : await bob.texts(walks.key)
     const members = await alice.do(
-      async (one) => (await one.messenger()).conversation(key)?.members,
+      async (rookery) => (await rookery.messenger()).conversation(key)?.members,
     )
     // If Bob could not be added, he must not be listed as a member.
-    const isTrue = texts.includes('welcome back') || members?.includes('bob') === false
-    stage.expect('bob reads the group, or is none of its members', isTrue, { members, texts })
+    const isTruthful = texts.includes('welcome back') || members?.includes('bob') === false
+    stage.expect('bob reads the group, or is none of its members', isTruthful, { members, texts })
     for (const [device, text] of [
       [carol, 'while bob is away'],
       [alice, 'welcome back'],
     ] as const) {
-      const told = await toldOf(device, key, text)
-      const isKnown = texts.includes(text) === (told.bob === 'delivered')
-      stage.expect(`${device.name} knows what became of '${text}'`, isKnown, told)
+      const states = await deliveryStatesOf(device, key, text)
+      const isKnown = texts.includes(text) === (states.bob === 'delivered')
+      stage.expect(`${device.name} knows what became of '${text}'`, isKnown, states)
     }
   },
 }
@@ -261,18 +261,18 @@ const moved: Scenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    const tablet = await secondDevice(alice, stage)
-    await bob.do((one) => one.send('alice', 'before'))
+    const tablet = await addSecondDevice(alice, stage)
+    await bob.do((rookery) => rookery.send('alice', 'before'))
     await stage.days(2)
     for (let times = 1; times <= 3; times++) {
-      await alice.do(async (one) => {
-        const [home] = await one.homeNodes.list()
-        if (home !== undefined) await one.homeNodes.move(home.node)
+      await alice.do(async (rookery) => {
+        const [home] = await rookery.homeNodes.list()
+        if (home !== undefined) await rookery.homeNodes.move(home.node)
       })
       await stage.days(stage.away)
-      await bob.do((one) => one.send('alice', `after ${times}`))
+      await bob.do((rookery) => rookery.send('alice', `after ${times}`))
       const newcomer = await stage.person(`newcomer-${times}`)
-      await newcomer.do((one) => one.send('alice', 'hello'))
+      await newcomer.do((rookery) => rookery.send('alice', 'hello'))
       await stage.days(1)
       for (const device of [alice, tablet]) {
         const texts: string[] = await device.texts('@bob')
@@ -291,25 +291,25 @@ const movedWithout: Scenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    const tablet = await secondDevice(alice, stage)
-    await bob.do((one) => one.send('alice', 'before'))
+    const tablet = await addSecondDevice(alice, stage)
+    await bob.do((rookery) => rookery.send('alice', 'before'))
     await stage.days(1)
     await tablet.close()
-    await bob.do((one) => one.send('alice', 'while it is off'))
+    await bob.do((rookery) => rookery.send('alice', 'while it is off'))
     await stage.hours(1)
-    await alice.do(async (one) => {
-      const [home] = await one.homeNodes.list()
-      if (home !== undefined) await one.homeNodes.move(home.node)
+    await alice.do(async (rookery) => {
+      const [home] = await rookery.homeNodes.list()
+      if (home !== undefined) await rookery.homeNodes.move(home.node)
     })
     await stage.days(stage.away)
-    await back(tablet, stage)
+    await bringOnline(tablet, stage)
     for (const device of [alice, tablet]) {
       const texts = await device.texts('@bob')
       const times = texts.filter((text) => text === 'while it is off').length
       stage.expect(`${device.id} shows it once`, times === 1, texts)
     }
-    const told = await toldOf(bob, '@alice', 'while it is off')
-    stage.expect('its writer knows', told.alice === 'delivered', told)
+    const states = await deliveryStatesOf(bob, '@alice', 'while it is off')
+    stage.expect('its writer knows', states.alice === 'delivered', states)
   },
 }
 
@@ -318,21 +318,21 @@ const left: Scenario = {
     'somebody writes to a group and leaves it; a member who was away reads that, and she is not told otherwise',
   away: 3,
   async run(stage) {
-    const { alice, bob, carol, key } = await groupOfThree(stage)
+    const { alice, bob, carol, key } = await createGroupOfThree(stage)
     await carol.close()
-    await say(alice, key, 'bye all')
+    await sendToGroup(alice, key, 'bye all')
     await stage.days(1)
-    await alice.do((one) => one.groups.leave(key))
+    await alice.do((rookery) => rookery.groups.leave(key))
     await stage.days(stage.away)
-    await back(carol, stage)
+    await bringOnline(carol, stage)
     await stage.days(4)
     for (const reader of [bob, carol]) {
       const texts = await reader.texts(key)
-      const told = (await toldOf(alice, key, 'bye all'))[reader.name]
+      const states = (await deliveryStatesOf(alice, key, 'bye all'))[reader.name]
       // Alice has left the group and gets no more receipts, so `stored` is truthful whether or not the message was
       // read.
-      const isTrue = told === 'stored' || texts.includes('bye all') === (told === 'delivered')
-      stage.expect(`she knows whether ${reader.name} has read her`, isTrue, { told, texts })
+      const isTruthful = states === 'stored' || texts.includes('bye all') === (states === 'delivered')
+      stage.expect(`she knows whether ${reader.name} has read her`, isTruthful, { told: states, texts })
     }
   },
 }
@@ -344,25 +344,25 @@ const fullMailbox: Scenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    await alice.do((one) => one.send('bob', 'before'))
+    await alice.do((rookery) => rookery.send('bob', 'before'))
     await stage.hours(1)
-    await bob.do((one) => one.send('alice', 'yes'))
+    await bob.do((rookery) => rookery.send('alice', 'yes'))
     await stage.hours(1)
     await bob.close()
     const texts = Array.from({ length: 100 }, (_, i) => `text ${i + 1}\n`.padEnd(16_000, '.'))
-    for (const text of texts) await alice.do((one) => one.send('bob', text, { wait: 'written' }))
+    for (const text of texts) await alice.do((rookery) => rookery.send('bob', text, { wait: 'written' }))
     await stage.days(stage.away)
-    await back(bob, stage)
+    await bringOnline(bob, stage)
     await stage.days(2)
     const shown = await bob.texts('@alice')
     const missing = texts.filter((text) => !shown.includes(text)).map((text) => text.slice(0, 8))
     stage.expect('bob reads all', missing.length === 0, missing)
-    const told: Record<string, number> = {}
+    const states: Record<string, number> = {}
     for (const text of texts) {
-      const { bob: state = '' } = await toldOf(alice, '@bob', text)
-      told[state] = (told[state] ?? 0) + 1
+      const { bob: state = '' } = await deliveryStatesOf(alice, '@bob', text)
+      states[state] = (states[state] ?? 0) + 1
     }
-    stage.expect('she knows', told.delivered === texts.length, told)
+    stage.expect('she knows', states.delivered === texts.length, states)
   },
 }
 
@@ -372,14 +372,14 @@ export const scenarios: Readonly<Record<ScenarioName, Scenario>> = {
   newcomer,
   'node-away': nodeAway,
   stale,
-  'order-gone': orderGone,
+  'order-gone': sequencerGone,
   'missed-change': missedChange,
   moved,
   'moved-without': movedWithout,
   'late-member': lateMember,
   left,
   'full-mailbox': fullMailbox,
-  held,
+  held: withheldMessages,
   'two-devices': twoDevices,
   blocked,
   'new-device': newDevice,

@@ -5,7 +5,7 @@
 import nodeCrypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
 
-export interface Chance {
+export interface SeededRandom {
   /** Returns a random integer from 0 up to, but not including, `bound`. */
   below(bound: number): number
   /** Returns true with a probability of 1 in `times`. */
@@ -14,7 +14,7 @@ export interface Chance {
 }
 
 /** Returns a Mulberry32 generator of unsigned 32-bit integers. */
-function numbers(seed: number): () => number {
+function mulberry32(seed: number): () => number {
   let state = seed >>> 0
   return () => {
     state = (state + 0x6d2b79f5) >>> 0
@@ -24,8 +24,8 @@ function numbers(seed: number): () => number {
   }
 }
 
-export function seededChance(seed: number): Chance {
-  const next = numbers(seed)
+export function createSeededRandom(seed: number): SeededRandom {
+  const next = mulberry32(seed)
   const below = (bound: number) => Math.floor((next() / 2 ** 32) * bound)
   return {
     below,
@@ -38,8 +38,8 @@ export function seededChance(seed: number): Chance {
  * Replaces the random sources of this process (`Math.random`, WebCrypto and `node:crypto`), so that random numbers and
  * keys derive from the seed.
  */
-export function replaceChance(seed: number): void {
-  const next = numbers(seed)
+export function seedGlobalRandomness(seed: number): void {
+  const next = mulberry32(seed)
   const fill = <View extends ArrayBufferView>(view: View): View => {
     const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
     for (let at = 0, number = 0; at < bytes.length; at++, number >>>= 8) {
@@ -53,7 +53,7 @@ export function replaceChance(seed: number): void {
   const { subtle } = globalThis.crypto
   Object.defineProperty(subtle, 'generateKey', {
     value: (algorithm: EcKeyGenParams, isExtractable: boolean, usages: KeyUsage[]) =>
-      drawnKeyPair(fill(new Uint8Array(32)), { algorithm, isExtractable, usages }),
+      deriveKeyPair(fill(new Uint8Array(32)), { algorithm, isExtractable, usages }),
   })
   Object.assign(nodeCrypto, {
     randomBytes: (length: number) => fill(Buffer.alloc(length)),
@@ -69,15 +69,15 @@ export function replaceChance(seed: number): void {
  * Derives a WebCrypto key pair from seeded bytes. It supports only P-256, the only kind of key that Rookery generates
  * with WebCrypto.
  */
-async function drawnKeyPair(
+async function deriveKeyPair(
   secret: Uint8Array,
-  asked: {
+  request: {
     readonly algorithm: EcKeyGenParams
     readonly isExtractable: boolean
     readonly usages: readonly KeyUsage[]
   },
 ): Promise<CryptoKeyPair> {
-  const { algorithm, isExtractable, usages } = asked
+  const { algorithm, isExtractable, usages } = request
   if (algorithm.namedCurve !== 'P-256')
     throw new Error(`Nobody draws keys of ${algorithm.name} here.`)
   const curve = nodeCrypto.createECDH('prime256v1')

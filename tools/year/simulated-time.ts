@@ -3,7 +3,7 @@
  * nodes and clients run on it. Install it before importing any of Rookery's modules, because some of them keep
  * references to the clocks and timers that they find.
  */
-import { orderTurns } from './turns.js'
+import { installDeterministicScheduler } from './turns.js'
 
 export interface SimulatedTime {
   /** The simulated time since the start, in milliseconds. */
@@ -35,12 +35,12 @@ export const dayMs = 24 * hourMs
 const startMs = Date.UTC(2026, 10, 21)
 
 export function simulateTime(): SimulatedTime {
-  const { settle, during } = orderTurns()
+  const { settle, during } = installDeterministicScheduler()
   const wallMs = Date.now.bind(Date)
   const clearRealTimeout = globalThis.clearTimeout
   let elapsedMs = 0
   let steps = 0
-  let made = 0
+  let timersCreated = 0
   /** The pending timers, sorted so that the next one to fire is last. */
   const queue: Timer[] = []
 
@@ -59,7 +59,7 @@ export function simulateTime(): SimulatedTime {
     }
     #arm(): void {
       this.atMs = elapsedMs + this.delayMs
-      this.number = made++
+      this.number = timersCreated++
       let low = 0
       let high = queue.length
       while (low < high) {
@@ -104,15 +104,15 @@ export function simulateTime(): SimulatedTime {
     }
   }
 
-  type Run = (...values: unknown[]) => void
+  type TimerCallback = (...values: unknown[]) => void
   const clear = (timer: unknown): void => {
     if (timer instanceof Timer) timer.isOff = true
     else if (timer !== undefined && timer !== null) clearRealTimeout(timer as number)
   }
   Object.assign(globalThis, {
-    setTimeout: (run: Run, ms?: number, ...values: unknown[]) =>
+    setTimeout: (run: TimerCallback, ms?: number, ...values: unknown[]) =>
       new Timer(ms, () => run(...values), false),
-    setInterval: (run: Run, ms?: number, ...values: unknown[]) =>
+    setInterval: (run: TimerCallback, ms?: number, ...values: unknown[]) =>
       new Timer(ms, () => run(...values), true),
     clearTimeout: clear,
     clearInterval: clear,
@@ -161,15 +161,15 @@ export function simulateTime(): SimulatedTime {
       await pass(0)
     },
     async outcome(promise, withinMs = 10 * minuteMs) {
-      let isOver = false
+      let isSettled = false
       const end = () => {
-        isOver = true
+        isSettled = true
       }
       promise.then(end, end)
       const endMs = elapsedMs + withinMs
       for (;;) {
         await settle()
-        if (isOver) return promise
+        if (isSettled) return promise
         if (await runNext(endMs)) continue
         throw new Error(`It did not end within ${withinMs / minuteMs} minutes.`)
       }

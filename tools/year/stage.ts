@@ -2,20 +2,20 @@
  * Runs scripted scenarios. It gives each one a federation, a way to add users and advance time, and checks of its
  * expectations.
  */
-import type { Device, Store } from './device.js'
+import type { Device, StoreKind } from './device.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
-import type { Town } from './town.js'
+import type { SimulatedFederation } from './town.js'
 
 export interface Scenario {
   readonly describe: string
   readonly away: number
   /** The number of nodes in the scenario's federation. The default is 4. */
   readonly members?: number
-  run(stage: Stage): Promise<void>
+  run(stage: ScenarioContext): Promise<void>
 }
 
-export interface Stage {
-  readonly town: Town
+export interface ScenarioContext {
+  readonly town: SimulatedFederation
   readonly away: number
   /** Registers a name on a new device. */
   person(name: string): Promise<Device>
@@ -29,11 +29,11 @@ export interface Stage {
    * Logs an expectation, and records a fault if it is not met.
    * @param what A description of the expected state.
    */
-  expect(what: string, isSo: boolean, seen?: unknown): void
+  expect(what: string, isMet: boolean, seen?: unknown): void
 }
 
 /** Returns the delivery state that the sender sees for a message, by recipient name. */
-export async function toldOf(device: Device, conversation: string, text: string) {
+export async function deliveryStatesOf(device: Device, conversation: string, text: string) {
   const all = await device.do((rookery) => rookery.history(conversation, { limit: 200 }))
   const one = all.find((message) => message.direction === 'out' && message.text === text)
   return Object.fromEntries(
@@ -41,12 +41,12 @@ export async function toldOf(device: Device, conversation: string, text: string)
   )
 }
 
-export const back = async (device: Device, { hours }: Stage) => {
+export const bringOnline = async (device: Device, { hours }: ScenarioContext) => {
   await device.open()
   await hours(2)
 }
 
-export async function groupOfThree(stage: Stage) {
+export async function createGroupOfThree(stage: ScenarioContext) {
   const alice = await stage.person('alice')
   const bob = await stage.person('bob')
   const carol = await stage.person('carol')
@@ -57,10 +57,10 @@ export async function groupOfThree(stage: Stage) {
   return { alice, bob, carol, key }
 }
 
-export const say = (device: Device, group: string, text: string) =>
+export const sendToGroup = (device: Device, group: string, text: string) =>
   device.do((one) => one.groups.send(group, text, { wait: 'written' }))
 
-export async function secondDevice(first: Device, { town }: Stage): Promise<Device> {
+export async function addSecondDevice(first: Device, { town }: ScenarioContext): Promise<Device> {
   const device = town.device(first.name, first.store)
   await device.open()
   const code = await device.do((one) => one.devices.request(first.name))
@@ -78,8 +78,8 @@ export async function secondDevice(first: Device, { town }: Stage): Promise<Devi
  */
 export async function playScenario(
   scenario: Scenario,
-  { town, store, away }: { readonly town: Town; readonly store: Store; readonly away: number },
-  tell: (line: string) => void,
+  { town, store, away }: { readonly town: SimulatedFederation; readonly store: StoreKind; readonly away: number },
+  log: (line: string) => void,
 ): Promise<string[]> {
   const faults: string[] = []
   await scenario.run({
@@ -104,10 +104,10 @@ export async function playScenario(
         await town.time.pass(10_000)
       }
     },
-    expect(what, isSo, seen) {
-      const told = isSo || seen === undefined ? what : `${what}; seen: ${JSON.stringify(seen)}`
-      tell(`${isSo ? 'right' : 'WRONG'}  ${told}`)
-      if (!isSo) faults.push(told)
+    expect(what, isMet, seen) {
+      const line = isMet || seen === undefined ? what : `${what}; seen: ${JSON.stringify(seen)}`
+      log(`${isMet ? 'right' : 'WRONG'}  ${line}`)
+      if (!isMet) faults.push(line)
     },
   })
   return faults

@@ -2,29 +2,29 @@
  * Scenarios in which a stranger sends more than a recipient stores before accepting, or in which a decision to accept
  * or block must reach all of a user's devices.
  */
-import { back, type Scenario, secondDevice, toldOf } from './stage.js'
+import { bringOnline, type Scenario, addSecondDevice, deliveryStatesOf } from './stage.js'
 
 /** Messages that together exceed the number of characters that a client stores from a stranger. */
 const longTexts = Array.from({ length: 16 }, (_, i) => `text ${i + 1}\n`.padEnd(16_000, '.'))
 
-export const held: Scenario = {
+export const withheldMessages: Scenario = {
   describe: 'a program writes more than is kept of a stranger, and is away while it is accepted',
   away: 20,
   async run(stage) {
     const bot = await stage.person('bot')
     const bob = await stage.person('bob')
-    for (const text of longTexts) await bot.do((one) => one.send('bob', text, { wait: 'written' }))
+    for (const text of longTexts) await bot.do((rookery) => rookery.send('bob', text, { wait: 'written' }))
     await stage.days(1)
-    const last = await toldOf(bot, '@bob', longTexts.at(-1) ?? '')
+    const last = await deliveryStatesOf(bot, '@bob', longTexts.at(-1) ?? '')
     stage.expect('the last one is held', last.bob === 'held', last)
     await bot.close()
-    await bob.do((one) => one.contacts.accept('bot'))
+    await bob.do((rookery) => rookery.contacts.accept('bot'))
     await stage.days(stage.away)
-    await back(bot, stage)
+    await bringOnline(bot, stage)
     await stage.days(2)
     const texts = await bob.texts('@bot')
     stage.expect('bob reads all', longTexts.join() === texts.join(), texts.map(headOf))
-    const states = await Promise.all(longTexts.map((text) => toldOf(bot, '@bob', text)))
+    const states = await Promise.all(longTexts.map((text) => deliveryStatesOf(bot, '@bob', text)))
     const isKnown = states.every((told) => told.bob === 'delivered')
     stage.expect('the program knows', isKnown, states)
   },
@@ -36,24 +36,24 @@ export const twoDevices: Scenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    const tablet = await secondDevice(bob, stage)
+    const tablet = await addSecondDevice(bob, stage)
     await stage.days(1)
-    await alice.do((one) => one.send('bob', 'hello'))
+    await alice.do((rookery) => rookery.send('bob', 'hello'))
     await stage.hours(1)
-    await bob.do((one) => one.contacts.accept('alice'))
+    await bob.do((rookery) => rookery.contacts.accept('alice'))
     await stage.days(stage.away)
-    const all = await tablet.do((one) => one.conversations())
+    const all = await tablet.do((rookery) => rookery.conversations())
     const standing = all.find(({ key }) => key === '@alice')?.standing
     stage.expect('the tablet has accepted her', standing === 'open', standing)
-    await bob.do((one) => one.contacts.block('alice'))
+    await bob.do((rookery) => rookery.contacts.block('alice'))
     await stage.days(stage.away)
-    await alice.do((one) => one.send('bob', 'are you there?'))
+    await alice.do((rookery) => rookery.send('bob', 'are you there?'))
     await stage.hours(1)
     const shown = await tablet.texts('@alice')
     stage.expect('the tablet hides what she writes', !shown.includes('are you there?'), shown)
-    const told = await toldOf(alice, '@bob', 'are you there?')
+    const told = await deliveryStatesOf(alice, '@bob', 'are you there?')
     stage.expect('she knows that it is held', told.bob === 'held', told)
-    await tablet.do((one) => one.contacts.unblock('alice'))
+    await tablet.do((rookery) => rookery.contacts.unblock('alice'))
     await stage.days(stage.away)
     for (const device of [bob, tablet]) {
       const texts = await device.texts('@alice')
@@ -68,15 +68,15 @@ export const blocked: Scenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    await alice.do((one) => one.send('bob', 'hello'))
+    await alice.do((rookery) => rookery.send('bob', 'hello'))
     await stage.hours(1)
-    await bob.do((one) => one.contacts.block('alice'))
-    await alice.do((one) => one.send('bob', 'are you there?'))
+    await bob.do((rookery) => rookery.contacts.block('alice'))
+    await alice.do((rookery) => rookery.send('bob', 'are you there?'))
     await stage.days(stage.away)
-    const told = await toldOf(alice, '@bob', 'are you there?')
+    const told = await deliveryStatesOf(alice, '@bob', 'are you there?')
     stage.expect('she knows that it is held', told.bob === 'held', told)
     const answer = await bob
-      .do((one) => one.contacts.unblock('alice'))
+      .do((rookery) => rookery.contacts.unblock('alice'))
       .catch((error: Error) => error.message)
     stage.expect('she is unblocked', typeof answer !== 'string', answer)
     await stage.days(2)
@@ -92,15 +92,15 @@ export const newDevice: Scenario = {
   async run(stage) {
     const alice = await stage.person('alice')
     const bob = await stage.person('bob')
-    await alice.do((one) => one.send('bob', 'hello'))
+    await alice.do((rookery) => rookery.send('bob', 'hello'))
     await stage.days(stage.away)
-    const tablet = await secondDevice(bob, stage)
+    const tablet = await addSecondDevice(bob, stage)
     await stage.days(stage.away)
     for (const text of longTexts) {
-      await alice.do((one) => one.send('bob', text, { wait: 'written' }))
+      await alice.do((rookery) => rookery.send('bob', text, { wait: 'written' }))
     }
     await stage.days(stage.away)
-    const all = await tablet.do((one) => one.conversations())
+    const all = await tablet.do((rookery) => rookery.conversations())
     const standing = all.find(({ key }) => key === '@alice')?.standing
     stage.expect('the tablet asks whether to accept her', standing === 'request', standing)
     const [onPhone, onTablet] = [await bob.texts('@alice'), await tablet.texts('@alice')]

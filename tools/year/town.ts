@@ -9,25 +9,25 @@ import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/mem
 import { type NodeOptions, type RunningNode, startNode } from '../../node/compose.js'
 import { createLoggers } from '../../node/loggers.js'
 import { foundFederation } from '../../node/membership/found-federation.js'
-import { policyOf } from '../../node/membership/new-data-directory.js'
+import { buildInitialPolicy } from '../../node/membership/new-data-directory.js'
 import { defaultSettings, type NodeSettings } from '../../node/settings.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { formatInvite } from '../../proto/invites/invite.js'
-import { Device, type Store } from './device.js'
+import { Device, type StoreKind } from './device.js'
 import type { SimulatedTime } from './simulated-time.js'
-import { createWire } from './wire.js'
+import { createMemoryOverlay } from './wire.js'
 
-export interface Town {
+export interface SimulatedFederation {
   readonly time: SimulatedTime
   readonly network: MemoryNetwork
-  readonly nodes: readonly TownNode[]
+  readonly nodes: readonly SimulatedNode[]
   readonly invite: string
   /** Creates a device for a name, without opening it. */
-  device(name: string, store: Store): Device
+  device(name: string, store: StoreKind): Device
 }
 
 /** A node that can be stopped, and whose clock can be set wrong. */
-export interface TownNode {
+export interface SimulatedNode {
   readonly number: number
   readonly isOn: boolean
   /** The simulated time at which the node was last stopped. */
@@ -71,28 +71,28 @@ const settings: NodeSettings = {
  * @param directory An empty directory for the data of nodes and devices. The caller removes it.
  * @param adjustOptions Modifies the options with which a node is started, given the node's number.
  */
-export async function buildTown(
+export async function startSimulatedFederation(
   directory: string,
   members: number,
   time: SimulatedTime,
-  watch: (options: NodeOptions, number: number) => NodeOptions = (options) => options,
-): Promise<Town> {
+  adjustOptions: (options: NodeOptions, number: number) => NodeOptions = (options) => options,
+): Promise<SimulatedFederation> {
   const directories = Array.from({ length: members }, (_, i) => join(directory, `node-${i + 1}`))
   const founded = foundFederation({
     directories,
     addresses: directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_001 + i}`]),
-    policy: policyOf({ admissionBits: 0, quarantineMs: 0 }),
+    policy: buildInitialPolicy({ admissionBits: 0, quarantineMs: 0 }),
   })
   const network = createMemoryNetwork()
-  const wire = createWire()
-  const nodes = directories.map((path, i) => townNode(path, i + 1, { time, network, wire, watch }))
+  const wire = createMemoryOverlay()
+  const nodes = directories.map((path, i) => createSimulatedNode(path, i + 1, { time, network, wire, watch: adjustOptions }))
   for (const node of nodes) await node.start()
   await time.pass(5_000)
   const running = nodes.flatMap((node) => node.running ?? [])
   const addresses = running.map(({ address }) => address)
   const invite = formatInvite({ federationId: founded.genesis.manifest.federationId, addresses })
-  const homes = join(directory, 'homes')
-  mkdirSync(homes, { mode: 0o700 })
+  const dataDirectories = join(directory, 'homes')
+  mkdirSync(dataDirectories, { mode: 0o700 })
   let devices = 0
   return {
     time,
@@ -101,28 +101,28 @@ export async function buildTown(
     invite,
     device(name, store) {
       const id = `${name}-${++devices}`
-      return new Device({ time, network, invite, folder: join(homes, id) }, { id, name, store })
+      return new Device({ time, network, invite, folder: join(dataDirectories, id) }, { id, name, store })
     },
   }
 }
 
-interface NodeParts {
+interface NodeDeps {
   readonly time: SimulatedTime
   readonly network: MemoryNetwork
-  readonly wire: ReturnType<typeof createWire>
+  readonly wire: ReturnType<typeof createMemoryOverlay>
   readonly watch: (options: NodeOptions, number: number) => NodeOptions
 }
 
-function townNode(
+function createSimulatedNode(
   directory: string,
   number: number,
-  { time, network, wire, watch }: NodeParts,
-): TownNode {
+  { time, network, wire, watch: adjustOptions }: NodeDeps,
+): SimulatedNode {
   const identity = identityInMemory()
   const loggers = createLoggers('silent', { write: () => undefined })
   let running: RunningNode | undefined
   let key = ''
-  const node: TownNode = {
+  const node: SimulatedNode = {
     number,
     directory,
     aheadMs: 0,
@@ -149,14 +149,14 @@ function townNode(
         openCarrier: (events) => network.open(events, identity),
         overlay: { open: wire.open, listen: ['/ip4/127.0.0.1/tcp/1'], faultInjection: false },
       }
-      running = await time.outcome(startNode(watch(options, number)))
+      running = await time.outcome(startNode(adjustOptions(options, number)))
       key = bytesToHex(running.nodeKey)
     },
     async stop() {
-      const ending = running
+      const stopping = running
       running = undefined
       node.stoppedAtMs = time.elapsedMs
-      if (ending !== undefined) await time.outcome(ending.close())
+      if (stopping !== undefined) await time.outcome(stopping.close())
     },
   }
   return node

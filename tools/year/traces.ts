@@ -3,22 +3,22 @@
  * content that has taken effect. This module does no I/O.
  */
 import type {
-  Change,
+  RowChange,
   ConversationRow,
   HistoryRow,
 } from '../../client/messaging/store/message-store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
-import { contactSubject, deviceSubject, markedPrefix, type Rights, type Witness } from './rights.js'
+import { contactSubject, deviceSubject, markedPrefix, type Rights, type DeviceMoment } from './rights.js'
 
 /** Returns the first line of a message's text, which identifies the message in the simulation. */
-export const headOf = (text: string): string => text.split('\n', 1)[0] ?? ''
+export const firstLineOf = (text: string): string => text.split('\n', 1)[0] ?? ''
 
 /** The prefix of every message and title that an attacker writes. */
 export const forgedPrefix = 'forged '
 
 export const trace = {
-  text: (writer: string, text: string) => `text ${writer} ${headOf(text)}`,
-  deletion: (writer: string, id: string) => `deletion ${writer} ${id}`,
+  text: (author: string, text: string) => `text ${author} ${firstLineOf(text)}`,
+  deletion: (author: string, id: string) => `deletion ${author} ${id}`,
   reaction: (name: string, id: string, atMs: number) => `reaction ${name} ${id} ${atMs}`,
   /** Returns the trace of a title, the text of a system message, or a mixnet address. */
   label: (text: string) => `label ${text}`,
@@ -37,7 +37,7 @@ export const trace = {
  * Returns the traces of a saved row.
  * @param owner The name whose device saved the row.
  */
-export function tracesOf(change: Change, owner: string): string[] {
+export function tracesOf(change: RowChange, owner: string): string[] {
   if (!('put' in change)) return []
   switch (change.table) {
     case 'history':
@@ -98,9 +98,9 @@ function conversationTraces(row: ConversationRow, owner: string): string[] {
  */
 export function observeChanges(
   rights: Rights,
-  changes: readonly Change[],
+  changes: readonly RowChange[],
   owner: string,
-  witness: Witness,
+  witness: DeviceMoment,
 ): void {
   for (const change of changes) recordNotices(rights, change, owner, witness)
   for (const seen of changes.flatMap((change) => tracesOf(change, owner))) {
@@ -108,10 +108,10 @@ export function observeChanges(
   }
 }
 
-function recordNotices(rights: Rights, change: Change, owner: string, { device }: Witness): void {
+function recordNotices(rights: Rights, change: RowChange, owner: string, { device }: DeviceMoment): void {
   if (!('put' in change)) return
   if (change.table === 'conversations' && change.put.continuedIn !== undefined) {
-    rights.continueIn(change.put.key, change.put.continuedIn)
+    rights.recordSuccessor(change.put.key, change.put.continuedIn)
   } else if (change.table === 'contacts') {
     const { key, isBlocked, unlistedAtMs = {} } = change.put
     if (isBlocked) rights.notice(contactSubject(owner, key), device)

@@ -6,7 +6,7 @@
 import nodeCrypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
 
-export interface Turns {
+export interface DeterministicScheduler {
   /** Resolves when no asynchronous work is left, so that only a timer can cause further activity. */
   settle(): Promise<void>
   /**
@@ -16,7 +16,7 @@ export interface Turns {
   during<Value>(work: () => Promise<Value>): Promise<Value>
 }
 
-type Turn = () => void | Promise<void>
+type Task = () => void | Promise<void>
 
 /**
  * The number of event loop turns without work after which only a timer can cause further activity. Closing a socket
@@ -25,23 +25,23 @@ type Turn = () => void | Promise<void>
 const quietTurns = 3
 
 /** Replaces `setImmediate`, WebCrypto and `scrypt` with versions that complete in a deterministic order. */
-export function orderTurns(): Turns {
+export function installDeterministicScheduler(): DeterministicScheduler {
   const { setImmediate: inNextTurn } = globalThis
-  const queue: Turn[] = []
-  let isUnderway = false
-  let outside = 0
+  const queue: Task[] = []
+  let isDraining = false
+  let externalOperations = 0
 
   async function run(): Promise<void> {
     await queue.shift()?.()
-    isUnderway = queue.length > 0
+    isDraining = queue.length > 0
     // Yield to the event loop, so that all continuations of this task run before the next task starts.
-    if (isUnderway) inNextTurn(run)
+    if (isDraining) inNextTurn(run)
   }
 
-  function add(turn: Turn): void {
-    queue.push(turn)
-    if (isUnderway) return
-    isUnderway = true
+  function add(task: Task): void {
+    queue.push(task)
+    if (isDraining) return
+    isDraining = true
     inNextTurn(run)
   }
 
@@ -49,10 +49,10 @@ export function orderTurns(): Turns {
    * Returns a promise that settles like `pending`, but only when its turn in the queue comes.
    * @param pending An operation that has already started, and may run concurrently with others.
    */
-  function inOrder<Value>(asked: Promise<Value>): Promise<Value> {
+  function inOrder<Value>(pending: Promise<Value>): Promise<Value> {
     return new Promise((resolve, reject) => {
-      asked.catch(() => undefined)
-      add(() => asked.then(resolve, reject))
+      pending.catch(() => undefined)
+      add(() => pending.then(resolve, reject))
     })
   }
 
@@ -88,17 +88,17 @@ export function orderTurns(): Turns {
   for (const name of Object.getOwnPropertyNames(subtle)) {
     const method = Object.getOwnPropertyDescriptor(subtle, name)?.value
     if (typeof method !== 'function' || name === 'constructor') continue
-    subtle[name] = function (this: unknown, ...given: unknown[]) {
-      return inOrder(method.apply(this, given))
+    subtle[name] = function (this: unknown, ...args: unknown[]) {
+      return inOrder(method.apply(this, args))
     }
   }
 
   const { scrypt } = nodeCrypto
   Object.assign(nodeCrypto, {
-    scrypt(...given: unknown[]) {
-      const done = given.pop() as (...outcome: unknown[]) => void
+    scrypt(...args: unknown[]) {
+      const done = args.pop() as (...outcome: unknown[]) => void
       const derived = new Promise<unknown[]>((resolve) => {
-        Reflect.apply(scrypt, nodeCrypto, [...given, (...outcome: unknown[]) => resolve(outcome)])
+        Reflect.apply(scrypt, nodeCrypto, [...args, (...outcome: unknown[]) => resolve(outcome)])
       })
       void inOrder(derived).then((outcome) => done(...outcome))
     },
@@ -109,15 +109,15 @@ export function orderTurns(): Turns {
     async settle() {
       for (let quiet = 0; quiet < quietTurns; ) {
         await new Promise<void>((resolve) => inNextTurn(resolve))
-        quiet = isUnderway || outside > 0 ? 0 : quiet + 1
+        quiet = isDraining || externalOperations > 0 ? 0 : quiet + 1
       }
     },
     async during(work) {
-      outside++
+      externalOperations++
       try {
         return await work()
       } finally {
-        outside--
+        externalOperations--
       }
     },
   }

@@ -9,13 +9,13 @@ import type { NodeId } from '../../cluster/ports.js'
 import { nodeEd25519Signer } from '../../node/keys/signatures.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 
-interface Joined {
+interface ConnectedNode {
   readonly options: OverlayOptions
   readonly id: NodeId
   blocked: ReadonlySet<NodeId>
 }
 
-export interface Wire {
+export interface MemoryOverlay {
   open(options: OverlayOptions): Promise<OpenOverlay>
   /** Splits the network into the given partitions. Nodes that are in none of them can still reach each other. */
   partition(...parts: readonly (readonly NodeId[])[]): void
@@ -25,22 +25,22 @@ export interface Wire {
  * Creates an in-memory overlay network. Messages arrive in order, each in its own turn of the event loop, and none are
  * lost.
  */
-export function createWire(): Wire {
-  const nodes = new Map<NodeId, Joined>()
+export function createMemoryOverlay(): MemoryOverlay {
+  const nodes = new Map<NodeId, ConnectedNode>()
   let parts: readonly (readonly NodeId[])[] = []
 
   const partOf = (id: NodeId) => parts.findIndex((part) => part.includes(id))
 
-  function reaches(from: Joined, to: Joined): boolean {
+  function reaches(from: ConnectedNode, to: ConnectedNode): boolean {
     if (from === to || partOf(from.id) !== partOf(to.id)) return false
     return !from.blocked.has(to.id) && !to.blocked.has(from.id)
   }
 
-  function others(one: Joined): Joined[] {
+  function reachableFrom(one: ConnectedNode): ConnectedNode[] {
     return [...nodes.values()].filter((other) => reaches(one, other))
   }
 
-  function say(from: Joined, to: Joined, message: PeerMessage): void {
+  function deliver(from: ConnectedNode, to: ConnectedNode, message: PeerMessage): void {
     setImmediate(() => {
       if (nodes.get(to.id) === to && reaches(from, to)) {
         to.options.receive(from.id, message)
@@ -48,8 +48,8 @@ export function createWire(): Wire {
     })
   }
 
-  function greet(one: Joined): void {
-    for (const other of others(one)) {
+  function announceConnections(one: ConnectedNode): void {
+    for (const other of reachableFrom(one)) {
       other.options.connected(one.id)
       one.options.connected(other.id)
     }
@@ -58,17 +58,17 @@ export function createWire(): Wire {
   return {
     async open(options) {
       const id = bytesToHex(nodeEd25519Signer(options.nodeSeed).publicKey)
-      const self: Joined = { options, id, blocked: new Set() }
+      const self: ConnectedNode = { options, id, blocked: new Set() }
       nodes.set(id, self)
-      setImmediate(() => greet(self))
+      setImmediate(() => announceConnections(self))
       return {
         multiaddrs: [...(options.announce ?? options.listen)],
         broadcast(message) {
-          for (const other of others(self)) say(self, other, message)
+          for (const other of reachableFrom(self)) deliver(self, other, message)
         },
         send(to, message) {
           const other = nodes.get(to)
-          if (other !== undefined) say(self, other, message)
+          if (other !== undefined) deliver(self, other, message)
         },
         async relay(to, message) {
           const other = nodes.get(to)
@@ -84,7 +84,7 @@ export function createWire(): Wire {
           other.options.ring(id, number)
           return true
         },
-        peers: () => others(self).map((one) => one.id),
+        peers: () => reachableFrom(self).map((one) => one.id),
         knownChanged: () => undefined,
         stats: () => ({
           peers: [],
@@ -96,7 +96,7 @@ export function createWire(): Wire {
         }),
         setBlocked(blocked) {
           self.blocked = new Set(blocked)
-          greet(self)
+          announceConnections(self)
         },
         async close() {
           if (nodes.get(id) === self) nodes.delete(id)
@@ -105,7 +105,7 @@ export function createWire(): Wire {
     },
     partition(...now) {
       parts = now
-      for (const one of nodes.values()) greet(one)
+      for (const one of nodes.values()) announceConnections(one)
     },
   }
 }

@@ -1,11 +1,11 @@
 /** Prints messages as they arrive, until Ctrl-C. */
 
 import { titleOf } from '../../library/helpers.js'
-import { type HomeCalls, untilDone } from '../../rpc/home-calls.js'
+import { type HomeCalls, awaitIgnoringAbort } from '../../rpc/home-calls.js'
 import type { HomeEvent } from '../../rpc/server/home-events.js'
-import type { AnswerOf } from '../../rpc/server/methods.js'
+import type { ResultOf } from '../../rpc/server/methods.js'
 import { messageLines } from '../../tui/text/show-messages.js'
-import { expectStoppedByUser, type Running } from '../running.js'
+import { assertStoppedByUser, type CommandContext } from '../running.js'
 import type { Terminal } from '../terminal.js'
 import { untilAborted } from '../waiting.js'
 
@@ -13,27 +13,27 @@ import { untilAborted } from '../waiting.js'
 const pageMax = 200
 
 /** The part of a command's context that printing needs. */
-export interface Printing extends Pick<Running, 'feedback' | 'print'> {
+export interface PrintContext extends Pick<CommandContext, 'feedback' | 'print'> {
   readonly terminal: Pick<Terminal, 'written'>
 }
 
-type Message = AnswerOf<'newMessages'>['messages'][number]
+type Message = ResultOf<'newMessages'>['messages'][number]
 type Conversation = Extract<HomeEvent, { readonly kind: 'group-changed' }>['data']
 
 /**
  * Prints the unread messages, and then new ones as they arrive. With `--json`, each message is one object.
  * @param only The key of the only conversation to print. If undefined, all are printed.
  */
-export async function showArrivals(
-  { feedback, print, terminal }: Printing,
+export async function watchMessages(
+  { feedback, print, terminal }: PrintContext,
   { ask, follow, signal }: Pick<HomeCalls, 'ask' | 'follow' | 'signal'>,
   only?: string,
 ): Promise<void> {
-  const isMeant = (conversation: string) => only === undefined || conversation === only
+  const isSelected = (conversation: string) => only === undefined || conversation === only
   const groups = new Map<string, Conversation>()
   let tail = Promise.resolve()
   /** The keys of the unread messages that were already printed. An event may report some of them again. */
-  const before = new Set<string>()
+  const printedKeys = new Set<string>()
   const show = async (messages: readonly Message[]) => {
     for (const message of messages) {
       const { place, ...data } = message
@@ -42,15 +42,15 @@ export async function showArrivals(
     await terminal.written()
     await ask('markRead', { keys: messages.map(({ key }) => key) })
   }
-  const showEarlier = async (conversation: string) => {
+  const showUnread = async (conversation: string) => {
     for (;;) {
       const { messages } = await ask('newMessages', { conversation, limit: pageMax })
       if (messages.length === 0 || signal.aborted) return
-      for (const { key } of messages) before.add(key)
+      for (const { key } of messages) printedKeys.add(key)
       await show(messages)
     }
   }
-  const later = (work: () => Promise<void>) => {
+  const enqueue = (work: () => Promise<void>) => {
     tail = tail.then(work)
     // A failure is thrown when `tail` is awaited below.
     tail.catch(() => {})
@@ -59,19 +59,19 @@ export async function showArrivals(
     if (kind === 'group-changed') groups.set(data.key, data)
     if (kind !== 'message' || data.direction !== 'in' || signal.aborted) return
     // Print the message even if another command has marked it as read in the meantime.
-    if (isMeant(data.conversation)) {
-      later(async () => (before.delete(data.key) ? undefined : show([data])))
+    if (isSelected(data.conversation)) {
+      enqueue(async () => (printedKeys.delete(data.key) ? undefined : show([data])))
     }
   })
   for (const conversation of (await ask('conversations', {})).conversations) {
     const { key, kind, unread } = conversation
     if (kind === 'group') groups.set(key, conversation)
-    if (isMeant(key) && unread > 0) later(() => showEarlier(key))
+    if (isSelected(key) && unread > 0) enqueue(() => showUnread(key))
   }
   feedback.show('Online. Press Ctrl-C to stop.')
   await untilAborted(signal)
-  await untilDone(tail)
-  expectStoppedByUser({ signal })
+  await awaitIgnoringAbort(tail)
+  assertStoppedByUser({ signal })
 }
 
 function linesOf(message: Message, group: Conversation | undefined): string[] {

@@ -4,30 +4,30 @@
  */
 import { ClientError } from '../../library/helpers.js'
 import type { HomeState } from '../../library/index.js'
-import { ToldError } from '../../rpc/failures.js'
+import { RemoteError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import type { Running } from '../running.js'
+import type { CommandContext } from '../running.js'
 
 /**
  * The longest wait for the home nodes. Nodes that are up answer much sooner, and the name stays registered either way.
  */
-const reachingMsMax = 30_000
+const loginTimeoutMsMax = 30_000
 
 /** The fields of a home node's state that show whether it has key packages of this device, and if not, why. */
-type Supplied = Partial<Pick<HomeState, 'isSupplied' | 'reason'>>
+type KeyPackageState = Partial<Pick<HomeState, 'isSupplied' | 'reason'>>
 
 /**
  * Logs in as the new name and reports whether it can receive messages.
  * @throws ClientError `aborted`
  */
-export function becomeReachable(running: Running, { ask }: HomeCalls, name: string): Promise<void> {
-  return tellReachable(running, name, async () => {
-    return (await ask('login', { as: name, timeoutMs: reachingMs(running.options) })).homes
+export function loginAndReportReachability(context: CommandContext, { ask }: HomeCalls, name: string): Promise<void> {
+  return reportReachability(context, name, async () => {
+    return (await ask('login', { as: name, timeoutMs: loginTimeoutMsOf(context.options) })).homes
   })
 }
 
-export function reachingMs({ timeoutMs }: Pick<Running['options'], 'timeoutMs'>): number {
-  return Math.min(reachingMsMax, timeoutMs)
+export function loginTimeoutMsOf({ timeoutMs }: Pick<CommandContext['options'], 'timeoutMs'>): number {
+  return Math.min(loginTimeoutMsMax, timeoutMs)
 }
 
 /**
@@ -35,13 +35,13 @@ export function reachingMs({ timeoutMs }: Pick<Running['options'], 'timeoutMs'>)
  * @param login Returns the states of the home nodes once they have answered.
  * @throws ClientError `aborted`
  */
-export async function tellReachable(
-  { feedback }: Running,
+export async function reportReachability(
+  { feedback }: CommandContext,
   name: string,
-  login: () => Promise<readonly Supplied[]>,
+  login: () => Promise<readonly KeyPackageState[]>,
 ): Promise<void> {
   feedback.doing('Connecting to your home nodes')
-  const reason = await reasonAgainst(login)
+  const reason = await findUnreachableReason(login)
   feedback.done()
   if (reason === undefined) feedback.show(`'${name}' can receive messages now.`)
   else
@@ -51,16 +51,16 @@ export async function tellReachable(
 }
 
 /** Returns the reason why the name cannot receive messages yet, or undefined if it can. */
-async function reasonAgainst(
-  login: () => Promise<readonly Supplied[]>,
+async function findUnreachableReason(
+  login: () => Promise<readonly KeyPackageState[]>,
 ): Promise<string | undefined> {
   try {
     const homes = await login()
     if (homes.some(({ isSupplied }) => isSupplied)) return undefined
     return homes.find(({ reason }) => reason !== undefined)?.reason ?? 'No home node answered.'
   } catch (error) {
-    const isTold = error instanceof ClientError || error instanceof ToldError
-    if (!isTold || error.code === 'aborted') throw error
+    const isExpected = error instanceof ClientError || error instanceof RemoteError
+    if (!isExpected || error.code === 'aborted') throw error
     return error.message
   }
 }

@@ -2,22 +2,22 @@
  * The `devices bring` command: transfers the message history to another device, and shows the progress on both devices.
  */
 import { ClientError, showDuration } from '../../library/helpers.js'
-import { asTyped } from '../../rpc/failures.js'
+import { withUsageErrors } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import type { AnswerOf } from '../../rpc/server/methods.js'
+import type { ResultOf } from '../../rpc/server/methods.js'
 import { confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import { forHome } from '../next-steps.js'
-import type { Running } from '../running.js'
+import { withHomeCalls } from '../home-calls.js'
+import { addHomeOption } from '../next-steps.js'
+import type { CommandContext } from '../running.js'
 import { pause } from '../waiting.js'
 
-type Transfer = AnswerOf<'devices.bringing'>['transfers'][number]
+type Transfer = ResultOf<'devices.bringing'>['transfers'][number]
 
-const lookMs = 1_000
-const isUnderWay = ({ state }: Transfer) => state === 'waiting' || state === 'going'
+const pollIntervalMs = 1_000
+const isInProgress = ({ state }: Transfer) => state === 'waiting' || state === 'going'
 
-export interface BringOptions {
+export interface TransferHistoryOptions {
   readonly as: string | undefined
   readonly stop: boolean
 }
@@ -27,50 +27,50 @@ export interface BringOptions {
  * @param device The device's number, code, key or fingerprint. If undefined, the command resumes the transfers in
  *   progress, whether this device sends or receives, or stops them with `--stop`.
  */
-export function bringMessages(
-  running: Running,
+export function transferHistory(
+  context: CommandContext,
   device: string | undefined,
-  { as, stop }: BringOptions,
+  { as, stop }: TransferHistoryOptions,
 ): Promise<ExitCode> {
-  return withCalls(running, { as }, async ({ ask }) => {
+  return withHomeCalls(context, { as }, async ({ ask }) => {
     if (stop) {
-      const devices = device === undefined ? await devicesUnderWay(ask) : [device]
-      for (const one of devices) await asTyped(() => ask('devices.stopBringing', { device: one }))
-      running.print({ ok: true }, ['Copying stopped. Messages that were already copied stay.'])
+      const devices = device === undefined ? await listTransferringDevices(ask) : [device]
+      for (const one of devices) await withUsageErrors(() => ask('devices.stopBringing', { device: one }))
+      context.print({ ok: true }, ['Copying stopped. Messages that were already copied stay.'])
       return exitCodes.ok
     }
-    if (device === undefined) return report(running, await followTransfers(running, ask))
-    const begun = await asTyped(() => ask('devices.bring', { device }))
-    return report(running, await followTransfers(running, ask, begun.device))
+    if (device === undefined) return report(context, await followTransfers(context, ask))
+    const begun = await withUsageErrors(() => ask('devices.bring', { device }))
+    return report(context, await followTransfers(context, ask, begun.device))
   })
 }
 
-async function devicesUnderWay(ask: HomeCalls['ask']): Promise<ReadonlySet<string>> {
+async function listTransferringDevices(ask: HomeCalls['ask']): Promise<ReadonlySet<string>> {
   const { transfers } = await ask('devices.bringing', {})
-  return new Set(transfers.filter(isUnderWay).map(({ device }) => device))
+  return new Set(transfers.filter(isInProgress).map(({ device }) => device))
 }
 
 /**
  * Offers to transfer the history to a device that was just added.
  * @param isRequested Whether `--bring` was given, which skips the question.
  */
-export async function offerMessages(
-  running: Running,
+export async function offerHistoryTransfer(
+  context: CommandContext,
   ask: HomeCalls['ask'],
   device: string,
-  isWanted: boolean,
+  isRequested: boolean,
 ): Promise<ExitCode> {
   const { messages, aboutMs } = await ask('devices.toBring', {})
   if (messages === 0) return exitCodes.ok
   const size = `${messages.toLocaleString('en')} messages, about ${showDuration(aboutMs)}`
-  const isMeant =
-    isWanted || (await confirm(running, `Copy your chats to the new device (${size})`))
-  if (!isMeant) return exitCodes.ok
+  const isConfirmed =
+    isRequested || (await confirm(context, `Copy your chats to the new device (${size})`))
+  if (!isConfirmed) return exitCodes.ok
   await ask('devices.bring', { device })
-  running.feedback.show('On the other device, run: rookery devices bring')
-  const transfers = await followTransfers(running, ask, device)
-  for (const sentence of transfers.map(sentenceOf)) running.feedback.show(sentence)
-  return codeOf(transfers)
+  context.feedback.show('On the other device, run: rookery devices bring')
+  const transfers = await followTransfers(context, ask, device)
+  for (const sentence of transfers.map(formatOutcome)) context.feedback.show(sentence)
+  return exitCodeOf(transfers)
 }
 
 /**
@@ -79,58 +79,58 @@ export async function offerMessages(
  *   to start, as a new device must.
  */
 async function followTransfers(
-  running: Running,
+  context: CommandContext,
   ask: HomeCalls['ask'],
   device?: string,
 ): Promise<readonly Transfer[]> {
-  const { feedback, signal } = running
+  const { feedback, signal } = context
   feedback.doing('Copying messages')
-  for (let isTold = false; ; ) {
+  for (let hasShownHint = false; ; ) {
     const all = (await ask('devices.bringing', {})).transfers
     const transfers = all.filter((one) => device === undefined || one.device === device)
-    const [first] = transfers.filter(isUnderWay)
+    const [first] = transfers.filter(isInProgress)
     if (first === undefined && transfers.length > 0) {
       feedback.done()
       return transfers
     }
-    if (first !== undefined) feedback.progress(howFar(first))
-    else if (!isTold) {
-      feedback.show(forHome(fromHere, running.options.typedHome))
+    if (first !== undefined) feedback.progress(formatProgress(first))
+    else if (!hasShownHint) {
+      feedback.show(addHomeOption(startTransferHint, context.options.typedHome))
       feedback.doing('Waiting for messages from your other device')
-      isTold = true
+      hasShownHint = true
     }
-    await pause(lookMs, signal).catch((error: unknown) => {
-      if (error instanceof ClientError) feedback.show(goesOn(running))
+    await pause(pollIntervalMs, signal).catch((error: unknown) => {
+      if (error instanceof ClientError) feedback.show(resumeHint(context))
       throw error
     })
   }
 }
 
-const fromHere =
+const startTransferHint =
   'Now start copying on the other device. If this device has the messages, give the number of the device that should get them: rookery devices bring 2'
 
-const goesOn = ({ options }: Running) =>
-  forHome('To continue, run: rookery devices bring', options.typedHome)
+const resumeHint = ({ options }: CommandContext) =>
+  addHomeOption('To continue, run: rookery devices bring', options.typedHome)
 
-function howFar({ doneMessages, messages, remainingMs, reason }: Transfer): string {
+function formatProgress({ doneMessages, messages, remainingMs, reason }: Transfer): string {
   const left = remainingMs === undefined ? '' : `, about ${showDuration(remainingMs)} left`
   const done = `${doneMessages.toLocaleString('en')} of ${messages.toLocaleString('en')}${left}`
   return reason === undefined ? done : `${done}. ${reason}`
 }
 
-function sentenceOf({ direction, state, doneMessages, reason }: Transfer): string {
+function formatOutcome({ direction, state, doneMessages, reason }: Transfer): string {
   const count = `${doneMessages.toLocaleString('en')} ${doneMessages === 1 ? 'message' : 'messages'}`
   const there = direction === 'out' ? 'Copied to the other device:' : 'Copied to this device:'
   if (state === 'done') return `${there} ${count}.`
   return `${there} ${count}. Copying stopped: ${reason ?? 'you cancelled it.'}`
 }
 
-function codeOf(transfers: readonly Transfer[]): ExitCode {
+function exitCodeOf(transfers: readonly Transfer[]): ExitCode {
   return transfers.some(({ state }) => state === 'failed') ? exitCodes.failed : exitCodes.ok
 }
 
-function report(running: Running, transfers: readonly Transfer[]): ExitCode {
-  const code = codeOf(transfers)
-  running.print({ ok: code === exitCodes.ok, transfers }, transfers.map(sentenceOf))
+function report(context: CommandContext, transfers: readonly Transfer[]): ExitCode {
+  const code = exitCodeOf(transfers)
+  context.print({ ok: code === exitCodes.ok, transfers }, transfers.map(formatOutcome))
   return code
 }

@@ -1,15 +1,15 @@
 /** The `chat` command: shows one conversation in a full-screen terminal view until the user quits. */
-import { ClientError, HomeError, normalName } from '../../library/helpers.js'
+import { ClientError, HomeError, normaliseName } from '../../library/helpers.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { openConversationView } from '../../tui/conversation-view.js'
-import { messageTools } from '../../tui/message-tools.js'
+import { createMessageCommands } from '../../tui/message-tools.js'
 import { openChat } from '../../tui/terminal/open-chat.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import { likenessIn } from '../look-alikes.js'
-import { expectStoppedByUser, type Running } from '../running.js'
-import { groupMeant } from './conversations.js'
+import { withHomeCalls } from '../home-calls.js'
+import { findLookAlikeWarning } from '../look-alikes.js'
+import { assertStoppedByUser, type CommandContext } from '../running.js'
+import { resolveGroup } from './conversations.js'
 
 export interface ChatOptions {
   readonly as: string | undefined
@@ -18,40 +18,40 @@ export interface ChatOptions {
   readonly group: string | undefined
 }
 
-export async function chat(running: Running, options: ChatOptions): Promise<ExitCode> {
-  const { screen } = running.terminal
+export async function chat(context: CommandContext, options: ChatOptions): Promise<ExitCode> {
+  const { screen } = context.terminal
   if (screen === undefined) {
     throw new UsageError(
       'rookery chat needs a terminal. In scripts, use rookery send and rookery inbox.',
     )
   }
-  if (running.options.json) {
+  if (context.options.json) {
     throw new UsageError(
       'The chat does not support --json. In scripts, use rookery send and rookery inbox.',
     )
   }
-  if (options.name !== undefined) normalName(options.name)
-  const warnings = createWarnings()
-  const wanted = {
+  if (options.name !== undefined) normaliseName(options.name)
+  const warnings = createWarningBuffer()
+  const needs = {
     as: options.as,
     isOfflineToo: true,
     staysAs: 'rookery chat',
     onWarning: warnings.add,
   }
-  return withCalls(running, wanted, async (calls) => {
+  return withHomeCalls(context, needs, async (calls) => {
     const { ask, signal } = calls
-    const conversation = await conversationKey(running, calls, options)
-    const place = { conversation, folder: running.terminal.folder }
+    const conversation = await resolveConversationKey(context, calls, options)
+    const chatTarget = { conversation, folder: context.terminal.folder }
     const view = await openConversationView(calls, conversation, (user) =>
-      messageTools(calls, place, user),
+      createMessageCommands(calls, chatTarget, user),
     )
     // The title bar shows the connection state, so only warnings are passed to the view.
-    const stopDiversion = running.feedback.divert((line) => {
+    const stopDiversion = context.feedback.redirect((line) => {
       if (line.startsWith('Warning')) view.warn(line)
     })
-    const likeness = await likenessIn(calls, conversation)
-    if (likeness !== undefined) view.warn(likeness)
-    warnings.tellTo((sentence) => view.warn(sentence))
+    const lookAlikeWarning = await findLookAlikeWarning(calls, conversation)
+    if (lookAlikeWarning !== undefined) view.warn(lookAlikeWarning)
+    warnings.tellTo((warning) => view.warn(warning))
     let typed = ''
     try {
       typed = await openChat({
@@ -67,27 +67,27 @@ export async function chat(running: Running, options: ChatOptions): Promise<Exit
     }
     if (signal.reason instanceof HomeError) {
       // The process that had the home open has exited, so the draft cannot be saved.
-      if (typed !== '') running.feedback.show(`Not sent: ${typed}`)
+      if (typed !== '') context.feedback.show(`Not sent: ${typed}`)
     } else {
       await view.close()
       await ask('saveDraft', { conversation, text: typed })
     }
-    expectStoppedByUser({ signal })
+    assertStoppedByUser({ signal })
     return exitCodes.ok
   })
 }
 
 /** Creates a buffer for warnings that occur before the chat screen exists, so that they can be shown on it later. */
-function createWarnings() {
+function createWarningBuffer() {
   const early: string[] = []
-  let tell = (sentence: string) => {
-    early.push(sentence)
+  let emit = (warning: string) => {
+    early.push(warning)
   }
   return {
-    add: (sentence: string) => tell(sentence),
-    tellTo(listener: (sentence: string) => void) {
-      tell = listener
-      for (const sentence of early.splice(0)) listener(sentence)
+    add: (warning: string) => emit(warning),
+    tellTo(listener: (warning: string) => void) {
+      emit = listener
+      for (const warning of early.splice(0)) listener(warning)
     },
   }
 }
@@ -97,13 +97,13 @@ function createWarnings() {
  * online.
  * @throws ClientError `unknown-name`, UsageError
  */
-async function conversationKey(
-  { feedback }: Running,
+async function resolveConversationKey(
+  { feedback }: CommandContext,
   { ask, name: own, isOnline }: HomeCalls,
   { name, group }: ChatOptions,
 ): Promise<string> {
-  if (group !== undefined) return groupMeant((await ask('groups.list', {})).groups, group).key
-  const peer = normalName(name ?? '')
+  if (group !== undefined) return resolveGroup((await ask('groups.list', {})).groups, group).key
+  const peer = normaliseName(name ?? '')
   if (peer === own) throw new UsageError('This is your own name.')
   const key = `@${peer}`
   const { conversations } = await ask('conversations', {})

@@ -1,23 +1,23 @@
 /** Defines the arguments and options of the `devices` commands. */
 import { backupPassphraseOption } from '../backup-options.js'
-import { named, ours, required } from '../command-line.js'
-import type { CommandsContext } from '../commands-context.js'
-import { flag, type GlobalArgv, place } from '../global-options.js'
+import { withNameArgument, withAsOption, requiredPositional } from '../command-line.js'
+import type { DefinitionContext } from '../commands-context.js'
+import { flag, type GlobalArgv, coercePath } from '../global-options.js'
 
-export function devicesCommand(y: GlobalArgv, { env, running, run }: CommandsContext): GlobalArgv {
+export function defineDevicesCommand(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
   const load = () => import('./devices.js')
   return y.command('devices', 'list, add and remove devices', (c) =>
     c
       .command(
         'list <name>',
         'list the devices of a name',
-        (d) => named(d),
+        (d) => withNameArgument(d),
         (o) => run(load().then((m) => m.listDevices(running(o), o.name))),
       )
       .command(
         'request <name>',
         'create a key and show its code; run it on the new device',
-        (d) => named(d),
+        (d) => withNameArgument(d),
         (o) => run(load().then((m) => m.requestDevice(running(o), o.name))),
       )
       .command(
@@ -25,7 +25,7 @@ export function devicesCommand(y: GlobalArgv, { env, running, run }: CommandsCon
         'add a new device by its code; run it on the device with the owner key',
         (d) =>
           d
-            .positional('code', required('code from rookery devices request'))
+            .positional('code', requiredPositional('code from rookery devices request'))
             .option('bring', flag('copy earlier messages to it without asking')),
         (o) => run(load().then((m) => m.addDevice(running(o), o.code, o.bring))),
       )
@@ -33,7 +33,7 @@ export function devicesCommand(y: GlobalArgv, { env, running, run }: CommandsCon
         'bring [device]',
         'copy earlier messages to another device; run it on both',
         (d) =>
-          ours(d, env)
+          withAsOption(d, env)
             .positional('device', {
               type: 'string',
               describe:
@@ -46,7 +46,7 @@ export function devicesCommand(y: GlobalArgv, { env, running, run }: CommandsCon
         (o) =>
           run(
             import('./bring-messages.js').then((m) =>
-              m.bringMessages(running(o), o.device, { as: o.as, stop: o.stop }),
+              m.transferHistory(running(o), o.device, { as: o.as, stop: o.stop }),
             ),
           ),
       )
@@ -54,9 +54,9 @@ export function devicesCommand(y: GlobalArgv, { env, running, run }: CommandsCon
         'remove <device>',
         'remove a device; run it on the device with the owner key',
         (d) =>
-          ours(d, env).positional(
+          withAsOption(d, env).positional(
             'device',
-            required(
+            requiredPositional(
               'its number in the list, its code, or the first digits of its key or fingerprint',
             ),
           ),
@@ -66,11 +66,11 @@ export function devicesCommand(y: GlobalArgv, { env, running, run }: CommandsCon
         'lost',
         'replace the owner key and remove all other devices, after a loss or theft',
         (d) =>
-          ours(d, env)
+          withAsOption(d, env)
             .option('backup', {
               type: 'string',
               requiresArg: true,
-              coerce: place('--backup'),
+              coerce: coercePath('--backup'),
               describe: 'backup with the owner key, if this device does not have it',
             })
             .option('backup-passphrase-file', backupPassphraseOption(env))
@@ -81,7 +81,7 @@ export function devicesCommand(y: GlobalArgv, { env, running, run }: CommandsCon
         (o) =>
           run(
             import('./lost-device.js').then((m) =>
-              m.loseDevices(running(o), {
+              m.removeLostDevices(running(o), {
                 ...o,
                 backup: o.backup,
                 backupPassphraseFile: o.backupPassphraseFile,

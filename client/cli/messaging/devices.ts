@@ -8,31 +8,31 @@ import {
   fingerprintOf,
   isDeviceCode,
   nameInDeviceCode,
-  normalName,
+  normaliseName,
 } from '../../library/helpers.js'
-import { asTyped } from '../../rpc/failures.js'
+import { withUsageErrors } from '../../rpc/failures.js'
 import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import { forHome } from '../next-steps.js'
-import type { Running } from '../running.js'
-import { offerMessages } from './bring-messages.js'
+import { withHomeCalls } from '../home-calls.js'
+import { addHomeOption } from '../next-steps.js'
+import type { CommandContext } from '../running.js'
+import { offerHistoryTransfer } from './bring-messages.js'
 
 /** Lists the devices of any name. It needs no passphrase, because device keys are public. */
-export function listDevices(running: Running, asked: string): Promise<ExitCode> {
-  const name = normalName(asked)
-  const wanted = { as: undefined, isNameless: true, uses: 'names' } as const
-  return withCalls(running, wanted, async ({ ask }) => {
-    running.feedback.doing('Looking up the name')
+export function listDevices(context: CommandContext, nameInput: string): Promise<ExitCode> {
+  const name = normaliseName(nameInput)
+  const needs = { as: undefined, isNameless: true, uses: 'names' } as const
+  return withHomeCalls(context, needs, async ({ ask }) => {
+    context.feedback.doing('Looking up the name')
     const { sequence, devices } = await ask('devices.list', { name })
-    running.feedback.done()
-    running.print(
+    context.feedback.done()
+    context.print(
       { ok: true, name, sequence, devices },
       table(
         devices.map(({ key, fingerprint, isHere, isOwner }, i) => {
-          const what = [isHere ? 'this one' : '', isOwner ? 'the owner key itself' : '']
-          const said = what.filter((text) => text !== '').join(', ')
-          return [`${i + 1}`, [`${fingerprint}${said && `  (${said})`}`, key]] as const
+          const remarks = [isHere ? 'this one' : '', isOwner ? 'the owner key itself' : '']
+          const remark = remarks.filter((text) => text !== '').join(', ')
+          return [`${i + 1}`, [`${fingerprint}${remark && `  (${remark})`}`, key]] as const
         }),
       ),
     )
@@ -44,16 +44,16 @@ export function listDevices(running: Running, asked: string): Promise<ExitCode> 
  * Runs on the new device: creates a device key, and prints the code that the user enters on the device with the owner
  * key.
  */
-export function requestDevice(running: Running, asked: string): Promise<ExitCode> {
-  const name = normalName(asked)
-  const wanted = { as: undefined, isNameless: true, uses: 'home' } as const
-  return withCalls(running, wanted, async ({ ask }) => {
-    const requested = await asTyped(() => ask('devices.request', { name }))
-    running.print({ ok: true, ...requested }, [
+export function requestDevice(context: CommandContext, nameInput: string): Promise<ExitCode> {
+  const name = normaliseName(nameInput)
+  const needs = { as: undefined, isNameless: true, uses: 'home' } as const
+  return withHomeCalls(context, needs, async ({ ask }) => {
+    const requested = await withUsageErrors(() => ask('devices.request', { name }))
+    context.print({ ok: true, ...requested }, [
       requested.code,
       ...table([['fingerprint', requested.fingerprint]]),
       `On the device with the owner key of '${name}', run: rookery devices add CODE`,
-      forHome('Then, on this device: rookery login', running.options.typedHome),
+      addHomeOption('Then, on this device: rookery login', context.options.typedHome),
       'Your earlier messages can be copied here: the other device asks when you add this one.',
     ])
     return exitCodes.ok
@@ -65,29 +65,29 @@ export function requestDevice(running: Running, asked: string): Promise<ExitCode
  * @param transfersHistory Whether `--bring` was given, which starts the transfer without asking.
  */
 export async function addDevice(
-  running: Running,
+  context: CommandContext,
   code: string,
-  isBringing: boolean,
+  transfersHistory: boolean,
 ): Promise<ExitCode> {
-  const as = await asTyped(() => nameInDeviceCode(code))
-  return withCalls(running, { as, isNameless: true }, async ({ ask }) => {
-    const answer = await asTyped(() => ask('devices.add', { code }))
+  const as = await withUsageErrors(() => nameInDeviceCode(code))
+  return withHomeCalls(context, { as, isNameless: true }, async ({ ask }) => {
+    const answer = await withUsageErrors(() => ask('devices.add', { code }))
     if (!answer.changed) {
-      return reportDevices(running, answer, [`This device is already added to '${answer.name}'.`])
+      return reportDevices(context, answer, [`This device is already added to '${answer.name}'.`])
     }
-    running.feedback.show(`Added the device ${fingerprintIn(answer.device)}`)
-    reportDevices(running, answer, [
+    context.feedback.show(`Added the device ${fingerprintOfHex(answer.device)}`)
+    reportDevices(context, answer, [
       'Device added. On the new device, run: rookery login',
-      forHome(
+      addHomeOption(
         'To add it to your conversations, run rookery login on this device after that.',
-        running.options.typedHome,
+        context.options.typedHome,
       ),
-      forHome(
+      addHomeOption(
         'To copy your earlier messages to it, run: rookery devices bring',
-        running.options.typedHome,
+        context.options.typedHome,
       ),
     ])
-    return offerMessages(running, ask, answer.device, isBringing)
+    return offerHistoryTransfer(context, ask, answer.device, transfersHistory)
   })
 }
 
@@ -97,27 +97,27 @@ export async function addDevice(
  * @param as The name that the device belongs to. It is ignored for a device code, which contains the name.
  */
 export async function removeDevice(
-  running: Running,
+  context: CommandContext,
   device: string,
   as: string | undefined,
 ): Promise<ExitCode> {
-  const owner = isDeviceCode(device) ? await asTyped(() => nameInDeviceCode(device)) : undefined
-  const wanted = owner === undefined ? { as } : { as: owner, isNameless: true }
-  return withCalls(running, wanted, async ({ name, ask }) => {
+  const owner = isDeviceCode(device) ? await withUsageErrors(() => nameInDeviceCode(device)) : undefined
+  const needs = owner === undefined ? { as } : { as: owner, isNameless: true }
+  return withHomeCalls(context, needs, async ({ name, ask }) => {
     if (owner !== undefined && name !== owner) {
-      const sentence = `This device does not have the owner key of '${owner}'. Run this command on the device that has it.`
-      throw new ClientError('not-owner', sentence)
+      const errorMessage = `This device does not have the owner key of '${owner}'. Run this command on the device that has it.`
+      throw new ClientError('not-owner', errorMessage)
     }
-    const answer = await asTyped(() => ask('devices.remove', { device }))
-    running.feedback.show(`Removed the device ${fingerprintIn(answer.device)}`)
-    return reportDevices(running, answer, [
+    const answer = await withUsageErrors(() => ask('devices.remove', { device }))
+    context.feedback.show(`Removed the device ${fingerprintOfHex(answer.device)}`)
+    return reportDevices(context, answer, [
       'Device removed. It no longer receives messages.',
       'Earlier messages stay on it.',
     ])
   })
 }
 
-function fingerprintIn(key: string): string {
+function fingerprintOfHex(key: string): string {
   return fingerprintOf(hexToBytes(key))
 }
 
@@ -130,15 +130,15 @@ export interface ChangedDevices {
 }
 
 export function reportDevices(
-  running: Running,
+  context: CommandContext,
   { name, sequence, changed, devices }: ChangedDevices,
-  sentences: readonly string[],
+  lines: readonly string[],
 ): ExitCode {
-  running.feedback.done()
+  context.feedback.done()
   const keys = devices.map(({ key }) => key)
-  running.print({ ok: true, name, sequence, changed, devices: keys }, [
-    ...table([['devices', keys.map(fingerprintIn)]]),
-    ...sentences,
+  context.print({ ok: true, name, sequence, changed, devices: keys }, [
+    ...table([['devices', keys.map(fingerprintOfHex)]]),
+    ...lines,
   ])
   return exitCodes.ok
 }

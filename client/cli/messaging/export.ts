@@ -1,13 +1,13 @@
 /** The `export` command: writes a backup of the home as one encrypted file. */
 import { resolve } from 'node:path'
-import { openedBy, type Passphrase, textOf } from '../../library/home.js'
-import { expandedPath } from '../../platform/files/folders.js'
-import { hereOrThere } from '../../rpc/connection/home-elsewhere.js'
-import { backUp, expectFree } from '../../rpc/server/back-up.js'
+import { tryPassphrases, type Passphrase, passphraseTextOf } from '../../library/home.js'
+import { expandTilde } from '../../platform/files/folders.js'
+import { runLocallyOrRemotely } from '../../rpc/connection/home-elsewhere.js'
+import { writeBackup, assertWritableTarget } from '../../rpc/server/back-up.js'
 import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHome } from '../open-home.js'
-import { knownPassphrase, type Running } from '../running.js'
+import { readHomePassphrase, type CommandContext } from '../running.js'
 
 export interface ExportOptions {
   readonly file: string
@@ -19,46 +19,46 @@ export interface ExportOptions {
   readonly askPassphrase: boolean
 }
 
-type BackedUp = Awaited<ReturnType<typeof backUp>>
+type BackupSummary = Awaited<ReturnType<typeof writeBackup>>
 
-export async function exportHome(running: Running, options: ExportOptions): Promise<ExitCode> {
-  const path = resolve(running.terminal.folder, expandedPath(options.file))
-  const place = { path, replace: options.force }
-  expectFree(place)
-  const { feedback, signal } = running
-  const done = await hereOrThere(
-    running,
+export async function exportHome(context: CommandContext, options: ExportOptions): Promise<ExitCode> {
+  const path = resolve(context.terminal.folder, expandTilde(options.file))
+  const target = { path, replace: options.force }
+  assertWritableTarget(target)
+  const { feedback, signal } = context
+  const done = await runLocallyOrRemotely(
+    context,
     () => {
-      let ofHome: string | Passphrase = ''
+      let homePassphrase: string | Passphrase = ''
       const passphrase = async (isNew: boolean) => {
-        ofHome = await running.passphrase(isNew)
-        return ofHome
+        homePassphrase = await context.passphrase(isNew)
+        return homePassphrase
       }
-      return withHome({ ...running, passphrase }, { create: false }, async (home) => {
+      return withHome({ ...context, passphrase }, { create: false }, async (home) => {
         await home.keys.unlock()
-        const own = await ownPassphrase(running, options)
+        const separatePassphrase = await readSeparatePassphrase(context, options)
         feedback.doing('Writing the backup')
-        return backUp(home, place, own ?? textOf(ofHome), { signal, tell: feedback.tell })
+        return writeBackup(home, target, separatePassphrase ?? passphraseTextOf(homePassphrase), { signal, tell: feedback.tell })
       })
     },
     async ({ request }) => {
-      const own = await ownPassphrase(running, options)
+      const separatePassphrase = await readSeparatePassphrase(context, options)
       // Although the other process has unlocked the home, its passphrase is needed again to encrypt the backup.
-      const said = own ?? (await knownPassphrase(running))
+      const backupPassphrase = separatePassphrase ?? (await readHomePassphrase(context))
       feedback.doing('Writing the backup')
-      return openedBy(said, async (passphrase) => {
-        const asked = { ...place, passphrase, isNew: own !== undefined }
-        return (await request('backup', asked)) as BackedUp
+      return tryPassphrases(backupPassphrase, async (passphrase) => {
+        const params = { ...target, passphrase, isNew: separatePassphrase !== undefined }
+        return (await request('backup', params)) as BackupSummary
       })
     },
   ).finally(feedback.done)
-  show(running, done)
+  printSummary(context, done)
   return exitCodes.ok
 }
 
-function show(running: Running, done: BackedUp): void {
+function printSummary(context: CommandContext, done: BackupSummary): void {
   const { file, names, nymchatNames, ownerKeys, contacts, messages, bytes } = done
-  running.print({ ok: true, ...done }, [
+  context.print({ ok: true, ...done }, [
     ...table([
       ['file', file],
       ['names', names.length === 0 ? 'none' : names],
@@ -75,12 +75,12 @@ function show(running: Running, done: BackedUp): void {
 /**
  * Reads or prompts for a separate passphrase for the backup. Returns undefined if the home's passphrase is to be used.
  */
-async function ownPassphrase(
-  { feedback, terminal }: Running,
+async function readSeparatePassphrase(
+  { feedback, terminal }: CommandContext,
   { backupPassphraseFile: file, askPassphrase }: ExportOptions,
 ): Promise<string | undefined> {
   if (file === undefined && !askPassphrase) return undefined
   feedback.done()
   const newQuestion = 'New passphrase for the backup: '
-  return textOf(await terminal.passphrase({ file, newQuestion, isNew: true }))
+  return passphraseTextOf(await terminal.passphrase({ file, newQuestion, isNew: true }))
 }

@@ -1,17 +1,17 @@
 /** Fetches all waiting messages from the home nodes, and shows the progress. */
 
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import type { AnswerOf } from '../../rpc/server/methods.js'
-import type { Running } from '../running.js'
+import type { ResultOf } from '../../rpc/server/methods.js'
+import type { CommandContext } from '../running.js'
 
 /**
  * @returns The state of each home node after the fetch.
  * @throws `timeout` if no home node answers
  */
 export async function fetchAll(
-  { feedback }: Running,
+  { feedback }: CommandContext,
   { ask }: HomeCalls,
-): Promise<AnswerOf<'fetch'>['homes']> {
+): Promise<ResultOf<'fetch'>['homes']> {
   feedback.doing('Getting new messages')
   const { left, homes } = await ask('fetch', {})
   feedback.done()

@@ -1,23 +1,23 @@
 /** Defines the arguments and options of the `group` commands. */
 
 import type { Argv } from 'yargs'
-import { named, ours, required } from '../command-line.js'
-import type { CommandsContext } from '../commands-context.js'
+import { withNameArgument, withAsOption, requiredPositional } from '../command-line.js'
+import type { DefinitionContext } from '../commands-context.js'
 import { flag, type GlobalArgv } from '../global-options.js'
 
-export function groupCommand(
+export function defineGroupCommand(
   y: GlobalArgv,
-  { env, running, run, text: said }: CommandsContext,
+  { env, running, run, text: freeText }: DefinitionContext,
 ): GlobalArgv {
   const load = () => import('./groups.js')
   const links = () => import('./group-links.js')
   return y.command('group', 'create and manage groups', (c) =>
-    ours(c, env)
+    withAsOption(c, env)
       .command(
         'create <title> <names..>',
         'create a group',
         (d) =>
-          several(d.positional('title', required('title of the group'))).option(
+          withNamesArgument(d.positional('title', requiredPositional('title of the group'))).option(
             'admins',
             flag('give the group admins; you are the first'),
           ),
@@ -32,69 +32,69 @@ export function groupCommand(
       .command(
         'show <group>',
         'show a group and its members',
-        (d) => grouped(d),
+        (d) => withGroupArgument(d),
         (o) => run(load().then((m) => m.showGroup(running(o), o.as, o.group))),
       )
       .command(
         'invite <group> <names..>',
         'add people',
-        (d) => several(grouped(d)),
+        (d) => withNamesArgument(withGroupArgument(d)),
         (o) => run(load().then((m) => m.inviteToGroup(running(o), o.as, o.group, o.names))),
       )
       .command(
         'remove <group> <name>',
         'remove a person',
-        (d) => named(grouped(d)),
+        (d) => withNameArgument(withGroupArgument(d)),
         (o) => run(load().then((m) => m.removeFromGroup(running(o), o.as, o.group, o.name))),
       )
       .command(
         'admins <group>',
         'show or change the admins, and the rights of other members',
-        (d) => withRoleOptions(grouped(d)),
+        (d) => withRoleOptions(withGroupArgument(d)),
         (o) => run(import('./group-admins.js').then((m) => m.groupAdmins(running(o), o.group, o))),
       )
       .command(
         'leave <group>',
         'leave a group',
-        (d) => grouped(d),
+        (d) => withGroupArgument(d),
         (o) => run(load().then((m) => m.leaveGroup(running(o), o.as, o.group))),
       )
       .command(
         'rename <group> [title..]',
         'rename a group',
-        (d) => grouped(d).positional('title', { describe: 'the new title' }),
-        (o) => run(load().then((m) => m.renameGroup(running(o), o.as, o.group, said.join(' ')))),
+        (d) => withGroupArgument(d).positional('title', { describe: 'the new title' }),
+        (o) => run(load().then((m) => m.renameGroup(running(o), o.as, o.group, freeText.join(' ')))),
       )
       .command(
         'recreate <group> [reason..]',
         'replace a group that no longer works with a new one',
-        (d) => grouped(d).positional('reason', { describe: 'reason to show to the other members' }),
-        (o) => run(load().then((m) => m.recreateGroup(running(o), o.as, o.group, said.join(' ')))),
+        (d) => withGroupArgument(d).positional('reason', { describe: 'reason to show to the other members' }),
+        (o) => run(load().then((m) => m.recreateGroup(running(o), o.as, o.group, freeText.join(' ')))),
       )
       .command(
         'accept <group>',
         'accept a group that strangers added you to',
-        (d) => grouped(d),
+        (d) => withGroupArgument(d),
         (o) => run(load().then((m) => m.acceptGroup(running(o), o.as, o.group))),
       )
       .command(
         'dismiss <group>',
         'delete a group that strangers added you to',
-        (d) => grouped(d),
+        (d) => withGroupArgument(d),
         (o) => run(load().then((m) => m.dismissGroup(running(o), o.as, o.group))),
       )
       .command(
         'link <group>',
         'show the invite link of a group',
         (d) =>
-          grouped(d)
+          withGroupArgument(d)
             .option('for', {
               choices: ['by-hand', 'known', 'anybody', 'nobody'] as const,
               describe:
                 'anybody can join; known: contacts of members can join; by-hand: a member approves each request; nobody: disable the link',
             })
             .option('new', flag('create a new link; the old one stops working')),
-        (o) => run(links().then((m) => m.linkGroup(running(o), o.as, o.group, o))),
+        (o) => run(links().then((m) => m.showOrChangeGroupLink(running(o), o.as, o.group, o))),
       )
       .command(
         'join <link>',
@@ -102,21 +102,21 @@ export function groupCommand(
         (d) =>
           d.positional(
             'link',
-            required('the link: rookery-group:… or a web address that contains it'),
+            requiredPositional('the link: rookery-group:… or a web address that contains it'),
           ),
         (o) => run(links().then((m) => m.joinGroup(running(o), o.as, o.link))),
       )
       .command(
         'let-in <group> <name>',
         'approve a request to join',
-        (d) => named(grouped(d)),
-        (o) => run(links().then((m) => m.letIntoGroup(running(o), o.as, o.group, o.name))),
+        (d) => withNameArgument(withGroupArgument(d)),
+        (o) => run(links().then((m) => m.approveJoinRequest(running(o), o.as, o.group, o.name))),
       )
       .command(
         'turn-away <group> <name>',
         'decline a request to join',
-        (d) => named(grouped(d)),
-        (o) => run(links().then((m) => m.turnAwayFromGroup(running(o), o.as, o.group, o.name))),
+        (d) => withNameArgument(withGroupArgument(d)),
+        (o) => run(links().then((m) => m.declineJoinRequest(running(o), o.as, o.group, o.name))),
       )
       .demandCommand(1, 'Missing command. Try: rookery group list')
       .example('$0 group create Friends bob carol', 'create a group with two people'),
@@ -136,7 +136,7 @@ function withRoleOptions<T>(y: Argv<T>) {
     .option('restrict', { ...rights, describe: 'keep this right for admins' })
 }
 
-function several<T>(y: Argv<T>) {
+function withNamesArgument<T>(y: Argv<T>) {
   return y.positional('names', {
     type: 'string',
     array: true,
@@ -145,6 +145,6 @@ function several<T>(y: Argv<T>) {
   })
 }
 
-function grouped<T>(y: Argv<T>) {
-  return y.positional('group', required('title of the group, or the first digits of its number'))
+function withGroupArgument<T>(y: Argv<T>) {
+  return y.positional('group', requiredPositional('title of the group, or the first digits of its number'))
 }

@@ -1,63 +1,63 @@
 /** The `group` commands: create, list, change and leave groups. */
-import { counted } from '../../../proto/basics/count-with-noun.js'
-import { expectTitle, needsSuccessor, normalName, showable } from '../../library/helpers.js'
+import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
+import { validateGroupTitle, needsSuccessor, normaliseName, toShowable } from '../../library/helpers.js'
 import type { conversationData } from '../../rpc/answers/message-data.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import type { AnswerOf } from '../../rpc/server/methods.js'
+import type { ResultOf } from '../../rpc/server/methods.js'
 import { shortKeyOf } from '../../tui/text/show-messages.js'
 import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import { heedLookAlikes } from '../look-alikes.js'
-import { forHome } from '../next-steps.js'
-import type { Running } from '../running.js'
-import { groupMeant } from './conversations.js'
+import { withHomeCalls } from '../home-calls.js'
+import { warnAboutLookAlikes } from '../look-alikes.js'
+import { addHomeOption } from '../next-steps.js'
+import type { CommandContext } from '../running.js'
+import { resolveGroup } from './conversations.js'
 
 type As = string | undefined
 type Group = ReturnType<typeof conversationData>
 
 export function createGroup(
-  running: Running,
+  context: CommandContext,
   as: As,
   typed: string,
   { names, admins }: { readonly names: readonly string[]; readonly admins?: boolean | undefined },
 ): Promise<ExitCode> {
-  const title = expectTitle(showable(typed, 'line'))
-  const members = namesIn(names)
-  return withCalls(running, { as }, async (calls) => {
-    for (const name of members) await heedLookAlikes(running, calls, name, 'invite')
-    running.feedback.doing('Looking up the devices of all members')
+  const title = validateGroupTitle(toShowable(typed, 'line'))
+  const members = parseNames(names)
+  return withHomeCalls(context, { as }, async (calls) => {
+    for (const name of members) await warnAboutLookAlikes(context, calls, name, 'invite')
+    context.feedback.doing('Looking up the devices of all members')
     // Send `hasAdmins` only if it is set: an older version that has the home open refuses unknown parameters.
     const group = await calls.ask('groups.create', {
       title,
       members,
       ...(admins && { hasAdmins: true }),
     })
-    return report(running, calls, group, 'Group created.')
+    return printGroup(context, calls, group, 'Group created.')
   })
 }
 
 /** Parses a list of names, which users separate with spaces or commas. */
-function namesIn(words: readonly string[]): string[] {
-  return words.flatMap((word) => word.split(',').filter((one) => one.trim() !== '')).map(normalName)
+function parseNames(words: readonly string[]): string[] {
+  return words.flatMap((word) => word.split(',').filter((one) => one.trim() !== '')).map(normaliseName)
 }
 
-export function listGroups(running: Running, as: As): Promise<ExitCode> {
-  return withCalls(running, { as, isOfflineToo: true }, async ({ name, ask }) => {
+export function listGroups(context: CommandContext, as: As): Promise<ExitCode> {
+  return withHomeCalls(context, { as, isOfflineToo: true }, async ({ name, ask }) => {
     // An older version that has the home open does not return `joining`.
     const { groups, joining = [] } = await ask('groups.list', {})
     const rows = groups.map((group) => {
-      const asking = (group.knocks ?? []).map((one) => one.name).join(', ')
-      const said = [`${group.title}${standingText(group, running)}`, membersText(group)]
-      if (asking !== '') said.push(`ask to join: ${asking}`)
-      return [shortKeyOf(group.key), said] as const
+      const requesters = (group.knocks ?? []).map((one) => one.name).join(', ')
+      const lines = [`${group.title}${standingText(group, context)}`, membersText(group)]
+      if (requesters !== '') lines.push(`ask to join: ${requesters}`)
+      return [shortKeyOf(group.key), lines] as const
     })
     const none = 'No groups yet. Create one: rookery group create TITLE NAME…'
-    running.print(
+    context.print(
       { ok: true, name, groups, joining },
       groups.length + joining.length === 0
-        ? [forHome(none, running.options.typedHome)]
+        ? [addHomeOption(none, context.options.typedHome)]
         : [...rows.flatMap((row) => table([row])), ...joining.map(joiningText)],
     )
     return exitCodes.ok
@@ -71,146 +71,146 @@ const joiningTexts = {
   'not-in-group': 'the link no longer works: the people who could approve you have left the group',
 } as const
 
-function joiningText({ title, names, state }: AnswerOf<'groups.list'>['joining'][number]) {
+function joiningText({ title, names, state }: ResultOf<'groups.list'>['joining'][number]) {
   return `${title}: ${joiningTexts[state]} (${names.join(', ')})`
 }
 
-export function showGroup(running: Running, as: As, asked: string): Promise<ExitCode> {
-  return withCalls(running, { as, isOfflineToo: true }, async (calls) =>
-    report(running, calls, await meant(calls, asked), undefined),
+export function showGroup(context: CommandContext, as: As, groupInput: string): Promise<ExitCode> {
+  return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) =>
+    printGroup(context, calls, await fetchGroup(calls, groupInput), undefined),
   )
 }
 
 export function inviteToGroup(
-  running: Running,
+  context: CommandContext,
   as: As,
-  asked: string,
+  groupInput: string,
   typed: readonly string[],
 ): Promise<ExitCode> {
-  const names = namesIn(typed)
-  return changed(running, as, asked, `Added ${names.join(', ')}.`, async (calls, group) => {
-    for (const name of names) await heedLookAlikes(running, calls, name, 'invite')
+  const names = parseNames(typed)
+  return applyGroupChange(context, as, groupInput, `Added ${names.join(', ')}.`, async (calls, group) => {
+    for (const name of names) await warnAboutLookAlikes(context, calls, name, 'invite')
     return calls.ask('groups.invite', { group, names })
   })
 }
 
 export function removeFromGroup(
-  running: Running,
+  context: CommandContext,
   as: As,
-  asked: string,
+  groupInput: string,
   typed: string,
 ): Promise<ExitCode> {
-  const name = normalName(typed)
-  return changed(running, as, asked, `Removed '${name}'.`, ({ ask }, group) =>
+  const name = normaliseName(typed)
+  return applyGroupChange(context, as, groupInput, `Removed '${name}'.`, ({ ask }, group) =>
     ask('groups.remove', { group, name }),
   )
 }
 
-export function leaveGroup(running: Running, as: As, asked: string): Promise<ExitCode> {
-  return changed(running, as, asked, 'You left the group.', async (calls, key) => {
-    const before = await meant(calls, key)
+export function leaveGroup(context: CommandContext, as: As, groupInput: string): Promise<ExitCode> {
+  return applyGroupChange(context, as, groupInput, 'You left the group.', async (calls, key) => {
+    const before = await fetchGroup(calls, key)
     const after = await calls.ask('groups.leave', { group: key })
     if (before.standing === 'open' && needsSuccessor(before, calls.name)) {
-      running.feedback.show('You were the only admin. The longest-standing member will take over.')
+      context.feedback.show('You were the only admin. The longest-standing member will take over.')
     }
     return after
   })
 }
 
 export function renameGroup(
-  running: Running,
+  context: CommandContext,
   as: As,
-  asked: string,
+  groupInput: string,
   typed: string,
 ): Promise<ExitCode> {
   if (typed === '') throw new UsageError('Missing title. Use: rookery group rename GROUP TITLE…')
-  const title = expectTitle(showable(typed, 'line'))
-  return changed(running, as, asked, `Renamed to "${title}".`, ({ ask }, group) =>
+  const title = validateGroupTitle(toShowable(typed, 'line'))
+  return applyGroupChange(context, as, groupInput, `Renamed to "${title}".`, ({ ask }, group) =>
     ask('groups.rename', { group, title }),
   )
 }
 
 export function recreateGroup(
-  running: Running,
+  context: CommandContext,
   as: As,
-  asked: string,
+  groupInput: string,
   reason: string,
 ): Promise<ExitCode> {
-  return changed(running, as, asked, 'The old group is replaced by this one.', ({ ask }, group) => {
-    running.feedback.doing('Looking up the devices of all members')
+  return applyGroupChange(context, as, groupInput, 'The old group is replaced by this one.', ({ ask }, group) => {
+    context.feedback.doing('Looking up the devices of all members')
     return ask('groups.recreate', { group, reason })
   })
 }
 
-export function acceptGroup(running: Running, as: As, asked: string): Promise<ExitCode> {
-  return changed(running, as, asked, 'Group accepted.', ({ ask }, group) =>
+export function acceptGroup(context: CommandContext, as: As, groupInput: string): Promise<ExitCode> {
+  return applyGroupChange(context, as, groupInput, 'Group accepted.', ({ ask }, group) =>
     ask('groups.accept', { group }),
   )
 }
 
-export function dismissGroup(running: Running, as: As, asked: string): Promise<ExitCode> {
-  return withCalls(running, { as, isOfflineToo: true }, async (calls) => {
-    const { key, title } = await meant(calls, asked)
+export function dismissGroup(context: CommandContext, as: As, groupInput: string): Promise<ExitCode> {
+  return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
+    const { key, title } = await fetchGroup(calls, groupInput)
     await calls.ask('groups.dismiss', { group: key })
-    running.print({ ok: true, key, title }, [`Deleted the group '${title}'.`])
+    context.print({ ok: true, key, title }, [`Deleted the group '${title}'.`])
     return exitCodes.ok
   })
 }
 
-export async function meant({ ask }: HomeCalls, asked: string): Promise<Group> {
-  return groupMeant((await ask('groups.list', {})).groups, asked)
+export async function fetchGroup({ ask }: HomeCalls, groupInput: string): Promise<Group> {
+  return resolveGroup((await ask('groups.list', {})).groups, groupInput)
 }
 
 /**
  * Requests a change of a group, waits until it is committed, and prints the group. The home node of the group's creator
  * orders the commits.
  */
-export function changed(
-  running: Running,
+export function applyGroupChange(
+  context: CommandContext,
   as: As,
-  asked: string,
-  sentence: string,
+  groupInput: string,
+  outcome: string,
   change: (calls: HomeCalls, group: string) => Promise<Group>,
 ): Promise<ExitCode> {
-  return withCalls(running, { as }, async (calls) => {
-    const { key } = await meant(calls, asked)
-    running.feedback.doing('Waiting for the group to accept the change')
+  return withHomeCalls(context, { as }, async (calls) => {
+    const { key } = await fetchGroup(calls, groupInput)
+    context.feedback.doing('Waiting for the group to accept the change')
     try {
-      return report(running, calls, await change(calls, key), sentence)
+      return printGroup(context, calls, await change(calls, key), outcome)
     } catch (error) {
       if (failureOf(error)?.code !== 'timeout') throw error
     }
-    running.feedback.show(
+    context.feedback.show(
       'The change is not confirmed yet. It will continue the next time you connect.',
     )
-    report(running, calls, await meant(calls, key), undefined)
+    printGroup(context, calls, await fetchGroup(calls, key), undefined)
     return exitCodes.timeout
   })
 }
 
-export function report(
-  running: Running,
+export function printGroup(
+  context: CommandContext,
   { name }: HomeCalls,
   group: Group,
-  sentence: string | undefined,
+  outcome: string | undefined,
 ): ExitCode {
-  running.feedback.done()
+  context.feedback.done()
   const { key, title, creator, ownDevices, changesWaiting, successor, knocks = [] } = group
-  running.print({ ok: true, name, ...group }, [
+  context.print({ ok: true, name, ...group }, [
     ...table([
-      ['group', `${title}${standingText(group, running)}`],
+      ['group', `${title}${standingText(group, context)}`],
       ['number', shortKeyOf(key)],
       ['created by', creator],
       ['members', membersText(group)],
       ...roleRows(group, name),
       ['own devices', `${ownDevices}`],
-      ...(changesWaiting > 0 ? [['waiting', counted(changesWaiting, 'change')] as const] : []),
+      ...(changesWaiting > 0 ? [['waiting', countWithNoun(changesWaiting, 'change')] as const] : []),
       ...(knocks.length > 0
         ? [['ask to join', knocks.map((one) => one.name).join(', ')] as const]
         : []),
       ...(successor === undefined ? [] : [['replaced by', shortKeyOf(successor)] as const]),
     ]),
-    ...(sentence === undefined ? [] : [sentence]),
+    ...(outcome === undefined ? [] : [outcome]),
   ])
   return exitCodes.ok
 }
@@ -233,10 +233,10 @@ function membersText({ members }: Group): string {
   return members.length === 0 ? 'nobody else' : `you, ${members.join(', ')}`
 }
 
-function standingText({ key, standing, successor }: Group, { options }: Running): string {
+function standingText({ key, standing, successor }: Group, { options }: CommandContext): string {
   if (successor !== undefined) return ' (replaced by another group)'
   if (standing === 'request') {
-    const accept = forHome(`rookery group accept ${shortKeyOf(key)}`, options.typedHome)
+    const accept = addHomeOption(`rookery group accept ${shortKeyOf(key)}`, options.typedHome)
     return ` (added by strangers: ${accept}, or dismiss)`
   }
   return standing === 'open' ? '' : standing === 'left' ? ' (you left)' : ' (you were removed)'

@@ -5,48 +5,48 @@
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { ClientError, shortKey } from '../../library/helpers.js'
 import type { homeNodeData } from '../../rpc/answers/answer-data.js'
-import { asTyped, failureOf } from '../../rpc/failures.js'
+import { withUsageErrors, failureOf } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import type { AnswerOf } from '../../rpc/server/methods.js'
+import type { ResultOf } from '../../rpc/server/methods.js'
 import { table } from '../../tui/text/table.js'
 import { confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import { forHome } from '../next-steps.js'
-import type { Running } from '../running.js'
-import { tellReachable } from './becoming-reachable.js'
+import { withHomeCalls } from '../home-calls.js'
+import { addHomeOption } from '../next-steps.js'
+import type { CommandContext } from '../running.js'
+import { reportReachability } from './becoming-reachable.js'
 
-export interface HomeOptions {
+export interface HomeNodeOptions {
   /** The user's name to act as. If undefined, the home's only name. */
   readonly as: string | undefined
 }
 
-export interface LeavingOptions extends HomeOptions {
+export interface RemoveHomeNodeOptions extends HomeNodeOptions {
   /** Whether to remove a node that does not answer without asking for confirmation. */
   readonly yes: boolean
 }
 
 /** Lists the home nodes and whether they answer. It needs no passphrase. */
-export function showHomes(running: Running, { as }: HomeOptions): Promise<ExitCode> {
-  return withCalls(running, { as, uses: 'names' }, async ({ name, ask }) => {
-    running.feedback.doing('Checking your home nodes')
+export function showHomeNodes(context: CommandContext, { as }: HomeNodeOptions): Promise<ExitCode> {
+  return withHomeCalls(context, { as, uses: 'names' }, async ({ name, ask }) => {
+    context.feedback.doing('Checking your home nodes')
     const { homes } = await ask('homeNodes.list', {})
-    running.feedback.done()
+    context.feedback.done()
     const isReached = homes.some(({ answers }) => answers)
-    running.print({ ok: isReached, name, homes }, [
+    context.print({ ok: isReached, name, homes }, [
       ...table([
         ['name', name],
-        ['home nodes', homes.length === 0 ? 'none' : homes.map(homeText)],
+        ['home nodes', homes.length === 0 ? 'none' : homes.map(formatHomeNode)],
       ]),
-      ...adviceFor(homes.length).map((one) => forHome(one, running.options.typedHome)),
+      ...adviceFor(homes.length).map((one) => addHomeOption(one, context.options.typedHome)),
     ])
     return isReached ? exitCodes.ok : exitCodes.timeout
   })
 }
 
-function homeText({ node, ...answer }: ReturnType<typeof homeNodeData>): string {
-  const said = answer.answers ? `answers, in ${answer.ms} ms` : `no answer: ${answer.reason}`
-  return `${shortKey(hexToBytes(node))}  ${said}`
+function formatHomeNode({ node, ...answer }: ReturnType<typeof homeNodeData>): string {
+  const status = answer.answers ? `answers, in ${answer.ms} ms` : `no answer: ${answer.reason}`
+  return `${shortKey(hexToBytes(node))}  ${status}`
 }
 
 function adviceFor(count: number): string[] {
@@ -62,27 +62,27 @@ function adviceFor(count: number): string[] {
  * @param nodes The nodes as `rookery nodes` shows them. If empty, the free slots are filled with random members that
  *   answer.
  */
-export function addHomes(
-  running: Running,
+export function runAddHomeNodes(
+  context: CommandContext,
   nodes: readonly string[],
-  { as }: HomeOptions,
+  { as }: HomeNodeOptions,
 ): Promise<ExitCode> {
   const advice = 'Remove one (rookery home remove NODE) or replace it (rookery home move NODE).'
-  return withCalls(running, { as }, async ({ ask }) => {
-    running.feedback.doing(
+  return withHomeCalls(context, { as }, async ({ ask }) => {
+    context.feedback.doing(
       nodes.length === 0 ? 'Looking for nodes that answer' : 'Checking the node',
     )
-    return report(running, await asTyped(() => ask('homeNodes.add', { nodes }), advice))
+    return report(context, await withUsageErrors(() => ask('homeNodes.add', { nodes }), advice))
   })
 }
 
-export function removeHome(
-  running: Running,
+export function runRemoveHomeNode(
+  context: CommandContext,
   node: string,
-  options: LeavingOptions,
+  options: RemoveHomeNodeOptions,
 ): Promise<ExitCode> {
-  return leaving(running, options, ({ ask }, { leaveSilent }) =>
-    asTyped(
+  return runRemoval(context, options, ({ ask }, { leaveSilent }) =>
+    withUsageErrors(
       () => ask('homeNodes.remove', { node, leaveSilent }),
       'Add another one first: rookery home add',
     ),
@@ -93,40 +93,40 @@ export function removeHome(
  * Replaces a home node.
  * @param to The new node. If undefined, a random member that answers.
  */
-export function moveHome(
-  running: Running,
+export function runMoveHomeNode(
+  context: CommandContext,
   from: string,
   to: string | undefined,
-  options: LeavingOptions,
+  options: RemoveHomeNodeOptions,
 ): Promise<ExitCode> {
   const nodes = { from, ...(to !== undefined && { to }) }
-  return leaving(running, options, ({ ask }, { leaveSilent }) =>
-    asTyped(() => ask('homeNodes.move', { ...nodes, leaveSilent })),
+  return runRemoval(context, options, ({ ask }, { leaveSilent }) =>
+    withUsageErrors(() => ask('homeNodes.move', { ...nodes, leaveSilent })),
   )
 }
 
-type Change = AnswerOf<'homeNodes.add'>
+type Change = ResultOf<'homeNodes.add'>
 
 /**
  * Runs a change that removes a home node. If that node does not answer, the user is asked for confirmation, and the
  * change is requested again.
  */
-function leaving(
-  running: Running,
-  { as, yes }: LeavingOptions,
+function runRemoval(
+  context: CommandContext,
+  { as, yes }: RemoveHomeNodeOptions,
   change: (calls: HomeCalls, how: { readonly leaveSilent: boolean }) => Promise<Change>,
 ): Promise<ExitCode> {
-  return withCalls(running, { as }, async (calls) => {
-    running.feedback.doing('Getting new messages')
+  return withHomeCalls(context, { as }, async (calls) => {
+    context.feedback.doing('Getting new messages')
     try {
-      return await report(running, await change(calls, { leaveSilent: yes }))
+      return await report(context, await change(calls, { leaveSilent: yes }))
     } catch (error) {
       const failure = failureOf(error)
       if (failure?.details?.silentNode === undefined) throw error
-      await expectLossMeant(running, failure.message.replace(/\.$/, ''))
+      await confirmSilentRemoval(context, failure.message.replace(/\.$/, ''))
     }
-    running.feedback.doing('Getting new messages')
-    return report(running, await change(calls, { leaveSilent: true }))
+    context.feedback.doing('Getting new messages')
+    return report(context, await change(calls, { leaveSilent: true }))
   })
 }
 
@@ -134,24 +134,24 @@ function leaving(
  * Asks whether to remove a node that does not answer, which loses the messages stored there.
  * @throws ClientError `timeout` if the user does not confirm
  */
-async function expectLossMeant(running: Running, loss: string): Promise<void> {
-  running.feedback.done()
-  if (await confirm(running, `${loss}. Remove it anyway`)) return
+async function confirmSilentRemoval(context: CommandContext, loss: string): Promise<void> {
+  context.feedback.done()
+  if (await confirm(context, `${loss}. Remove it anyway`)) return
   throw new ClientError('timeout', `${loss}. Try again later, or remove it anyway with --yes.`)
 }
 
 async function report(
-  running: Running,
+  context: CommandContext,
   { name, changed, homeNodes, homes }: Change,
 ): Promise<ExitCode> {
-  running.feedback.done()
-  running.print({ ok: true, name, changed, homes: homeNodes.map((node) => ({ node })) }, [
+  context.feedback.done()
+  context.print({ ok: true, name, changed, homes: homeNodes.map((node) => ({ node })) }, [
     ...table([
       ['name', name],
       ['home nodes', homeNodes.map((node) => shortKey(hexToBytes(node)))],
     ]),
     changed ? 'Changed.' : 'Nothing to change.',
   ])
-  if (changed) await tellReachable(running, name, async () => homes)
+  if (changed) await reportReachability(context, name, async () => homes)
   return exitCodes.ok
 }

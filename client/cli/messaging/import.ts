@@ -5,26 +5,26 @@
 import { createReadStream, type ReadStream } from 'node:fs'
 import { resolve } from 'node:path'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { counted } from '../../../proto/basics/count-with-noun.js'
+import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
 import { fingerprintOf, HomeError, showTime } from '../../library/helpers.js'
 import {
   defaultHome,
-  expectNoHome,
+  assertNoHome,
   openBackup,
   replaceFormerDevices,
   requestedCode,
-  textOf,
+  passphraseTextOf,
   type UnlockedBackup,
 } from '../../library/home.js'
 import type { NewDevice, RestoredHome } from '../../library/index.js'
-import { writingTo } from '../../platform/files/disk.js'
-import { expandedPath } from '../../platform/files/folders.js'
+import { withDiskErrors } from '../../platform/files/disk.js'
+import { expandTilde } from '../../platform/files/folders.js'
 import { table } from '../../tui/text/table.js'
 import { confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { forHome } from '../next-steps.js'
+import { addHomeOption } from '../next-steps.js'
 import { withClient, withHome } from '../open-home.js'
-import type { Running } from '../running.js'
+import type { CommandContext } from '../running.js'
 
 export interface ImportOptions {
   readonly file: string
@@ -35,49 +35,49 @@ export interface ImportOptions {
   readonly replaceDevice: boolean | undefined
 }
 
-export async function importHome(running: Running, options: ImportOptions): Promise<ExitCode> {
-  const folder = resolve(running.options.home ?? defaultHome())
-  expectNoHome(folder)
-  const { restored, passphrase } = await readInto(running, folder, options).finally(() => {
-    running.feedback.done()
+export async function importHome(context: CommandContext, options: ImportOptions): Promise<ExitCode> {
+  const folder = resolve(context.options.home ?? defaultHome())
+  assertNoHome(folder)
+  const { restored, passphrase } = await restoreIntoFolder(context, folder, options).finally(() => {
+    context.feedback.done()
   })
   const { madeAtMs, devices } = restored
-  running.feedback.show(`Restored the backup of ${showTime(madeAtMs)} to ${folder}.`)
+  context.feedback.show(`Restored the backup of ${showTime(madeAtMs)} to ${folder}.`)
   const owned = devices.filter(({ isOwned, former }) => isOwned && former.length > 0)
-  const isWanted =
-    owned.length > 0 && (options.replaceDevice ?? (await askToReplace(running, owned)))
-  const replaced = isWanted ? await replaceFormer(running, owned, passphrase) : []
-  await report(running, folder, restored, replaced)
+  const shouldReplace =
+    owned.length > 0 && (options.replaceDevice ?? (await askToReplace(context, owned)))
+  const replaced = shouldReplace ? await replaceFormer(context, owned, passphrase) : []
+  await report(context, folder, restored, replaced)
   return exitCodes.ok
 }
 
-async function readInto(
-  running: Running,
+async function restoreIntoFolder(
+  context: CommandContext,
   folder: string,
   { file, backupPassphraseFile }: ImportOptions,
 ): Promise<{ restored: RestoredHome; passphrase: string }> {
-  const { options, terminal, signal, feedback } = running
+  const { options, terminal, signal, feedback } = context
   const isPiped = file === '-'
-  const stream = isPiped ? createReadStream('', { fd: 0 }) : createReadStream(expandedPath(file))
-  const what = isPiped ? 'The input on stdin' : file
+  const stream = isPiped ? createReadStream('', { fd: 0 }) : createReadStream(expandTilde(file))
+  const sourceLabel = isPiped ? 'The input on stdin' : file
   try {
-    const backup = await openBackup(bytesOf(stream), what, signal)
-    const said = await terminal.passphrase({
+    const backup = await openBackup(readChunks(stream), sourceLabel, signal)
+    const passphraseInput = await terminal.passphrase({
       file: backupPassphraseFile ?? options.passphraseFile,
       question: 'Passphrase of the backup: ',
       isNew: false,
     })
     feedback.doing('Decrypting')
-    const unlocked = await backup.unlock(said)
-    const passphrase = textOf(said)
-    return { restored: await makeHome(running, folder, unlocked, passphrase), passphrase }
+    const unlocked = await backup.unlock(passphraseInput)
+    const passphrase = passphraseTextOf(passphraseInput)
+    return { restored: await makeHome(context, folder, unlocked, passphrase), passphrase }
   } finally {
     stream.destroy()
   }
 }
 
 /** @throws HomeError `backup` */
-async function* bytesOf(stream: ReadStream): AsyncGenerator<Uint8Array, void, undefined> {
+async function* readChunks(stream: ReadStream): AsyncGenerator<Uint8Array, void, undefined> {
   try {
     yield* stream
   } catch (error) {
@@ -87,21 +87,21 @@ async function* bytesOf(stream: ReadStream): AsyncGenerator<Uint8Array, void, un
 }
 
 function makeHome(
-  { feedback, options, passphrase: ofHome }: Running,
+  { feedback, options, passphrase: homePassphrase }: CommandContext,
   folder: string,
   backup: UnlockedBackup,
   backupPassphrase: string,
 ): Promise<RestoredHome> {
   // The new home gets the backup's passphrase, unless `--passphrase-file` gives another one.
-  const passphrase = options.passphraseFile === undefined ? async () => backupPassphrase : ofHome
+  const passphrase = options.passphraseFile === undefined ? async () => backupPassphrase : homePassphrase
   feedback.doing('Restoring the backup')
-  return writingTo(folder, () => backup.restore(folder, passphrase))
+  return withDiskErrors(folder, () => backup.restore(folder, passphrase))
 }
 
-async function askToReplace(running: Running, owned: readonly NewDevice[]): Promise<boolean> {
+async function askToReplace(context: CommandContext, owned: readonly NewDevice[]): Promise<boolean> {
   const names = owned.map(({ name }) => `'${name}'`).join(', ')
   const question = `Is the device that made the backup lost? Then this device can replace it for ${names}. Replace it`
-  return confirm(running, question)
+  return confirm(context, question)
 }
 
 /**
@@ -109,15 +109,15 @@ async function askToReplace(running: Running, owned: readonly NewDevice[]): Prom
  * @returns The names whose registration was updated.
  */
 function replaceFormer(
-  running: Running,
+  context: CommandContext,
   owned: readonly NewDevice[],
   passphrase: string,
 ): Promise<readonly string[]> {
   const own =
-    running.options.passphraseFile === undefined ? async () => passphrase : running.passphrase
-  const { options, signal, feedback } = running
+    context.options.passphraseFile === undefined ? async () => passphrase : context.passphrase
+  const { options, signal, feedback } = context
   const { timeoutMs } = options
-  return withClient({ ...running, passphrase: own }, { keys: true }, async ({ home, client }) => {
+  return withClient({ ...context, passphrase: own }, { keys: true }, async ({ home, client }) => {
     for (const { name } of owned) {
       feedback.doing('Looking up the name')
       await replaceFormerDevices(home, client, name, { timeoutMs, signal })
@@ -128,12 +128,12 @@ function replaceFormer(
 }
 
 async function report(
-  running: Running,
+  context: CommandContext,
   folder: string,
   { madeAtMs, devices, messages, nymchatNames }: RestoredHome,
   replaced: readonly string[],
 ): Promise<void> {
-  const codes = await withHome(running, { create: false }, (home) =>
+  const codes = await withHome(context, { create: false }, (home) =>
     Promise.all(devices.map(async ({ name }) => [name, await requestedCode(home, name)] as const)),
   )
   const lines = devices.flatMap(({ name, publicKey, isOwned }) => {
@@ -148,7 +148,7 @@ async function report(
         ['name', name],
         ['device key', fingerprintOf(publicKey)],
       ]),
-      isOwned || replaced.includes(name) ? forHome(advice, running.options.typedHome) : advice,
+      isOwned || replaced.includes(name) ? addHomeOption(advice, context.options.typedHome) : advice,
       '',
     ]
   })
@@ -166,9 +166,9 @@ async function report(
       code: codes.find(([one]) => one === name)?.[1],
     })),
   }
-  running.print(data, [
+  context.print(data, [
     ...lines,
     ...nymchatNames.map(({ name, server }) => `'${name}' at the nymCHAT server ${server}`),
-    `${counted(messages, 'message')} restored. This is a new device: chats continue with your next message, groups once a member has added it.`,
+    `${countWithNoun(messages, 'message')} restored. This is a new device: chats continue with your next message, groups once a member has added it.`,
   ])
 }

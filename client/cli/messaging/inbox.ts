@@ -1,17 +1,17 @@
 /** The `inbox` command: fetches messages, and shows the unread ones or the recent history. */
-import { ClientError, historyPageMax, normalName } from '../../library/helpers.js'
+import { ClientError, historyPageMax, normaliseName } from '../../library/helpers.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import type { AnswerOf } from '../../rpc/server/methods.js'
+import type { ResultOf } from '../../rpc/server/methods.js'
 import { fileNumber } from '../../tui/text/message-words.js'
 import { headingOf, messageLines, shortKeyOf } from '../../tui/text/show-messages.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import { forHome } from '../next-steps.js'
-import type { Running } from '../running.js'
+import { withHomeCalls } from '../home-calls.js'
+import { addHomeOption } from '../next-steps.js'
+import type { CommandContext } from '../running.js'
 import { waitAtMost } from '../waiting.js'
-import { showArrivals } from './arrivals.js'
-import { groupMeant } from './conversations.js'
+import { watchMessages } from './arrivals.js'
+import { resolveGroup } from './conversations.js'
 import { fetchAll } from './fetch-all.js'
 
 export interface InboxOptions {
@@ -25,36 +25,36 @@ export interface InboxOptions {
   readonly watch: boolean
 }
 
-type Conversation = AnswerOf<'conversations'>['conversations'][number]
-type Message = AnswerOf<'history'>['messages'][number]
+type Conversation = ResultOf<'conversations'>['conversations'][number]
+type Message = ResultOf<'history'>['messages'][number]
 
 const allLimitDefault = 50
-const askingMsMax = 10_000
+const deliveryCheckMsMax = 10_000
 /** The maximum number of messages in one `markRead` request. */
-const markedMax = 1_000
+const markReadBatchMax = 1_000
 
-export function inbox(running: Running, options: InboxOptions): Promise<ExitCode> {
+export function inbox(context: CommandContext, options: InboxOptions): Promise<ExitCode> {
   if (options.name !== undefined && options.group !== undefined) {
     throw new UsageError('Give a name or --group, not both.')
   }
-  if (options.name !== undefined) normalName(options.name)
+  if (options.name !== undefined) normaliseName(options.name)
   const { as } = options
-  if (options.watch) return watch(running, options)
-  return withCalls(running, { as, isOfflineToo: true }, async (calls) => {
-    const isFetched = await fetchNow(running, calls)
-    await show(running, calls, await conversationsMeant(calls, options), options)
+  if (options.watch) return watch(context, options)
+  return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
+    const isFetched = await tryFetch(context, calls)
+    await printConversations(context, calls, await resolveConversations(calls, options), options)
     return isFetched ? exitCodes.ok : exitCodes.timeout
   })
 }
 
-function watch(running: Running, options: InboxOptions): Promise<ExitCode> {
+function watch(context: CommandContext, options: InboxOptions): Promise<ExitCode> {
   const wanted = { as: options.as, staysAs: 'rookery inbox --watch' }
-  return withCalls(running, wanted, async (calls) => {
-    await fetchNow(running, calls)
-    const chosen = await conversationsMeant(calls, options)
-    if (options.all) await show(running, calls, chosen, options)
+  return withHomeCalls(context, wanted, async (calls) => {
+    await tryFetch(context, calls)
+    const chosen = await resolveConversations(calls, options)
+    if (options.all) await printConversations(context, calls, chosen, options)
     const isOne = options.name !== undefined || options.group !== undefined
-    await showArrivals(running, calls, isOne ? chosen[0]?.key : undefined)
+    await watchMessages(context, calls, isOne ? chosen[0]?.key : undefined)
     return exitCodes.ok
   })
 }
@@ -63,15 +63,15 @@ function watch(running: Running, options: InboxOptions): Promise<ExitCode> {
  * Fetches new messages.
  * @returns False if no home node could be asked. The stored messages can still be shown.
  */
-async function fetchNow(running: Running, calls: HomeCalls): Promise<boolean> {
-  const { feedback } = running
+async function tryFetch(context: CommandContext, calls: HomeCalls): Promise<boolean> {
+  const { feedback } = context
   if (!calls.isOnline) return false
   try {
-    const homes = await fetchAll(running, calls)
+    const homes = await fetchAll(context, calls)
     const { length } = homes.filter(({ state }) => state !== 'live')
     if (length > 0) {
-      const sentence = `${length} of ${homes.length} home nodes did not answer. Messages stored there will arrive later.`
-      feedback.show(sentence)
+      const warning = `${length} of ${homes.length} home nodes did not answer. Messages stored there will arrive later.`
+      feedback.show(warning)
     }
   } catch (error) {
     feedback.done()
@@ -95,39 +95,39 @@ async function fetchNow(running: Running, calls: HomeCalls): Promise<boolean> {
  * Returns the conversation that the name or group selects, or all conversations if neither is given.
  * @throws ClientError `unknown-name`, UsageError
  */
-export async function conversationsMeant(
+export async function resolveConversations(
   { ask }: HomeCalls,
   { name, group }: Pick<InboxOptions, 'name' | 'group'>,
 ): Promise<readonly Conversation[]> {
   const { conversations } = await ask('conversations', {})
   if (group !== undefined) {
     return [
-      groupMeant(
+      resolveGroup(
         conversations.filter(({ kind }) => kind === 'group'),
         group,
       ),
     ]
   }
   if (name === undefined) return conversations
-  const other = normalName(name)
+  const other = normaliseName(name)
   const conversation = conversations.find(({ key }) => key === `@${other}`)
   if (conversation !== undefined) return [conversation]
   throw new ClientError('unknown-name', `There is no conversation with '${other}' yet.`)
 }
 
-async function show(
-  running: Running,
+async function printConversations(
+  context: CommandContext,
   calls: HomeCalls,
   chosen: readonly Conversation[],
   { all, limit }: InboxOptions,
 ): Promise<void> {
-  if (all && calls.isOnline) await askAfterTexts(running, calls, chosen)
-  const shown: (Shown & { readonly left: number })[] = []
+  if (all && calls.isOnline) await refreshDeliveryStates(context, calls, chosen)
+  const shown: (PrintedConversation & { readonly left: number })[] = []
   for (const conversation of chosen) {
     const { key, unread } = conversation
     const messages = all
-      ? await lastOf(calls, key, limit ?? allLimitDefault)
-      : await newOf(calls, key, Math.min(unread, limit ?? unread))
+      ? await readLatestMessages(calls, key, limit ?? allLimitDefault)
+      : await readUnreadMessages(calls, key, Math.min(unread, limit ?? unread))
     const left = all || limit === undefined ? 0 : unread - messages.length
     if (messages.length > 0) shown.push({ conversation, messages, left })
   }
@@ -147,27 +147,27 @@ async function show(
   ])
   const none = all
     ? 'No messages yet.'
-    : forHome(
+    : addHomeOption(
         'No new messages. To see earlier ones, run: rookery inbox --all',
-        running.options.typedHome,
+        context.options.typedHome,
       )
   const lines = blocks.flatMap((block, i) => (i === 0 ? block : ['', ...block]))
-  running.print(data, lines.length === 0 ? [none] : lines)
-  if (!running.options.json) sayHowToSave(running, shown)
-  await running.terminal.written()
+  context.print(data, lines.length === 0 ? [none] : lines)
+  if (!context.options.json) showSaveHint(context, shown)
+  await context.terminal.written()
   await markRead(
     calls,
     shown.flatMap(({ messages }) => messages),
   )
 }
 
-interface Shown {
+interface PrintedConversation {
   readonly conversation: Conversation
   readonly messages: readonly Message[]
 }
 
 /** Shows the command that would save the last received file among the printed messages. */
-function sayHowToSave({ feedback }: Running, shown: readonly Shown[]): void {
+function showSaveHint({ feedback }: CommandContext, shown: readonly PrintedConversation[]): void {
   const files = shown.flatMap(({ conversation, messages }) =>
     messages.flatMap((message) =>
       message.file !== undefined && message.direction === 'in' ? { conversation, message } : [],
@@ -186,8 +186,8 @@ function linesOf(message: Message): string[] {
 
 async function markRead({ ask }: HomeCalls, messages: readonly Message[]): Promise<void> {
   const keys = messages.filter(({ direction }) => direction === 'in').map(({ key }) => key)
-  for (let first = 0; first < keys.length; first += markedMax) {
-    await ask('markRead', { keys: keys.slice(first, first + markedMax) })
+  for (let first = 0; first < keys.length; first += markReadBatchMax) {
+    await ask('markRead', { keys: keys.slice(first, first + markReadBatchMax) })
   }
 }
 
@@ -195,19 +195,19 @@ async function markRead({ ask }: HomeCalls, messages: readonly Message[]): Promi
  * Refreshes the delivery states of sent messages. The wait is limited, so that a recipient's unresponsive home node
  * does not block the output.
  */
-async function askAfterTexts(
-  { feedback, signal }: Running,
+async function refreshDeliveryStates(
+  { feedback, signal }: CommandContext,
   { ask }: HomeCalls,
   conversations: readonly Conversation[],
 ): Promise<void> {
   feedback.doing('Checking whether your messages were delivered')
-  const asked = conversations.map(({ key }) => ask('checkDeliveries', { conversation: key }))
-  await waitAtMost(Promise.all(asked), askingMsMax, signal)
+  const checks = conversations.map(({ key }) => ask('checkDeliveries', { conversation: key }))
+  await waitAtMost(Promise.all(checks), deliveryCheckMsMax, signal)
   feedback.done()
 }
 
 /** Returns the newest messages of a conversation, oldest first. */
-async function lastOf(
+async function readLatestMessages(
   { ask }: HomeCalls,
   conversation: string,
   wanted: number,
@@ -226,7 +226,7 @@ async function lastOf(
 }
 
 /** Returns the unread messages of a conversation, oldest first. */
-async function newOf(
+async function readUnreadMessages(
   { ask }: HomeCalls,
   conversation: string,
   wanted: number,

@@ -1,16 +1,16 @@
 /** The `devices lost` command: replaces the owner key and removes all other devices, in a single registration. */
 import { resolve } from 'node:path'
-import { openedBy } from '../../library/home.js'
+import { tryPassphrases } from '../../library/home.js'
 import { failureOf, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import { ask as askPerson, confirm } from '../confirm.js'
+import { promptLine as askPerson, confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import type { Running } from '../running.js'
-import { reachingMs, tellReachable } from './becoming-reachable.js'
+import { withHomeCalls } from '../home-calls.js'
+import type { CommandContext } from '../running.js'
+import { loginTimeoutMsOf, reportReachability } from './becoming-reachable.js'
 import { type ChangedDevices, reportDevices } from './devices.js'
 
-export interface LosingOptions {
+export interface LostDevicesOptions {
   /** The user's name to act as. If undefined, the home's only name. */
   readonly as?: string | undefined
   /** A backup file that contains the owner key, for the case that this device does not have it. */
@@ -20,18 +20,18 @@ export interface LosingOptions {
   readonly yes: boolean
 }
 
-export async function loseDevices(running: Running, options: LosingOptions): Promise<ExitCode> {
-  if (!options.yes) await expectMeant(running)
-  return withCalls(running, { as: options.as }, async (calls) => {
+export async function removeLostDevices(context: CommandContext, options: LostDevicesOptions): Promise<ExitCode> {
+  if (!options.yes) await confirmRemoval(context)
+  return withHomeCalls(context, { as: options.as }, async (calls) => {
     const { name, ask } = calls
-    reportDevices(running, await dropOthers(running, calls, options), [
+    reportDevices(context, await removeOtherDevices(context, calls, options), [
       `'${name}' has a new owner key, and this is its only device. The other devices get no more messages and cannot add devices.`,
       'Earlier messages stay on them. Your contacts will be asked to accept the new key.',
       'Old backups can no longer recover the name. Make a new one: rookery export FILE',
     ])
     // This device may have been added by this very change, and so may never have logged in.
-    await tellReachable(running, name, async () => {
-      return (await ask('login', { timeoutMs: reachingMs(running.options) })).homes
+    await reportReachability(context, name, async () => {
+      return (await ask('login', { timeoutMs: loginTimeoutMsOf(context.options) })).homes
     })
     return exitCodes.ok
   })
@@ -41,12 +41,12 @@ export async function loseDevices(running: Running, options: LosingOptions): Pro
  * Removes all other devices. If this device lacks the owner key, the key is read from a backup.
  * @throws `not-owner`, `superseded`, `backup`, `passphrase`
  */
-async function dropOthers(
-  running: Running,
+async function removeOtherDevices(
+  context: CommandContext,
   { name, ask }: HomeCalls,
-  options: LosingOptions,
+  options: LostDevicesOptions,
 ): Promise<ChangedDevices> {
-  const { feedback, terminal } = running
+  const { feedback, terminal } = context
   const text = `Replacing the owner key of '${name}' and removing other devices`
   feedback.doing(text)
   try {
@@ -54,41 +54,41 @@ async function dropOthers(
   } catch (error) {
     if (failureOf(error)?.code !== 'not-owner') throw error
     feedback.done()
-    const file = options.backup ?? (await askForBackup(running, name))
+    const file = options.backup ?? (await askForBackup(context, name))
     if (file === undefined) throw error
-    const said = await terminal.passphrase({
-      file: options.backupPassphraseFile ?? running.options.passphraseFile,
+    const passphraseInput = await terminal.passphrase({
+      file: options.backupPassphraseFile ?? context.options.passphraseFile,
       question: 'Passphrase of the backup: ',
       isNew: false,
     })
     feedback.doing(text)
     const backup = resolve(terminal.folder, file)
-    return openedBy(said, (passphrase) => ask('devices.lost', { backup, passphrase }))
+    return tryPassphrases(passphraseInput, (passphrase) => ask('devices.lost', { backup, passphrase }))
   }
 }
 
 /** Prompts for the path of a backup. Returns undefined if there is no terminal or the user enters nothing. */
-async function askForBackup(running: Running, name: string): Promise<string | undefined> {
-  if (!isPersonHere(running)) return undefined
-  running.feedback.show(
+async function askForBackup(context: CommandContext, name: string): Promise<string | undefined> {
+  if (!isInteractive(context)) return undefined
+  context.feedback.show(
     `This device does not have the owner key of '${name}'. A backup may have it.`,
   )
-  return (await askPerson(running, 'Backup file: ')) || undefined
+  return (await askPerson(context, 'Backup file: ')) || undefined
 }
 
 /**
  * Asks for confirmation at a terminal.
  * @throws UsageError if the user declines
  */
-async function expectMeant(running: Running): Promise<void> {
-  if (!isPersonHere(running)) return
-  running.feedback.show(
+async function confirmRemoval(context: CommandContext): Promise<void> {
+  if (!isInteractive(context)) return
+  context.feedback.show(
     'Your name gets a new owner key, and all other devices are removed. Your contacts will be asked to accept the new key.',
   )
-  if (await confirm(running, 'Do you want to remove all other devices')) return
+  if (await confirm(context, 'Do you want to remove all other devices')) return
   throw new UsageError('Nothing was changed.')
 }
 
-function isPersonHere({ terminal }: Running): boolean {
+function isInteractive({ terminal }: CommandContext): boolean {
   return !terminal.isLent && terminal.screen !== undefined && terminal.feedback.isTTY
 }

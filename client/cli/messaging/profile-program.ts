@@ -1,12 +1,12 @@
 /** Defines the arguments and options of the `profile` commands, which set the display name and picture. */
-import { ours, required } from '../command-line.js'
-import type { CommandsContext } from '../commands-context.js'
+import { withAsOption, requiredPositional } from '../command-line.js'
+import type { DefinitionContext } from '../commands-context.js'
 import type { GlobalArgv } from '../global-options.js'
 
-export function profileCommand(y: GlobalArgv, { env, running, run }: CommandsContext): GlobalArgv {
+export function defineProfileCommand(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
   const load = () => import('./profile.js')
   return y.command('profile', 'set your display name and picture', (c) =>
-    ours(c, env)
+    withAsOption(c, env)
       .command(
         ['show', '$0'],
         'show your profile as others see it',
@@ -28,7 +28,7 @@ export function profileCommand(y: GlobalArgv, { env, running, run }: CommandsCon
       .command(
         'picture <file>',
         'set your picture: the middle of a JPEG or PNG, scaled down',
-        (d) => d.positional('file', required('picture file')),
+        (d) => d.positional('file', requiredPositional('picture file')),
         (o) => run(load().then((m) => m.setPicture(running(o), o.as, o.file))),
       )
       .command(

@@ -2,17 +2,17 @@
 import { randomBytes } from 'node:crypto'
 import { renameSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { HomeError, historyPageMax, normalName } from '../../library/helpers.js'
+import { HomeError, historyPageMax, normaliseName } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import type { AnswerOf } from '../../rpc/server/methods.js'
-import { fileMeant } from '../../tui/text/files-meant.js'
-import { fileWords } from '../../tui/text/message-words.js'
+import type { ResultOf } from '../../rpc/server/methods.js'
+import { resolveFile } from '../../tui/text/files-meant.js'
+import { formatFileLabel } from '../../tui/text/message-words.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import type { Running } from '../running.js'
+import { withHomeCalls } from '../home-calls.js'
+import type { CommandContext } from '../running.js'
 import { withFileProgress } from './file-progress.js'
-import { conversationsMeant } from './inbox.js'
+import { resolveConversations } from './inbox.js'
 
 export interface SaveOptions {
   readonly as: string | undefined
@@ -25,27 +25,27 @@ export interface SaveOptions {
   readonly force: boolean
 }
 
-type Message = AnswerOf<'history'>['messages'][number]
+type Message = ResultOf<'history'>['messages'][number]
 
-export async function save(running: Running, options: SaveOptions): Promise<ExitCode> {
+export async function save(context: CommandContext, options: SaveOptions): Promise<ExitCode> {
   const { as, group, words } = options
   const name = group === undefined ? words[0] : undefined
   if (group === undefined && name === undefined) {
     throw new UsageError('Missing name. Use: rookery save NAME, or --group GROUP')
   }
-  if (name !== undefined) normalName(name)
-  const asked = group === undefined ? words.slice(1) : words
-  const target = targetOf(running, options, asked.length)
+  if (name !== undefined) normaliseName(name)
+  const fileInputs = group === undefined ? words.slice(1) : words
+  const target = resolveTarget(context, options, fileInputs.length)
   // The messages are already stored here, so skip the login. That way no home node sees who downloads which file.
-  return withCalls(running, { as, isOfflineToo: true, isWriting: true }, async (calls) => {
-    const [conversation] = await conversationsMeant(calls, { name, group })
+  return withHomeCalls(context, { as, isOfflineToo: true, isWriting: true }, async (calls) => {
+    const [conversation] = await resolveConversations(calls, { name, group })
     const key = conversation?.key ?? ''
     const files: object[] = []
-    for (const one of asked.length === 0 ? [undefined] : asked) {
-      const message = await fileMeant((before) => pageOf(calls, key, before), one)
-      files.push({ path: await saved(running, calls, message, target), key: message.key })
+    for (const fileInput of fileInputs.length === 0 ? [undefined] : fileInputs) {
+      const message = await resolveFile((before) => readHistoryPage(calls, key, before), fileInput)
+      files.push({ path: await downloadFile(context, calls, message, target), key: message.key })
     }
-    running.print(
+    context.print(
       { ok: true, files },
       files.map((file) => ('path' in file ? `${file.path}` : '')),
     )
@@ -64,7 +64,7 @@ interface Target {
  * Resolves and validates `--to`.
  * @throws HomeError `exists`, UsageError
  */
-function targetOf({ terminal }: Running, { to = '.', force }: SaveOptions, count: number): Target {
+function resolveTarget({ terminal }: CommandContext, { to = '.', force }: SaveOptions, count: number): Target {
   const path = resolve(terminal.folder, to)
   const found = statSync(path, { throwIfNoEntry: false })
   if (found?.isDirectory()) return { path, isReplaced: false }
@@ -77,7 +77,7 @@ function targetOf({ terminal }: Running, { to = '.', force }: SaveOptions, count
   return { path, isReplaced: true }
 }
 
-async function pageOf({ ask }: HomeCalls, conversation: string, before: number) {
+async function readHistoryPage({ ask }: HomeCalls, conversation: string, before: number) {
   return (await ask('history', { conversation, before, limit: historyPageMax })).messages
 }
 
@@ -85,20 +85,20 @@ async function pageOf({ ask }: HomeCalls, conversation: string, before: number) 
  * Downloads the file of a message.
  * @returns The path of the saved file.
  */
-async function saved(
-  running: Running,
+async function downloadFile(
+  context: CommandContext,
   calls: HomeCalls,
   { key, file }: Message,
   { path, isReplaced }: Target,
 ): Promise<string> {
-  running.feedback.doing(`Downloading ${file === undefined ? 'the file' : fileWords(file)}`)
+  context.feedback.doing(`Downloading ${file === undefined ? 'the file' : formatFileLabel(file)}`)
   // Download to a temporary file, so that the existing file stays intact until the new one is complete.
-  const beside = join(dirname(path), `.${randomBytes(6).toString('hex')}.part`)
-  const done = await withFileProgress(running, calls, 'down', () =>
-    calls.ask('saveFile', { key, path: isReplaced ? beside : path }),
+  const temporaryPath = join(dirname(path), `.${randomBytes(6).toString('hex')}.part`)
+  const done = await withFileProgress(context, calls, 'down', () =>
+    calls.ask('saveFile', { key, path: isReplaced ? temporaryPath : path }),
   )
-  running.feedback.done()
+  context.feedback.done()
   if (!isReplaced) return done.path
-  renameSync(beside, path)
+  renameSync(temporaryPath, path)
   return path
 }

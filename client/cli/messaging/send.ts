@@ -1,17 +1,17 @@
 /** The `send` command: sends a message or files, and prints the delivery state. */
-import { enoughFor, expectSendable, normalName, reasonOf, showable } from '../../library/helpers.js'
+import { statesEndingWait, expectSendable, normaliseName, deliveryReasonOf, toShowable } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
-import { fileWords, uploadWords } from '../../tui/text/message-words.js'
-import { deliveryLines, stateText } from '../../tui/text/show-messages.js'
+import { formatFileLabel, formatUploadState } from '../../tui/text/message-words.js'
+import { deliveryLines, formatDeliveryState } from '../../tui/text/show-messages.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import { heedLookAlikes } from '../look-alikes.js'
-import type { Running } from '../running.js'
-import { groupMeant } from './conversations.js'
-import { expectWordsBesideFile, filesToSend, type SentFile, sendFiles } from './send-files.js'
+import { withHomeCalls } from '../home-calls.js'
+import { warnAboutLookAlikes } from '../look-alikes.js'
+import type { CommandContext } from '../running.js'
+import { resolveGroup } from './conversations.js'
+import { assertCaptionLength, resolveFilesToSend, type SentFile, sendFiles } from './send-files.js'
 
-export const waitWords = ['stored', 'delivered'] as const
-export type WaitFor = (typeof waitWords)[number]
+export const waitChoices = ['stored', 'delivered'] as const
+export type WaitFor = (typeof waitChoices)[number]
 
 export interface SendOptions {
   readonly as: string | undefined
@@ -29,34 +29,34 @@ export interface SendOptions {
   readonly original?: boolean
 }
 
-export async function send(running: Running, options: SendOptions): Promise<ExitCode> {
-  const { group: asked, words, wait, as, keepDetails = false, original = false } = options
-  const name = asked === undefined ? words[0] : undefined
-  const rest = asked === undefined ? words.slice(1) : words
-  if (asked === undefined && name === undefined) {
+export async function send(context: CommandContext, options: SendOptions): Promise<ExitCode> {
+  const { group: groupInput, words, wait, as, keepDetails = false, original = false } = options
+  const name = groupInput === undefined ? words[0] : undefined
+  const rest = groupInput === undefined ? words.slice(1) : words
+  if (groupInput === undefined && name === undefined) {
     throw new UsageError('Missing recipient. Use: rookery send NAME TEXT…, or --group GROUP')
   }
-  const to = name === undefined ? undefined : normalName(name)
-  const paths = filesToSend(running, options.file ?? [], rest)
-  const text = await textOf(running, rest, { isNeeded: paths.length === 0 })
-  if (paths.length > 0) expectWordsBesideFile(text)
-  const wanted = { as, isOfflineToo: true, isWriting: true }
-  return withCalls(running, wanted, async (calls) => {
+  const to = name === undefined ? undefined : normaliseName(name)
+  const paths = resolveFilesToSend(context, options.file ?? [], rest)
+  const text = await readMessageText(context, rest, { isNeeded: paths.length === 0 })
+  if (paths.length > 0) assertCaptionLength(text)
+  const needs = { as, isOfflineToo: true, isWriting: true }
+  return withHomeCalls(context, needs, async (calls) => {
     const { ask } = calls
     if (to !== undefined) {
-      await heedLookAlikes(running, calls, to)
-      running.feedback.doing('Sending')
-      if (paths.length === 0) return report(running, [await ask('send', { to, text, wait })], wait)
+      await warnAboutLookAlikes(context, calls, to)
+      context.feedback.doing('Sending')
+      if (paths.length === 0) return reportDelivery(context, [await ask('send', { to, text, wait })], wait)
       const files = { paths, text, wait, keepDetails, original, to: { name: to } }
-      return report(running, await sendFiles(running, calls, files), wait)
+      return reportDelivery(context, await sendFiles(context, calls, files), wait)
     }
-    const { key: group } = groupMeant((await ask('groups.list', {})).groups, asked ?? '')
-    running.feedback.doing('Sending')
+    const { key: group } = resolveGroup((await ask('groups.list', {})).groups, groupInput ?? '')
+    context.feedback.doing('Sending')
     if (paths.length === 0) {
-      return report(running, [await ask('groups.send', { group, text, wait })], wait)
+      return reportDelivery(context, [await ask('groups.send', { group, text, wait })], wait)
     }
     const files = { paths, text, wait, keepDetails, original, to: { group } }
-    return report(running, await sendFiles(running, calls, files), wait)
+    return reportDelivery(context, await sendFiles(context, calls, files), wait)
   })
 }
 
@@ -64,14 +64,14 @@ export async function send(running: Running, options: SendOptions): Promise<Exit
  * Returns the text of the message, from the arguments or from stdin.
  * @throws UsageError if a required text is empty, ClientError `invalid-input` if it is too long
  */
-async function textOf(
-  { terminal }: Running,
+async function readMessageText(
+  { terminal }: CommandContext,
   words: readonly string[],
   { isNeeded }: { readonly isNeeded: boolean },
 ): Promise<string> {
   const isPiped = words.length === 1 && words[0] === '-'
   const written = isPiped ? await terminal.readAll() : words.join(' ')
-  const text = showable(written, 'paragraphs').replace(/\n+$/, '')
+  const text = toShowable(written, 'paragraphs').replace(/\n+$/, '')
   if (text.trim() === '') {
     if (!isNeeded) return ''
     throw new UsageError('Missing text. Use: rookery send NAME TEXT…, or - to read it from stdin')
@@ -84,46 +84,46 @@ async function textOf(
  * Prints the delivery states and returns the exit code.
  * @param all The one text message, or a message for each file.
  */
-function report(running: Running, all: readonly SentFile[], wait: WaitFor): ExitCode {
-  running.feedback.done()
+function reportDelivery(context: CommandContext, all: readonly SentFile[], wait: WaitFor): ExitCode {
+  context.feedback.done()
   const exitCode = worstOf(all.map((sent) => exitCodeOf(sent, wait)))
   const [first] = all
-  const said = all.length === 1 ? first : { messages: all }
-  running.print(
-    { ok: exitCode === exitCodes.ok, ...said },
+  const result = all.length === 1 ? first : { messages: all }
+  context.print(
+    { ok: exitCode === exitCodes.ok, ...result },
     all.flatMap(all.length === 1 ? outcomeLines : fileLines),
   )
   if (exitCode === exitCodes.waiting) {
-    running.feedback.show(
-      all.every((sent) => reasonOf(sent) === undefined)
+    context.feedback.show(
+      all.every((sent) => deliveryReasonOf(sent) === undefined)
         ? 'Not sent yet. It will be sent the next time you connect, for example with: rookery login'
         : 'Not sent yet. Rookery tries again each time you connect, for up to 14 days, for example with: rookery login',
     )
   }
   if (exitCode === exitCodes.timeout) {
-    running.feedback.show(
+    context.feedback.show(
       all.some(({ upload }) => upload?.state === 'waiting')
         ? 'The file is not completely uploaded yet. To continue, run: rookery login'
         : `Sent, but not ${wait} yet. To check, run: rookery inbox`,
     )
   }
-  return running.signal.aborted ? exitCodes.interrupted : exitCode
+  return context.signal.aborted ? exitCodes.interrupted : exitCode
 }
 
 function outcomeLines(sent: SentFile): string[] {
   const { state = 'waiting', deliveries = {}, upload } = sent
   const isGroup = Object.keys(deliveries).length > 1
   // If the message itself is still waiting, so is its file, and the upload state would add nothing.
-  const ofFile = state === 'waiting' ? undefined : uploadWords(upload)
+  const uploadState = state === 'waiting' ? undefined : formatUploadState(upload)
   return [
-    [stateText(sent) ?? state, ofFile].filter((one) => one !== undefined).join(', '),
+    [formatDeliveryState(sent) ?? state, uploadState].filter((one) => one !== undefined).join(', '),
     ...(isGroup ? deliveryLines(deliveries).map((line) => `  ${line}`) : []),
   ]
 }
 
 function fileLines(sent: SentFile): string[] {
   const [outcome = '', ...others] = outcomeLines(sent)
-  return [`${sent.file === undefined ? '' : `${fileWords(sent.file)}: `}${outcome}`, ...others]
+  return [`${sent.file === undefined ? '' : `${formatFileLabel(sent.file)}: `}${outcome}`, ...others]
 }
 
 function exitCodeOf({ state = 'waiting', upload }: SentFile, wait: WaitFor): ExitCode {
@@ -132,8 +132,8 @@ function exitCodeOf({ state = 'waiting', upload }: SentFile, wait: WaitFor): Exi
   if (state === 'failed' || state === 'expired' || upload?.state === 'failed') {
     return exitCodes.failed
   }
-  const isEnough = upload === undefined && enoughFor[wait].some((one) => one === state)
-  return isEnough ? exitCodes.ok : exitCodes.timeout
+  const hasReachedState = upload === undefined && statesEndingWait[wait].some((one) => one === state)
+  return hasReachedState ? exitCodes.ok : exitCodes.timeout
 }
 
 /** Returns the most serious of the exit codes of several messages. */

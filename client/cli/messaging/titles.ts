@@ -6,6 +6,6 @@ const invisible = /\p{Default_Ignorable_Code_Point}/gu
  * Returns a form that is equal for titles that look the same, ignoring invisible characters and how accents are
  * encoded. It follows UTS 39, section 4, but does not map look-alike letters of different scripts.
  */
-export function seenAs(title: string): string {
+export function visualSkeletonOf(title: string): string {
   return title.normalize('NFD').replace(invisible, '').replace(/\s+/gu, ' ').trim()
 }

@@ -4,40 +4,40 @@
  */
 
 import { failureOf, UsageError } from '../../rpc/failures.js'
-import { nameAtServer } from '../../rpc/nymchat/names.js'
-import type { TextData } from '../../rpc/nymchat/requests.js'
+import { parseNymchatName } from '../../rpc/nymchat/names.js'
+import type { NymchatMessageData } from '../../rpc/nymchat/requests.js'
 import { openChat } from '../../tui/terminal/open-chat.js'
-import { readTyped } from '../../tui/terminal/typed.js'
+import { parseChatInput } from '../../tui/terminal/typed.js'
 import type { ChatItem, ChatPort } from '../../tui/terminal/view.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { expectStoppedByUser } from '../running.js'
+import { assertStoppedByUser } from '../running.js'
 import { logIn, outcomeText } from './commands.js'
-import { type NymchatCalls, type NymchatRunning, withNymchat } from './with-nymchat.js'
+import { type NymchatCalls, type NymchatCommandContext, withNymchat } from './with-nymchat.js'
 
 /** The number of messages shown at first, and added each time the user scrolls past the oldest. */
-const pageTexts = 100
+const pageSize = 100
 const commandsText =
   'Commands: /help, /quit. To send a text that starts with a slash, type two slashes.'
 
-export async function chat(running: NymchatRunning, asked: string): Promise<ExitCode> {
-  const { screen } = running.terminal
-  if (screen === undefined || running.options.json) {
+export async function chat(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+  const { screen } = context.terminal
+  if (screen === undefined || context.options.json) {
     throw new UsageError(
       'This command needs a terminal. In scripts, use send and inbox with --json.',
     )
   }
-  const typed = nameAtServer(asked)
+  const typed = parseNymchatName(nameInput)
   const warnings: string[] = []
-  let warn = (sentence: string) => {
-    warnings.push(sentence)
+  let warn = (line: string) => {
+    warnings.push(line)
   }
-  const onWarning = (sentence: string) => warn(sentence)
-  return withNymchat(running, { onWarning, staysAs: 'rookery --nymchat chat' }, async (calls) => {
-    await logIn(running, calls)
+  const onWarning = (line: string) => warn(line)
+  return withNymchat(context, { onWarning, staysAs: 'rookery --nymchat chat' }, async (calls) => {
+    await logIn(context, calls)
     const view = await openContactView(calls, typed)
-    warn = (sentence) => view.notice(sentence)
-    for (const sentence of warnings) view.notice(sentence)
-    const restore = running.feedback.divert(() => {})
+    warn = (line) => view.notice(line)
+    for (const line of warnings) view.notice(line)
+    const restore = context.feedback.redirect(() => {})
     try {
       await openChat({
         port: view.port,
@@ -46,7 +46,7 @@ export async function chat(running: NymchatRunning, asked: string): Promise<Exit
         signal: calls.signal,
         ...screen,
       })
-      expectStoppedByUser(calls)
+      assertStoppedByUser(calls)
     } finally {
       restore()
     }
@@ -76,8 +76,8 @@ class ContactView {
   readonly #listeners = new Set<() => void>()
   readonly #notices: ChatItem[] = []
   /** The number of newest messages to show. */
-  #count = pageTexts
-  #texts: readonly TextData[] = []
+  #count = pageSize
+  #texts: readonly NymchatMessageData[] = []
   #items: readonly ChatItem[] = []
 
   constructor(calls: NymchatCalls, peer: string) {
@@ -96,37 +96,37 @@ class ContactView {
       },
       submit: (text) => this.#submit(text),
       older: () => {
-        this.#count += pageTexts
+        this.#count += pageSize
         return this.read()
       },
     }
   }
 
-  notice(sentence: string, { isAlarming = true } = {}): void {
+  notice(line: string, { isAlarming = true } = {}): void {
     const key = `notice ${this.#notices.length}`
-    const item = { kind: 'notice', isOwn: false, sender: '', text: sentence } as const
+    const item = { kind: 'notice', isOwn: false, sender: '', text: line } as const
     this.#notices.push({ ...item, key, atMs: Date.now(), isAlarming })
     this.#refresh()
   }
 
   async read(): Promise<void> {
-    const wanted = { name: this.#peer, isExact: true, limit: this.#count }
-    this.#texts = (await this.#calls.ask('nymchat.texts', wanted)).texts
+    const params = { name: this.#peer, isExact: true, limit: this.#count }
+    this.#texts = (await this.#calls.ask('nymchat.texts', params)).texts
     this.#refresh()
-    await this.#mark(this.#texts)
+    await this.#markRead(this.#texts)
   }
 
   /** Appends a message that has just arrived. Reloading all messages would be slow. */
-  take(text: TextData): void {
+  take(text: NymchatMessageData): void {
     if (this.#texts.some(({ place }) => place === text.place)) return
     this.#texts = [...this.#texts, text]
     this.#refresh()
     // This can fail if the process that has the home open has exited, but then the chat ends anyway.
-    this.#mark([text]).catch(() => {})
+    this.#markRead([text]).catch(() => {})
   }
 
   /** Marks the displayed messages as read. */
-  async #mark(texts: readonly TextData[]): Promise<void> {
+  async #markRead(texts: readonly NymchatMessageData[]): Promise<void> {
     const places = texts.filter(({ isNew }) => isNew).map(({ place }) => place)
     if (places.length > 0) await this.#calls.ask('nymchat.markRead', { places })
   }
@@ -137,7 +137,7 @@ class ContactView {
     for (const listener of this.#listeners) listener()
   }
 
-  #itemOf(one: TextData): ChatItem {
+  #itemOf(one: NymchatMessageData): ChatItem {
     const { place, direction, text, at, isVerified, outcome } = one
     const isOwn = direction === 'out'
     const state = isOwn ? outcomeText(one) : isVerified ? undefined : 'not verified'
@@ -154,7 +154,7 @@ class ContactView {
   }
 
   async #submit(text: string): Promise<'stay' | 'quit'> {
-    const typed = readTyped(text)
+    const typed = parseChatInput(text)
     if (typed.kind === 'command' && typed.word === '/quit') return 'quit'
     if (typed.kind === 'command' && typed.word === '/help') {
       this.notice(`${commandsText} Ctrl-J starts a new line, PageUp and PageDown scroll.`, {

@@ -3,33 +3,33 @@
  */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf } from '../../library/helpers.js'
-import { nameAtServer } from '../../rpc/nymchat/names.js'
+import { parseNymchatName } from '../../rpc/nymchat/names.js'
 import type { NymchatAnswer } from '../../rpc/nymchat/requests.js'
 import { table } from '../../tui/text/table.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { type NymchatRunning, withNymchat } from './with-nymchat.js'
+import { type NymchatCommandContext, withNymchat } from './with-nymchat.js'
 
 type Contact = NymchatAnswer<'nymchat.contacts.list'>['contacts'][number]
 
-export function greet(running: NymchatRunning, asked: string): Promise<ExitCode> {
-  const typed = nameAtServer(asked)
-  return withNymchat(running, {}, async ({ ask }) => {
-    running.feedback.doing('Sending')
+export function greet(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+  const typed = parseNymchatName(nameInput)
+  return withNymchat(context, {}, async ({ ask }) => {
+    context.feedback.doing('Sending')
     const { name, address } = await ask('nymchat.greet', { name: typed })
-    running.feedback.done()
-    running.print({ ok: true, name, address }, [
+    context.feedback.done()
+    context.print({ ok: true, name, address }, [
       `accepted by the server: '${name}' can now write to you directly, at ${address}`,
     ])
     return exitCodes.ok
   })
 }
 
-export function listContacts(running: NymchatRunning): Promise<ExitCode> {
-  return withNymchat(running, { isOffline: true }, async ({ ask, name }) => {
+export function listContacts(context: NymchatCommandContext): Promise<ExitCode> {
+  return withNymchat(context, { isOffline: true }, async ({ ask, name }) => {
     const { contacts } = await ask('nymchat.contacts.list', {})
     const rows = contacts.map((one) => [one.name, summaryOf(one)] as const)
-    running.print(
-      { ok: true, server: running.server, name, contacts },
+    context.print(
+      { ok: true, server: context.server, name, contacts },
       rows.length === 0 ? ['No contacts yet. Write to somebody: send NAME TEXT'] : table(rows),
     )
     return exitCodes.ok
@@ -37,19 +37,19 @@ export function listContacts(running: NymchatRunning): Promise<ExitCode> {
 }
 
 /** Compares the contact's pinned key with the key that the server currently has. It changes nothing. */
-export function showContact(running: NymchatRunning, asked: string): Promise<ExitCode> {
-  const typed = nameAtServer(asked)
-  return withNymchat(running, {}, async ({ ask }) => {
-    running.feedback.doing('Asking the server')
+export function showContact(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+  const typed = parseNymchatName(nameInput)
+  return withNymchat(context, {}, async ({ ask }) => {
+    context.feedback.doing('Asking the server')
     const contact = await ask('nymchat.contacts.check', { name: typed })
-    running.feedback.done()
+    context.feedback.done()
     const { name, state, trustedKey, keyNow, address } = contact
-    running.print({ ok: true, ...contact }, [
+    context.print({ ok: true, ...contact }, [
       ...table([
         ['name', name],
         ['state', stateTexts[state]],
-        ['trusted key', fingerprintIn(trustedKey)],
-        ['current key', keyNow === undefined ? 'none' : fingerprintIn(keyNow)],
+        ['trusted key', fingerprintOfHex(trustedKey)],
+        ['current key', keyNow === undefined ? 'none' : fingerprintOfHex(keyNow)],
         ['direct', address ?? 'no direct address known'],
       ]),
       `The server cannot prove that this key is right. Compare it with '${name}' in person or in a call.`,
@@ -59,20 +59,20 @@ export function showContact(running: NymchatRunning, asked: string): Promise<Exi
 }
 
 /** Pins the key that the server currently has for the contact, replacing any earlier one. */
-export function acceptContact(running: NymchatRunning, asked: string): Promise<ExitCode> {
-  const typed = nameAtServer(asked)
-  return withNymchat(running, {}, async ({ ask }) => {
-    running.feedback.doing('Asking the server')
+export function acceptContact(context: NymchatCommandContext, nameInput: string): Promise<ExitCode> {
+  const typed = parseNymchatName(nameInput)
+  return withNymchat(context, {}, async ({ ask }) => {
+    context.feedback.doing('Asking the server')
     const accepted = await ask('nymchat.contacts.accept', { name: typed })
-    running.feedback.done()
+    context.feedback.done()
     const { name, changed, trustedKey, formerKey } = accepted
-    running.print({ ok: true, ...accepted }, [
+    context.print({ ok: true, ...accepted }, [
       changed ? `Accepted the key of '${name}'.` : `The key of '${name}' is already accepted.`,
       ...table([
-        ['trusted key', fingerprintIn(trustedKey)],
+        ['trusted key', fingerprintOfHex(trustedKey)],
         ...(formerKey === undefined || !changed
           ? []
-          : [['before', fingerprintIn(formerKey)] as const]),
+          : [['before', fingerprintOfHex(formerKey)] as const]),
       ]),
     ])
     return exitCodes.ok
@@ -86,10 +86,10 @@ const stateTexts = {
 } as const
 
 function summaryOf({ trustedKey, address }: Contact): string {
-  const known = trustedKey === undefined ? 'no key known' : fingerprintIn(trustedKey)
+  const known = trustedKey === undefined ? 'no key known' : fingerprintOfHex(trustedKey)
   return address === undefined ? known : `${known}  direct`
 }
 
-function fingerprintIn(key: string): string {
+function fingerprintOfHex(key: string): string {
   return fingerprintOf(hexToBytes(key))
 }

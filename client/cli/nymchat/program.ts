@@ -1,31 +1,31 @@
 /** Defines and runs the commands of `rookery --nymchat ADDRESS …`, for an account at a nymCHAT server. */
 import yargs from 'yargs'
-import { pastedAddress } from '../../library/helpers.js'
+import { parsePastedAddress } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
-import { named, ours, ownNamed, runCommandLine } from '../command-line.js'
+import { withNameArgument, withAsOption, withOwnNameArgument, runCommandLine } from '../command-line.js'
 import type { ExitCode } from '../exit-codes.js'
 import {
-  checkedTimeoutMs,
+  parseTimeoutMs,
   type Environment,
   flag,
   type GlobalArguments,
   globalOptions,
 } from '../global-options.js'
-import { homeTyped } from '../next-steps.js'
-import { createRunning, type ProgramOptions, type Surroundings } from '../running.js'
-import { directOption, textRule } from '../send-options.js'
-import type { TypedLine } from '../typed-text.js'
+import { findHomeOption } from '../next-steps.js'
+import { createCommandContext, type ProgramOptions, type CommandEnvironment } from '../running.js'
+import { directOption, freeTextHelp } from '../send-options.js'
+import type { SplitCommandLine } from '../typed-text.js'
 import * as commands from './commands.js'
-import type { NymchatRunning } from './with-nymchat.js'
+import type { NymchatCommandContext } from './with-nymchat.js'
 
 /** The parsed options that all nymCHAT commands share. */
-interface Said extends GlobalArguments {
+interface NymchatArguments extends GlobalArguments {
   readonly nymchat?: string | undefined
   readonly as?: string | undefined
 }
 
-interface Context {
-  readonly running: (options: Said) => NymchatRunning
+interface NymchatDefinitionContext {
+  readonly running: (options: NymchatArguments) => NymchatCommandContext
   readonly run: (work: Promise<ExitCode>) => Promise<void>
   /** The free text of the command, such as the message of `send`. It is split off before yargs parses the arguments. */
   readonly text: readonly string[]
@@ -34,36 +34,36 @@ interface Context {
 type NymchatArgv = ReturnType<typeof nymchatOptions>
 
 function nymchatOptions(words: readonly string[], env: Environment) {
-  return ours(globalOptions(yargs([...words]), env), env)
+  return withAsOption(globalOptions(yargs([...words]), env), env)
 }
 
 /** Runs one nymCHAT command line and returns its exit code, like `runProgram`. */
 export async function runNymchatProgram(
-  { words, text }: TypedLine,
-  surroundings: ProgramOptions & Surroundings,
+  { words, text }: SplitCommandLine,
+  environment: ProgramOptions & CommandEnvironment,
 ): Promise<ExitCode> {
-  const { env, version } = surroundings
+  const { env, version } = environment
   let exitCode: ExitCode = 0
-  const context: Context = {
+  const context: NymchatDefinitionContext = {
     text,
     run: async (work) => {
       exitCode = await work
     },
     running: (options) => ({
-      ...createRunning(
+      ...createCommandContext(
         {
           ...options,
-          typedHome: homeTyped(words),
-          timeoutMs: checkedTimeoutMs(options.timeout),
+          typedHome: findHomeOption(words),
+          timeoutMs: parseTimeoutMs(options.timeout),
         },
-        surroundings,
+        environment,
       ),
-      server: checkedAddress(options.nymchat),
+      server: parseServerAddress(options.nymchat),
       as: options.as,
     }),
   }
   const options = nymchatOptions(words, env)
-  const all = peopleCommands(talkCommands(accountCommands(options, context), context), context)
+  const all = defineContactCommands(defineMessageCommands(defineAccountCommands(options, context), context), context)
   await runCommandLine(all, {
     words,
     // Omit `rookery` from the prefix, to leave room in the help for each command's description.
@@ -75,24 +75,24 @@ export async function runNymchatProgram(
   return exitCode
 }
 
-function accountCommands(y: NymchatArgv, { running, run }: Context): NymchatArgv {
+function defineAccountCommands(y: NymchatArgv, { running, run }: NymchatDefinitionContext): NymchatArgv {
   return y
     .command(
       'register <name>',
       'register a name at the server',
-      (c) => named(c),
+      (c) => withNameArgument(c),
       (o) => run(commands.register(running(o), o.name)),
     )
     .command(
       'login [name]',
       'connect and get new messages',
-      (c) => ownNamed(c).option('stay', flag('stay online and print new messages as they arrive')),
+      (c) => withOwnNameArgument(c).option('stay', flag('stay online and print new messages as they arrive')),
       (o) => run(commands.login(running({ ...o, as: o.name ?? o.as }), o.stay)),
     )
     .command(
       'lookup <name>',
       'get the key of a name from the server; the answer is not verified',
-      (c) => named(c),
+      (c) => withNameArgument(c),
       (o) => run(commands.lookUp(running(o), o.name)),
     )
     .command('server', 'show or accept the key of the server', (c) =>
@@ -112,16 +112,16 @@ function accountCommands(y: NymchatArgv, { running, run }: Context): NymchatArgv
     )
 }
 
-function talkCommands(y: NymchatArgv, { running, run, text }: Context): NymchatArgv {
+function defineMessageCommands(y: NymchatArgv, { running, run, text }: NymchatDefinitionContext): NymchatArgv {
   return y
     .command(
       'send <name> [words..]',
       'send a message',
       (c) =>
-        named(c, 'recipient')
+        withNameArgument(c, 'recipient')
           .positional('words', { type: 'string', array: true, default: [], describe: 'TEXT…' })
           .option('direct', directOption)
-          .epilogue(textRule),
+          .epilogue(freeTextHelp),
       (o) => run(commands.send(running(o), o.name, text, o.direct)),
     )
     .command(
@@ -136,17 +136,17 @@ function talkCommands(y: NymchatArgv, { running, run, text }: Context): NymchatA
     .command(
       'chat <name>',
       'open a chat',
-      (c) => named(c, 'person to chat with'),
+      (c) => withNameArgument(c, 'person to chat with'),
       (o) => run(import('./chat.js').then((m) => m.chat(running(o), o.name))),
     )
 }
 
-function peopleCommands(y: NymchatArgv, { running, run }: Context): NymchatArgv {
+function defineContactCommands(y: NymchatArgv, { running, run }: NymchatDefinitionContext): NymchatArgv {
   return y
     .command(
       'greet <name>',
       'send your mixnet address to a person, who can then write to you directly',
-      (c) => named(c, 'recipient'),
+      (c) => withNameArgument(c, 'recipient'),
       (o) => run(loadContacts().then((m) => m.greet(running(o), o.name))),
     )
     .command('contacts', 'list contacts and check their keys', (c) =>
@@ -160,13 +160,13 @@ function peopleCommands(y: NymchatArgv, { running, run }: Context): NymchatArgv 
         .command(
           'show <name>',
           'show the key you know and the key that the server has now',
-          (d) => named(d),
+          (d) => withNameArgument(d),
           (o) => run(loadContacts().then((m) => m.showContact(running(o), o.name))),
         )
         .command(
           'accept <name>',
           'accept the new key of a contact',
-          (d) => named(d),
+          (d) => withNameArgument(d),
           (o) => run(loadContacts().then((m) => m.acceptContact(running(o), o.name))),
         ),
     )
@@ -180,8 +180,8 @@ function loadServer() {
   return import('./server.js')
 }
 
-function checkedAddress(text: string | undefined): string {
-  const address = pastedAddress(text ?? '')
+function parseServerAddress(text: string | undefined): string {
+  const address = parsePastedAddress(text ?? '')
   if (address !== undefined) return address
   throw new UsageError(
     '--nymchat must be a complete mixnet address: <identity>.<encryption>@<gateway>',

@@ -3,39 +3,39 @@
  * open.
  */
 import {
-  type AccountAtHome,
+  type StoredNymchatAccount,
   type Home,
   type OnlineAccount,
   openHomeForCommand,
-  storedMixnet,
+  parseStoredMixnet,
   withNymchatAccount,
 } from '../../library/home.js'
 import type { CarrierConfiguration } from '../../library/index.js'
-import { hereOrThere, needsHomeAlone } from '../../rpc/connection/home-elsewhere.js'
+import { runLocallyOrRemotely, exclusiveAccessError } from '../../rpc/connection/home-elsewhere.js'
 import type { RemoteCalls } from '../../rpc/connection/remote-calls.js'
-import { accountOf } from '../../rpc/nymchat/accounts.js'
+import { selectAccount } from '../../rpc/nymchat/accounts.js'
 import {
   type NymchatAnswer,
-  type NymchatAsked,
+  type NymchatRequestContext,
   type NymchatMethod,
   type NymchatParameters,
   nymchatRequests,
-  type TextData,
-  textData,
+  type NymchatMessageData,
+  nymchatMessageData,
 } from '../../rpc/nymchat/requests.js'
-import { unlistedError } from '../../rpc/server/own-names.js'
-import { mixnetOf } from '../mixnet.js'
+import { deviceNotListedError } from '../../rpc/server/own-names.js'
+import { resolveMixnet } from '../mixnet.js'
 import { withHome } from '../open-home.js'
-import type { Running } from '../running.js'
+import type { CommandContext } from '../running.js'
 
-export interface NymchatRunning extends Running {
+export interface NymchatCommandContext extends CommandContext {
   /** The server's mixnet address. */
   readonly server: string
   /** The user's name at that server. If undefined, the only one. */
   readonly as: string | undefined
 }
 
-export interface NymchatWanted {
+export interface NymchatCallsOptions {
   /** The name to register. The home and the account's key are created if they do not exist. */
   readonly newName?: string | undefined
   /** Whether the command needs only stored data, and so does not connect. */
@@ -61,101 +61,101 @@ export interface NymchatCalls {
     params: NymchatParameters<Method>,
   ): Promise<NymchatAnswer<Method>>
   /** Subscribes to all further incoming messages. */
-  follow(listener: (text: TextData) => void): Promise<void>
+  follow(listener: (text: NymchatMessageData) => void): Promise<void>
 }
 
 export function withNymchat<T>(
-  running: NymchatRunning,
-  wanted: NymchatWanted,
+  context: NymchatCommandContext,
+  needs: NymchatCallsOptions,
   work: (calls: NymchatCalls) => Promise<T>,
 ): Promise<T> {
-  return hereOrThere(
-    running,
-    () => withOwn(running, wanted, work),
-    async (remote) => work(await callsThere(running, wanted, remote)),
+  return runLocallyOrRemotely(
+    context,
+    () => withLocalAccount(context, needs, work),
+    async (remote) => work(await createRemoteNymchatCalls(context, needs, remote)),
   )
 }
 
-function withOwn<T>(
-  running: NymchatRunning,
-  wanted: NymchatWanted,
+function withLocalAccount<T>(
+  context: NymchatCommandContext,
+  needs: NymchatCallsOptions,
   work: (calls: NymchatCalls) => Promise<T>,
 ): Promise<T> {
-  const { newName, isOffline = false } = wanted
-  return withHome(running, { create: newName !== undefined }, async (home) => {
+  const { newName, isOffline = false } = needs
+  return withHome(context, { create: newName !== undefined }, async (home) => {
     // Validate the mixnet options before a key is created.
-    if (newName !== undefined) configurationOf(running, home)
-    const accounts = await home.nymchat(running.server)
+    if (newName !== undefined) configurationOf(context, home)
+    const accounts = await home.nymchat(context.server)
     const account =
       newName === undefined
-        ? accountOf(accounts.list(), running.as)
+        ? selectAccount(accounts.list(), context.as)
         : (accounts.list().find(({ name }) => name === newName) ?? accounts.create(newName))
     const memory = accounts.memory(account.name)
-    if (!isOffline) return withClient(running, wanted, { home, accounts, account, memory }, work)
+    if (!isOffline) return withConnectedAccount(context, needs, { home, accounts, account, memory }, work)
     const online = () => {
       throw new TypeError('This command works offline.')
     }
-    return work(callsTo({ account, memory, online }, running.signal))
+    return work(createLocalNymchatCalls({ account, memory, online }, context.signal))
   })
 }
 
-async function withClient<T>(
-  running: NymchatRunning,
-  wanted: NymchatWanted,
-  found: AccountAtHome,
+async function withConnectedAccount<T>(
+  context: NymchatCommandContext,
+  needs: NymchatCallsOptions,
+  found: StoredNymchatAccount,
   work: (calls: NymchatCalls) => Promise<T>,
 ): Promise<T> {
   const { home, account, memory } = found
-  const configuration = configurationOf(running, home)
+  const configuration = configurationOf(context, home)
   if (home.setting('mixnet') === undefined) {
     home.saveSettings({ mixnet: JSON.stringify(configuration) })
   }
-  const { forgetServerKeys = false, staysAs } = wanted
-  const warn = wanted.onWarning ?? ((one: string) => running.feedback.show(`Warning: ${one}`))
-  const { timeoutMs } = running.options
-  const server = { address: running.server, isForgotten: forgetServerKeys, timeoutMs }
-  running.feedback.doing('Connecting to the mixnet')
-  const connecting = { mixnet: configuration, signal: running.signal, warn }
+  const { forgetServerKeys = false, staysAs } = needs
+  const warn = needs.onWarning ?? ((one: string) => context.feedback.show(`Warning: ${one}`))
+  const { timeoutMs } = context.options
+  const server = { address: context.server, isForgotten: forgetServerKeys, timeoutMs }
+  context.feedback.doing('Connecting to the mixnet')
+  const connecting = { mixnet: configuration, signal: context.signal, warn }
   try {
     return await withNymchatAccount(server, found, connecting, (online) => {
-      const calls = callsTo({ account, memory, online: () => online }, running.signal)
+      const calls = createLocalNymchatCalls({ account, memory, online: () => online }, context.signal)
       const working =
         staysAs === undefined
           ? work(calls)
-          : sharing(running, staysAs, { home, online }, () => work(calls))
-      return working.finally(running.feedback.done)
+          : whileSharingHome(context, staysAs, { home, online }, () => work(calls))
+      return working.finally(context.feedback.done)
     })
   } finally {
-    running.feedback.done()
+    context.feedback.done()
   }
 }
 
 /** Creates the calls for an account that is open in this process. */
-export function callsTo(asked: NymchatAsked, signal: AbortSignal): NymchatCalls {
+export function createLocalNymchatCalls(requestContext: NymchatRequestContext, signal: AbortSignal): NymchatCalls {
   const call = { signal, tell: () => {} }
   return {
-    name: asked.account.name,
+    name: requestContext.account.name,
     signal,
     async ask(method, params) {
-      return (await nymchatRequests[method].answer(params, asked, call)) as NymchatAnswer<
+      return (await nymchatRequests[method].answer(params, requestContext, call)) as NymchatAnswer<
         typeof method
       >
     },
     async follow(listener) {
-      asked.online().onText((text) => listener(textData(text)))
+      requestContext.online().onText((text) => listener(nymchatMessageData(text)))
     },
   }
 }
 
-async function callsThere(
-  { server, as }: NymchatRunning,
-  { newName, forgetServerKeys }: NymchatWanted,
+async function createRemoteNymchatCalls(
+  { server, as }: NymchatCommandContext,
+  { newName, forgetServerKeys }: NymchatCallsOptions,
   remote: RemoteCalls,
 ): Promise<NymchatCalls> {
   const { nymchat, signal, request } = remote
   const isOpen = nymchat?.server === server && nymchat.name === newName
   if (forgetServerKeys || (newName !== undefined && !isOpen)) {
-    throw needsHomeAlone('This command at a nymCHAT server', remote)
+    throw exclusiveAccessError('This command at a nymCHAT server', remote)
   }
   const account = { server, as: newName ?? as }
   const ask: NymchatCalls['ask'] = async (method, params) =>
@@ -165,19 +165,19 @@ async function callsThere(
     signal,
     ask,
     async follow(listener) {
-      remote.hear('nymchat.text', (text) => listener(text as TextData))
+      remote.hear('nymchat.text', (text) => listener(text as NymchatMessageData))
       await request('nymchat.subscribe', account)
     },
   }
 }
 
-async function sharing<T>(
-  running: NymchatRunning,
+async function whileSharingHome<T>(
+  context: NymchatCommandContext,
   holder: string,
   { home, online }: { readonly home: Home; readonly online: OnlineAccount },
   work: () => Promise<T>,
 ): Promise<T> {
-  const { server, passphrase, signal } = running
+  const { server, passphrase, signal } = context
   // Imported lazily, because most commands do not share the home.
   const { shareHome } = await import('../share-home.js')
   const opened = await openHomeForCommand({
@@ -185,9 +185,9 @@ async function sharing<T>(
     create: false,
     passphrase,
     options: {},
-    command: { signal, isWriting: false, unlisted: unlistedError },
+    command: { signal, isWriting: false, unlisted: deviceNotListedError },
   })
-  const shared = await shareHome(running, { holder, opened, nymchat: { server, online } })
+  const shared = await shareHome(context, { holder, opened, nymchat: { server, online } })
   try {
     return await work()
   } finally {
@@ -196,7 +196,7 @@ async function sharing<T>(
   }
 }
 
-function configurationOf({ options }: NymchatRunning, home: Home): CarrierConfiguration {
+function configurationOf({ options }: NymchatCommandContext, home: Home): CarrierConfiguration {
   const stored = home.setting('mixnet')
-  return mixnetOf(options, stored === undefined ? undefined : storedMixnet(stored))
+  return resolveMixnet(options, stored === undefined ? undefined : parseStoredMixnet(stored))
 }

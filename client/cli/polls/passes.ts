@@ -1,19 +1,19 @@
 /** The `pass` commands. Each member can obtain one anonymous pass per day for a service, which learns no names. */
 import { resolve } from 'node:path'
 import { verifyPass } from '../../library/offline-polls.js'
-import { expandedPath } from '../../platform/files/folders.js'
+import { expandTilde } from '../../platform/files/folders.js'
 import { readText } from '../../platform/files/text-file.js'
-import { asTyped } from '../../rpc/failures.js'
-import { typedDayMs } from '../../rpc/server/typed-days.js'
+import { withUsageErrors } from '../../rpc/failures.js'
+import { parseDayMs } from '../../rpc/server/typed-days.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import type { Running } from '../running.js'
-import { typedCount } from './typed.js'
+import { withHomeCalls } from '../home-calls.js'
+import type { CommandContext } from '../running.js'
+import { parseDayCount } from './typed.js'
 
 /** The size limit of a service file. It exceeds that of any poll file in base64. */
 const serviceBytesMax = 131_072
 
-export interface NewService {
+export interface CreateServiceOptions {
   readonly as: string | undefined
   readonly what: readonly string[]
   readonly days: string | undefined
@@ -22,67 +22,67 @@ export interface NewService {
 
 /** Creates a service and prints its file to stdout, so that the user can redirect it to where the service reads it. */
 export function createService(
-  running: Running,
-  { as, what, days: typedDays, age }: NewService,
+  context: CommandContext,
+  { as, what, days: typedDays, age }: CreateServiceOptions,
 ): Promise<ExitCode> {
-  const days = typedCount(typedDays, '--days')
-  const ageDays = typedCount(age, '--age')
-  return withCalls(running, { as }, async ({ ask }) => {
-    running.feedback.doing('Getting keys from the members')
-    const created = await asTyped(() =>
+  const days = parseDayCount(typedDays, '--days')
+  const ageDays = parseDayCount(age, '--age')
+  return withHomeCalls(context, { as }, async ({ ask }) => {
+    context.feedback.doing('Getting keys from the members')
+    const created = await withUsageErrors(() =>
       ask('passes.create', {
         what: what.join(' '),
         ...(days !== undefined && { days }),
         ...(ageDays !== undefined && { ageDays }),
       }),
     )
-    running.print({ ok: true, ...created }, created.service.trimEnd().split('\n'))
-    running.feedback.show(
+    context.print({ ok: true, ...created }, created.service.trimEnd().split('\n'))
+    context.feedback.show(
       'This is the service file. Publish it where everybody gets the same copy.',
     )
     return exitCodes.ok
   })
 }
 
-export interface PassWishes {
+export interface ObtainPassOptions {
   readonly as: string | undefined
   readonly service: string
   readonly day: string | undefined
 }
 
-export async function drawPass(
-  running: Running,
-  { as, service: file, day }: PassWishes,
+export async function obtainPass(
+  context: CommandContext,
+  { as, service: file, day }: ObtainPassOptions,
 ): Promise<ExitCode> {
-  if (day !== undefined) typedDayMs(day)
-  const service = serviceIn(running, file)
-  return withCalls(running, { as }, async ({ ask }) => {
-    running.feedback.doing('Asking the members to sign your pass')
-    const drawn = await asTyped(() =>
+  if (day !== undefined) parseDayMs(day)
+  const service = readServiceFile(context, file)
+  return withHomeCalls(context, { as }, async ({ ask }) => {
+    context.feedback.doing('Asking the members to sign your pass')
+    const obtained = await withUsageErrors(() =>
       ask('passes.draw', { service, ...(day !== undefined && { day }) }),
     )
-    running.print({ ok: true, ...drawn }, [drawn.pass])
+    context.print({ ok: true, ...obtained }, [obtained.pass])
     return exitCodes.ok
   })
 }
 
-export interface PassCheck {
+export interface CheckPassOptions {
   readonly service: string
   readonly pass: string
 }
 
 /** Verifies a pass. It needs no network and no home. */
-export async function checkPass(running: Running, { service, pass }: PassCheck): Promise<ExitCode> {
-  const text = serviceIn(running, service)
-  const id = await asTyped(() => verifyPass(text, pass))
-  running.print({ ok: true, id }, [id])
-  running.feedback.show(
+export async function checkPass(context: CommandContext, { service, pass }: CheckPassOptions): Promise<ExitCode> {
+  const text = readServiceFile(context, service)
+  const id = await withUsageErrors(() => verifyPass(text, pass))
+  context.print({ ok: true, id }, [id])
+  context.feedback.show(
     'The pass is valid. Keep its id, and refuse passes with an id that you have seen before.',
   )
   return exitCodes.ok
 }
 
-function serviceIn({ terminal }: Running, typed: string): string {
-  const path = resolve(terminal.folder, expandedPath(typed))
+function readServiceFile({ terminal }: CommandContext, typed: string): string {
+  const path = resolve(terminal.folder, expandTilde(typed))
   return readText(path, { what: `The service file ${path}`, bytesMax: serviceBytesMax })
 }

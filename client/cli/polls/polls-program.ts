@@ -1,26 +1,26 @@
 /** Defines the arguments and options of the `poll` and `pass` commands. */
 
 import type { Argv } from 'yargs'
-import { last } from '../../platform/command-line/repeated-option.js'
-import { ours, required } from '../command-line.js'
-import type { CommandsContext } from '../commands-context.js'
+import { lastOptionValue } from '../../platform/command-line/repeated-option.js'
+import { withAsOption, requiredPositional } from '../command-line.js'
+import type { DefinitionContext } from '../commands-context.js'
 import { flag, type GlobalArgv } from '../global-options.js'
 
-export function pollCommands(y: GlobalArgv, context: CommandsContext): GlobalArgv {
-  return passCommand(pollCommand(y, context), context)
+export function definePollAndPassCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
+  return definePassCommand(definePollCommand(y, context), context)
 }
 
-function pollCommand(y: GlobalArgv, { env, running, run }: CommandsContext): GlobalArgv {
+function definePollCommand(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
   const load = () => import('./polls.js')
-  const counting = () => import('./count.js')
+  const loadCount = () => import('./count.js')
   return y.command('poll', 'create polls with secret votes', (c) =>
-    ours(c, env)
+    withAsOption(c, env)
       .command(
         'create <question..>',
         'create a poll and print its link',
         (d) =>
           d
-            .positional('question', severalWords('the question'))
+            .positional('question', variadicPositional('the question'))
             .option('choice', {
               type: 'string',
               requiresArg: true,
@@ -53,8 +53,8 @@ function pollCommand(y: GlobalArgv, { env, running, run }: CommandsContext): Glo
         'vote <link> <choice..>',
         'vote; you cannot change your vote later',
         (d) =>
-          linked(d)
-            .positional('choice', severalWords('number or text of the choice'))
+          withLinkArgument(d)
+            .positional('choice', variadicPositional('number or text of the choice'))
             .option(
               'now',
               flag('send the vote at once; members may be able to guess that it is yours'),
@@ -77,11 +77,11 @@ function pollCommand(y: GlobalArgv, { env, running, run }: CommandsContext): Glo
             .option('save', {
               type: 'string',
               requiresArg: true,
-              coerce: last<string | undefined>,
+              coerce: lastOptionValue<string | undefined>,
               describe: 'write a result file that anybody can verify',
             })
             .option('force', flag('with --save: overwrite an existing file')),
-        (o) => run(counting().then((m) => m.countPolls(running(o), { ...o, save: o.save }))),
+        (o) => run(loadCount().then((m) => m.countPolls(running(o), { ...o, save: o.save }))),
       )
       .demandCommand(1, 'Missing command. Try: rookery poll show')
       .example(
@@ -96,30 +96,30 @@ function pollCommand(y: GlobalArgv, { env, running, run }: CommandsContext): Glo
   )
 }
 
-function passCommand(y: GlobalArgv, { env, running, run }: CommandsContext): GlobalArgv {
+function definePassCommand(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
   const load = () => import('./passes.js')
   return y.command('pass', 'create and check anonymous daily passes for members', (c) =>
-    ours(c, env)
+    withAsOption(c, env)
       .command(
         ['draw <service>', '$0'],
         'get your pass for a service for today',
         (d) =>
-          served(d).option('day', {
+          withServiceArgument(d).option('day', {
             ...day,
             describe: 'get a pass for another day, such as 2027-01-31',
           }),
-        (o) => run(load().then((m) => m.drawPass(running(o), o))),
+        (o) => run(load().then((m) => m.obtainPass(running(o), o))),
       )
       .command(
         'create <what..>',
         'create a service and print its file',
         (d) =>
           d
-            .positional('what', severalWords('what the passes are for'))
+            .positional('what', variadicPositional('what the passes are for'))
             .option('days', {
               type: 'string',
               requiresArg: true,
-              coerce: last<string | undefined>,
+              coerce: lastOptionValue<string | undefined>,
               describe: 'number of days with passes, from today (default: 31)',
             })
             .option('age', age),
@@ -128,7 +128,7 @@ function passCommand(y: GlobalArgv, { env, running, run }: CommandsContext): Glo
       .command(
         'check <service> <pass>',
         'check a pass, offline and without a home',
-        (d) => served(d).positional('pass', required('rookery-pass:…')),
+        (d) => withServiceArgument(d).positional('pass', requiredPositional('rookery-pass:…')),
         (o) => run(load().then((m) => m.checkPass(running(o), o))),
       )
       .example('$0 pass create Wifi > wifi.json', 'publish this file')
@@ -138,22 +138,22 @@ function passCommand(y: GlobalArgv, { env, running, run }: CommandsContext): Glo
 }
 
 const aboutLink = 'the link: rookery-poll:… or a web address that contains it'
-const day = { type: 'string', requiresArg: true, coerce: last<string | undefined> } as const
+const day = { type: 'string', requiresArg: true, coerce: lastOptionValue<string | undefined> } as const
 const age = {
   type: 'string',
   requiresArg: true,
-  coerce: last<string | undefined>,
+  coerce: lastOptionValue<string | undefined>,
   describe: 'minimum age of names that can take part, in days (default: 7)',
 } as const
 
-function severalWords(describe: string) {
+function variadicPositional(describe: string) {
   return { type: 'string', array: true, demandOption: true, describe } as const
 }
 
-function linked<T>(y: Argv<T>) {
-  return y.positional('link', required(aboutLink))
+function withLinkArgument<T>(y: Argv<T>) {
+  return y.positional('link', requiredPositional(aboutLink))
 }
 
-function served<T>(y: Argv<T>) {
-  return y.positional('service', required('the service file'))
+function withServiceArgument<T>(y: Argv<T>) {
+  return y.positional('service', requiredPositional('the service file'))
 }

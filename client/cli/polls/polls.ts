@@ -1,24 +1,24 @@
 /** The commands `poll create`, `poll show` and `poll vote`. */
 
-import { asTyped, ToldError, UsageError } from '../../rpc/failures.js'
+import { withUsageErrors, RemoteError, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
-import { typedDayMs } from '../../rpc/server/typed-days.js'
+import { parseDayMs } from '../../rpc/server/typed-days.js'
 import {
-  cardLines,
-  choiceMeant,
+  formatPollCard,
+  resolveChoice,
   lastDayOf,
-  ownLines,
+  formatOwnVote,
   type Poll,
 } from '../../tui/text/poll-lines.js'
-import { canAsk, confirm } from '../confirm.js'
+import { canPrompt, confirm } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { withCalls } from '../home-calls.js'
-import { forHome } from '../next-steps.js'
-import type { Running } from '../running.js'
+import { withHomeCalls } from '../home-calls.js'
+import { addHomeOption } from '../next-steps.js'
+import type { CommandContext } from '../running.js'
 import { pause } from '../waiting.js'
-import { typedCount } from './typed.js'
+import { parseDayCount } from './typed.js'
 
-export interface NewPoll {
+export interface CreatePollOptions {
   readonly as: string | undefined
   readonly question: readonly string[]
   readonly choice: readonly string[]
@@ -31,21 +31,21 @@ export interface NewPoll {
 }
 
 export function createPoll(
-  running: Running,
-  { as, question, choice: choices, until, age, yes }: NewPoll,
+  context: CommandContext,
+  { as, question, choice: choices, until, age, yes }: CreatePollOptions,
 ): Promise<ExitCode> {
-  const ageDays = typedCount(age, '--age')
-  if (until !== undefined) typedDayMs(until)
-  return withCalls(running, { as }, async ({ ask }) => {
+  const ageDays = parseDayCount(age, '--age')
+  if (until !== undefined) parseDayMs(until)
+  return withHomeCalls(context, { as }, async ({ ask }) => {
     const warning = await ageWarning(ask, ageDays)
     if (warning !== undefined) {
-      running.feedback.show(`Warning: ${warning} With --age 0, every name can vote.`)
-      if (!yes && canAsk(running) && !(await confirm(running, 'Create the poll anyway'))) {
+      context.feedback.show(`Warning: ${warning} With --age 0, every name can vote.`)
+      if (!yes && canPrompt(context) && !(await confirm(context, 'Create the poll anyway'))) {
         throw new UsageError('The poll was not created.')
       }
     }
-    running.feedback.doing('Getting keys from the members')
-    const poll = await asTyped(() =>
+    context.feedback.doing('Getting keys from the members')
+    const poll = await withUsageErrors(() =>
       ask('polls.create', {
         question: question.join(' '),
         choices,
@@ -53,10 +53,10 @@ export function createPoll(
         ...(ageDays !== undefined && { ageDays }),
       }),
     )
-    running.feedback.done()
-    running.print({ ok: true, ...poll }, [poll.link])
-    running.feedback.show(`People can vote until the end of ${lastDayOf(poll)} (UTC).`)
-    running.feedback.show('Share the link with them. Anybody who has it can see the poll.')
+    context.feedback.done()
+    context.print({ ok: true, ...poll }, [poll.link])
+    context.feedback.show(`People can vote until the end of ${lastDayOf(poll)} (UTC).`)
+    context.feedback.show('Share the link with them. Anybody who has it can see the poll.')
     return exitCodes.ok
   })
 }
@@ -67,41 +67,41 @@ async function ageWarning(
 ): Promise<string | undefined> {
   try {
     const options = ageDays === undefined ? {} : { ageDays }
-    return (await asTyped(() => ask('polls.checkAge', options))).warning?.sentence
+    return (await withUsageErrors(() => ask('polls.checkAge', options))).warning?.sentence
   } catch (error) {
     // An older version that has the home open lacks this request, and can still create the poll.
-    if (error instanceof ToldError && error.message === 'Method not found') return undefined
+    if (error instanceof RemoteError && error.message === 'Method not found') return undefined
     throw error
   }
 }
 
-export function listPolls(running: Running, as: string | undefined): Promise<ExitCode> {
-  return withCalls(running, { as, uses: 'home' }, async ({ ask }) => {
+export function listPolls(context: CommandContext, as: string | undefined): Promise<ExitCode> {
+  return withHomeCalls(context, { as, uses: 'home' }, async ({ ask }) => {
     const { polls } = await ask('polls.list', {})
     const none = 'No polls yet. To open one, run: rookery poll show LINK'
-    running.print(
+    context.print(
       { ok: true, polls },
       polls.length === 0
-        ? [forHome(none, running.options.typedHome)]
-        : polls.flatMap((poll, i) => [...(i === 0 ? [] : ['']), ...pollLines(running, poll)]),
+        ? [addHomeOption(none, context.options.typedHome)]
+        : polls.flatMap((poll, i) => [...(i === 0 ? [] : ['']), ...pollLines(context, poll)]),
     )
     return exitCodes.ok
   })
 }
 
 export function showPoll(
-  running: Running,
+  context: CommandContext,
   as: string | undefined,
   link: string,
 ): Promise<ExitCode> {
-  return withCalls(running, { as }, async (calls) => {
-    const poll = await opened(running, calls, link)
-    running.print({ ok: true, ...poll }, pollLines(running, poll))
+  return withHomeCalls(context, { as }, async (calls) => {
+    const poll = await openPollAndAwaitBallot(context, calls, link)
+    context.print({ ok: true, ...poll }, pollLines(context, poll))
     return exitCodes.ok
   })
 }
 
-export interface Vote {
+export interface VoteOptions {
   readonly as: string | undefined
   readonly link: string
   /** The choice: its number, counted from 1, or the words of its text. */
@@ -112,43 +112,43 @@ export interface Vote {
 }
 
 export function vote(
-  running: Running,
-  { as, link, choice: typed, now: isNow, yes }: Vote,
+  context: CommandContext,
+  { as, link, choice: typed, now: isNow, yes }: VoteOptions,
 ): Promise<ExitCode> {
-  return withCalls(running, { as }, async (calls) => {
-    const before = await opened(running, calls, link)
-    const choice = choiceMeant(before, typed.join(' '))
+  return withHomeCalls(context, { as }, async (calls) => {
+    const before = await openPollAndAwaitBallot(context, calls, link)
+    const choice = resolveChoice(before, typed.join(' '))
     const { warning } = before.own
-    if (warning !== undefined) running.feedback.show(`Warning: ${warning.sentence}`)
+    if (warning !== undefined) context.feedback.show(`Warning: ${warning.sentence}`)
     const mayVote = before.own.state !== 'refused' && !before.isOver
-    if (!yes && mayVote && canAsk(running)) {
-      running.feedback.show(`${before.question} You cannot change your vote later.`)
-      const isMeant = await confirm(running, `Vote for '${before.choices[choice]}'`)
-      if (!isMeant) throw new UsageError('You have not voted.')
+    if (!yes && mayVote && canPrompt(context)) {
+      context.feedback.show(`${before.question} You cannot change your vote later.`)
+      const isConfirmed = await confirm(context, `Vote for '${before.choices[choice]}'`)
+      if (!isConfirmed) throw new UsageError('You have not voted.')
     }
-    running.feedback.doing('Voting')
+    context.feedback.doing('Voting')
     const poll = await calls.ask('polls.vote', { link, choice, isNow })
-    running.feedback.done()
-    running.print({ ok: true, ...poll }, ownLinesFor(running, poll))
+    context.feedback.done()
+    context.print({ ok: true, ...poll }, ownLinesFor(context, poll))
     return exitCodes.ok
   })
 }
 
 /** The interval at which the home is polled for the user's ballot. */
-const lookMs = 200
+const ballotCheckIntervalMs = 200
 
 /**
  * Opens a poll, and waits until the request for the user's ballot has an outcome, the poll is over, or the timeout
  * passes.
  */
-async function opened(running: Running, { ask }: HomeCalls, link: string): Promise<Poll> {
-  const { feedback, signal, options } = running
+async function openPollAndAwaitBallot(context: CommandContext, { ask }: HomeCalls, link: string): Promise<Poll> {
+  const { feedback, signal, options } = context
   feedback.doing('Loading the poll')
-  let poll = await asTyped(() => ask('polls.open', { link }))
+  let poll = await withUsageErrors(() => ask('polls.open', { link }))
   const untilMs = performance.now() + options.timeoutMs
   feedback.doing('Getting your ballot from the members')
   while (poll.own.state === 'none' && !poll.isOver && performance.now() < untilMs) {
-    await pause(lookMs, signal)
+    await pause(ballotCheckIntervalMs, signal)
     const { polls } = await ask('polls.list', {})
     poll = polls.find((one) => one.link === poll.link) ?? poll
   }
@@ -156,11 +156,11 @@ async function opened(running: Running, { ask }: HomeCalls, link: string): Promi
   return poll
 }
 
-function pollLines(running: Running, poll: Poll): string[] {
-  return [...cardLines(poll), ...ownLinesFor(running, poll)]
+function pollLines(context: CommandContext, poll: Poll): string[] {
+  return [...formatPollCard(poll), ...ownLinesFor(context, poll)]
 }
 
 /** The commands that these lines propose include the `--home` that the user typed. */
-function ownLinesFor({ options }: Running, poll: Poll): string[] {
-  return ownLines(poll).map((line) => forHome(line, options.typedHome))
+function ownLinesFor({ options }: CommandContext, poll: Poll): string[] {
+  return formatOwnVote(poll).map((line) => addHomeOption(line, options.typedHome))
 }

@@ -1,6 +1,6 @@
 /** Numbers as people type them. */
 
-import { brief } from '../../../proto/basics/brief.js'
+import { truncateMiddle } from '../../../proto/basics/brief.js'
 import { UsageError } from '../../rpc/failures.js'
 
 /**
@@ -9,8 +9,8 @@ import { UsageError } from '../../rpc/failures.js'
  * @returns Undefined if the option was not given.
  * @throws UsageError
  */
-export function typedCount(typed: string | undefined, option: string): number | undefined {
+export function parseDayCount(typed: string | undefined, option: string): number | undefined {
   if (typed === undefined) return undefined
   if (/^\d{1,6}$/.test(typed)) return Number(typed)
-  throw new UsageError(`${option} must be a whole number of days, not '${brief(typed)}'.`)
+  throw new UsageError(`${option} must be a whole number of days, not '${truncateMiddle(typed)}'.`)
 }

@@ -63,7 +63,7 @@ function lendScreen(connection: RpcConnection, screen: Screen): () => void {
   const { input, output } = screen
   const onKeys = (chunk: Buffer | string) => connection.notify('keys', { text: chunk.toString() })
   const onResize = () => connection.notify('resize', sizeOf(screen))
-  const giveBack = () => {
+  const leaveRawMode = () => {
     input.setRawMode(false)
     input.off('data', onKeys)
     input.pause()
@@ -74,7 +74,7 @@ function lendScreen(connection: RpcConnection, screen: Screen): () => void {
     const isRaw = isObject(params) && params.isRaw === true
     if (isRaw === isLent) return
     isLent = isRaw
-    if (!isRaw) return giveBack()
+    if (!isRaw) return leaveRawMode()
     input.setRawMode(true)
     input.setEncoding('utf8')
     input.on('data', onKeys)
@@ -84,7 +84,7 @@ function lendScreen(connection: RpcConnection, screen: Screen): () => void {
   return () => {
     // The other process exited while it was using the screen.
     if (isLent) {
-      giveBack()
+      leaveRawMode()
       output.write(`${leaveScreen}${showCursor}`)
     }
     isLent = false

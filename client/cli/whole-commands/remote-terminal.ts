@@ -8,27 +8,27 @@ import { UsageError } from '../../rpc/failures.js'
 import type { Screen } from '../../tui/terminal/tty.js'
 import type { Terminal } from '../terminal.js'
 
-type Facts = Readonly<Record<string, unknown>>
+type TerminalDescription = Readonly<Record<string, unknown>>
 
 /**
  * Creates the proxy, and starts handling key and resize notifications.
  * @param description The description of the terminal that the other process sent.
  */
-export function remoteTerminal(connection: RpcConnection, facts: Facts): Terminal {
-  const { folder, isFeedbackTerminal, screen } = facts
-  let last: Promise<unknown> = Promise.resolve()
+export function createRemoteTerminal(connection: RpcConnection, description: TerminalDescription): Terminal {
+  const { folder, isFeedbackTerminal, screen } = description
+  let lastWrite: Promise<unknown> = Promise.resolve()
   return {
     folder: String(folder),
     isLent: true,
     write(text) {
       const written = connection.request('write', { text })
-      last = last.then(() => written)
+      lastWrite = lastWrite.then(() => written)
       // A failure is reported by `written()`.
-      for (const one of [written, last]) one.catch(() => undefined)
+      for (const one of [written, lastWrite]) one.catch(() => undefined)
     },
     async written() {
       try {
-        await last
+        await lastWrite
       } catch {
         // The other process prints the cause itself, because it owns the stream.
         throw new OutputError()
@@ -52,7 +52,7 @@ export function remoteTerminal(connection: RpcConnection, facts: Facts): Termina
         throw passphraseErrorOf(error)
       }
     },
-    screen: isObject(screen) ? remoteScreen(connection, screen) : undefined,
+    screen: isObject(screen) ? createRemoteScreen(connection, screen) : undefined,
   }
 }
 
@@ -70,8 +70,8 @@ function passphraseErrorOf(error: unknown): Error {
 }
 
 /** Emulates as much of the TTY streams of Node.js as the chat uses. */
-function remoteScreen(connection: RpcConnection, facts: Facts): Screen {
-  const sizeIn = ({ columns, rows }: Facts) => ({ columns: Number(columns), rows: Number(rows) })
+function createRemoteScreen(connection: RpcConnection, description: TerminalDescription): Screen {
+  const sizeIn = ({ columns, rows }: TerminalDescription) => ({ columns: Number(columns), rows: Number(rows) })
   const input = Object.assign(new PassThrough(), {
     isTTY: true,
     setRawMode(isRaw: boolean) {
@@ -87,7 +87,7 @@ function remoteScreen(connection: RpcConnection, facts: Facts): Screen {
         done()
       },
     }),
-    { isTTY: true, ...sizeIn(facts) },
+    { isTTY: true, ...sizeIn(description) },
   )
   connection.method('keys', (params) => {
     if (isObject(params) && typeof params.text === 'string') input.write(params.text)
@@ -98,6 +98,6 @@ function remoteScreen(connection: RpcConnection, facts: Facts): Screen {
   return {
     input: input as unknown as NodeJS.ReadStream,
     output: output as unknown as NodeJS.WriteStream,
-    colourDepth: Number(facts.colourDepth ?? 1),
+    colourDepth: Number(description.colourDepth ?? 1),
   }
 }

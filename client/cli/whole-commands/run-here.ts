@@ -6,21 +6,21 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { OutputError } from '../../platform/files/stdout.js'
 import { isObject, type RpcConnection } from '../../rpc/connection/rpc-connection.js'
-import { endedError } from '../../rpc/connection/rpc-errors.js'
+import { processEndedError } from '../../rpc/connection/rpc-errors.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { ExtraService } from '../../rpc/server/home-server.js'
-import type { CommandRunner, Surroundings } from '../running.js'
-import { remoteTerminal } from './remote-terminal.js'
+import type { CommandRunner, CommandEnvironment } from '../running.js'
+import { createRemoteTerminal } from './remote-terminal.js'
 
 /** The time that running commands get to stop on shutdown. After that, the home is closed under them. */
-const endingMsMax = 1_000
+const shutdownMsMax = 1_000
 
 /** @param environment The environment for the commands, including the folder of the home. */
-export function createWholeCommands(
+export function createLegacyCommandServer(
   runCommand: CommandRunner,
-  here: Pick<Surroundings, 'version' | 'home' | 'ways'>,
+  environment: Pick<CommandEnvironment, 'version' | 'home' | 'ways'>,
 ): ExtraService {
-  const ending = new AbortController()
+  const shutdown = new AbortController()
   const commands = new Set<Promise<unknown>>()
 
   async function run(connection: RpcConnection, params: unknown, stop: AbortSignal) {
@@ -30,10 +30,10 @@ export function createWholeCommands(
     }
     connection.notify('begun')
     const exitCode = await runCommand(words.map(String), {
-      ...here,
+      ...environment,
       env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, String(value)])),
-      signal: AbortSignal.any([stop, ending.signal]),
-      terminal: remoteTerminal(connection, terminal),
+      signal: AbortSignal.any([stop, shutdown.signal]),
+      terminal: createRemoteTerminal(connection, terminal),
     })
     return { exitCode }
   }
@@ -41,7 +41,7 @@ export function createWholeCommands(
   return {
     serve(connection) {
       const stop = new AbortController()
-      connection.lastHeard.addEventListener('abort', () => stop.abort())
+      connection.inputEnded.addEventListener('abort', () => stop.abort())
       connection.method('interrupt', (params) => {
         const isUnheard = isObject(params) && params.isUnheard === true
         stop.abort(isUnheard ? new OutputError() : undefined)
@@ -53,9 +53,9 @@ export function createWholeCommands(
       })
     },
     async close() {
-      ending.abort(endedError())
+      shutdown.abort(processEndedError())
       const ended = Promise.allSettled(commands)
-      await Promise.race([ended, pause(endingMsMax, undefined, { ref: false })])
+      await Promise.race([ended, pause(shutdownMsMax, undefined, { ref: false })])
     },
   }
 }

@@ -7,20 +7,20 @@ import type { Socket } from 'node:net'
 import { HomeError } from '../../library/helpers.js'
 import { OutputError } from '../../platform/files/stdout.js'
 import { isObject, openRpc, socketStreams } from '../../rpc/connection/rpc-connection.js'
-import { endedError, rpcErrorOf } from '../../rpc/connection/rpc-errors.js'
+import { processEndedError, rpcErrorOf } from '../../rpc/connection/rpc-errors.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import type { ProgramOptions } from '../running.js'
 import { lendTerminal } from './lent-terminal.js'
 
 /** The version number that 2cf1d87 reports. It runs only commands that claim the same version. */
-const versionThere = '0.1.0'
+const legacyVersion = '0.1.0'
 
 /**
  * Runs a command line in the other process.
  * @returns The exit code, or undefined if the command did not start because that process is exiting.
  * @throws HomeError `ended`, `locked`
  */
-export async function runElsewhere(
+export async function runInLegacyProcess(
   socket: Socket,
   words: readonly string[],
   { signal, env, terminal }: ProgramOptions,
@@ -39,13 +39,13 @@ export async function runElsewhere(
   signal.addEventListener('abort', interrupt)
   try {
     const { facts } = lent
-    const said = { words, version: versionThere, env: ownVariables(env), terminal: facts }
-    const asked = connection.request('command', said)
+    const params = { words, version: legacyVersion, env: rookeryVariablesOf(env), terminal: facts }
+    const response = connection.request('command', params)
     if (signal.aborted) interrupt()
-    return exitCodeOf(await asked)
+    return exitCodeOf(await response)
   } catch (error) {
-    if (!isBegun && connection.lastHeard.aborted) return undefined
-    if (connection.lastHeard.aborted) throw endedError()
+    if (!isBegun && connection.inputEnded.aborted) return undefined
+    if (connection.inputEnded.aborted) throw processEndedError()
     throw new HomeError('locked', error instanceof Error ? error.message : String(error))
   } finally {
     signal.removeEventListener('abort', interrupt)
@@ -55,11 +55,11 @@ export async function runElsewhere(
   }
 }
 
-function ownVariables(env: ProgramOptions['env']) {
+function rookeryVariablesOf(env: ProgramOptions['env']) {
   return Object.fromEntries(Object.entries(env).filter(([name]) => name.startsWith('ROOKERY_')))
 }
 
 function exitCodeOf(result: unknown): ExitCode {
-  const told = isObject(result) ? result.exitCode : undefined
-  return Object.values(exitCodes).find((one) => one === told) ?? exitCodes.failed
+  const reported = isObject(result) ? result.exitCode : undefined
+  return Object.values(exitCodes).find((one) => one === reported) ?? exitCodes.failed
 }

@@ -5,7 +5,7 @@
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
-import { nameFault } from '../../../proto/names/names.js'
+import { describeNameFault } from '../../../proto/names/names.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import { describeReason } from '../../../proto/reasons.js'
 import type { Signer, Verified } from '../../../proto/signatures/signatures.js'
@@ -15,21 +15,21 @@ import { clockSkewMs, timeAtNodeMs } from '../nodes/nodes-time.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
 import { showDuration, showTime } from '../show-time.js'
-import { type Deadline, notCounting, withRetries } from '../waiting.js'
-import { drawHomes } from './drawing-homes.js'
+import { type Deadline, extendByOwnTime, withRetries } from '../waiting.js'
+import { pickHomeNodes } from './drawing-homes.js'
 import {
   dropInvitation,
-  expectInvitation,
-  keepInvitation,
+  assertHasInvitation,
+  storeInvitation,
   needsInvitation,
-  voucherFor,
+  obtainVoucher,
 } from './invitation.js'
-import { foundIn, type LookupResult, settledLookupAt } from './lookup.js'
-import { isOurs } from './own-keys.js'
-import { expectSigner, type Intent, intentOf, makeDraft } from './sign-registration.js'
-import { isSameWish, submit, takenError } from './submit-registration.js'
+import { lookupFieldsOf, type LookupResult, settledLookupAt } from './lookup.js'
+import { hasPrivateKey } from './own-keys.js'
+import { requireSigner, type RegistrationIntent, intentOf, makeDraft } from './sign-registration.js'
+import { isSameChange, submitRegistration, takenError } from './submit-registration.js'
 
-export interface OwnResult {
+export interface NameChangeResult {
   readonly name: string
   readonly certificate: Verified<Certificate>
   /** False if the name was already in the requested state, so that no registration was needed. */
@@ -61,8 +61,8 @@ export interface ClaimWishes extends ServiceWishes {
   readonly invitation?: string
 }
 
-const signingsMax = 3
-const undecided = {
+const signingAttemptsMax = 3
+const retryWhileUndecided = {
   codes: ['pending', 'unsettled'],
   delays: { firstMs: 500, longestMs: 5_000 },
 } as const
@@ -77,53 +77,53 @@ const issuedAheadMsMax = 15 * 60_000
 export async function register(
   context: Context,
   name: string,
-  wishes: ClaimWishes,
+  options: ClaimWishes,
   deadline: Deadline,
-): Promise<OwnResult> {
-  if (wishes.invitation !== undefined) await keepInvitation(context.memory, wishes.invitation)
-  return withTruth(context, name, deadline, async (truth, node, share, resumed) => {
+): Promise<NameChangeResult> {
+  if (options.invitation !== undefined) await storeInvitation(context.memory, options.invitation)
+  return withNameState(context, name, deadline, async (state, node, nodeDeadline, resumed) => {
     const { keys, federation } = context
-    if (truth.status === 'held') {
-      const { certificate, holder } = truth
+    if (state.status === 'held') {
+      const { certificate, holder } = state
       const changed = resumed === 'claim'
-      if (await isOurs(keys, holder.ownerKey)) return { name, certificate, changed }
+      if (await hasPrivateKey(keys, holder.ownerKey)) return { name, certificate, changed }
       throw takenError(name, certificate)
     }
-    const previous = truth.status === 'retired' ? truth.certificate : undefined
-    const isBack = previous !== undefined && (await isOurs(keys, previous.registration.ownerKey))
-    if (previous !== undefined && !isBack) expectNotQuarantined(context, previous, node)
+    const previous = state.status === 'retired' ? state.certificate : undefined
+    const isReclaim = previous !== undefined && (await hasPrivateKey(keys, previous.registration.ownerKey))
+    if (previous !== undefined && !isReclaim) assertNotQuarantined(context, previous, node)
     // The grammar applies to first claims only (docs/protocol/names.md, "Normal form and grammar").
-    const fault = previous ? undefined : nameFault(name, federation.newest.policy.names)
+    const fault = previous ? undefined : describeNameFault(name, federation.newest.policy.names)
     if (fault !== undefined) throw new ClientError('invalid-name', fault)
-    if (!isBack && federation.newest.policy.isByInvitation) await expectInvitation(context)
-    const owner = isBack
-      ? await expectSigner(keys, previous.registration.ownerKey, name, undefined)
-      : await keyFor(context, name, 'owner', previous === undefined)
-    const mayReuse = previous === undefined || isBack
-    const devices = wishes.devices ?? [(await keyFor(context, name, 'device', mayReuse)).publicKey]
-    federation.challenges.prefetch(node.address, 'register', share)
-    const homeNodes = wishes.homeNodes ?? (await homesFor(context, node, share))
+    if (!isReclaim && federation.newest.policy.isByInvitation) await assertHasInvitation(context)
+    const owner = isReclaim
+      ? await requireSigner(keys, previous.registration.ownerKey, name, undefined)
+      : await findOrCreateKey(context, name, 'owner', previous === undefined)
+    const mayReuse = previous === undefined || isReclaim
+    const devices = options.devices ?? [(await findOrCreateKey(context, name, 'device', mayReuse)).publicKey]
+    federation.challenges.prefetch(node.address, 'register', nodeDeadline)
+    const homeNodes = options.homeNodes ?? (await chooseHomeNodes(context, node, nodeDeadline))
     const intent = { action: 'claim', name, previous, owner, devices, homeNodes } as const
-    if (!isBack) return submitIntent(context, intent, node, share)
+    if (!isReclaim) return submitIntent(context, intent, node, nodeDeadline)
     try {
-      return { ...(await submitIntent(context, intent, node, share)), regained: true }
+      return { ...(await submitIntent(context, intent, node, nodeDeadline)), regained: true }
     } catch (error) {
       // Older nodes apply the quarantine to the former owner too. Report the remaining time in readable units, not in
       // seconds.
-      if (isRefusedFor(error, 'quarantined')) expectNotQuarantined(context, previous, node)
+      if (isRefusedFor(error, 'quarantined')) assertNotQuarantined(context, previous, node)
       throw error
     }
   })
 }
 
 /** Picks the home nodes of a new name at random. Falls back to the node in use if no member responds. */
-async function homesFor(
+async function chooseHomeNodes(
   context: Context,
   { presence }: IntroducedNode,
   deadline: Deadline,
 ): Promise<readonly Uint8Array[]> {
-  const drawn = await drawHomes(context, [], deadline)
-  return drawn.length > 0 ? drawn : [presence.nodeKey]
+  const picked = await pickHomeNodes(context, [], deadline)
+  return picked.length > 0 ? picked : [presence.nodeKey]
 }
 
 /**
@@ -132,7 +132,7 @@ async function homesFor(
  * it.
  * @throws ClientError `refused` (`quarantined`), as a node would
  */
-function expectNotQuarantined(
+function assertNotQuarantined(
   { federation, clock }: Context,
   { registration: { name, issuedAtMs } }: Certificate,
   node: IntroducedNode,
@@ -147,8 +147,8 @@ function expectNotQuarantined(
     date: showTime(issuedAtMs),
     wait: showDuration(leftMs),
   } as const
-  const sentence = describeReason(reason)
-  const refusal = { code: 'quarantined', sentence, retry: true, retryAfterMs: leftMs } as const
+  const message = describeReason(reason)
+  const refusal = { code: 'quarantined', sentence: message, retry: true, retryAfterMs: leftMs } as const
   throw new ClientError('refused', reason, { refusal })
 }
 
@@ -156,7 +156,7 @@ function expectNotQuarantined(
  * Returns the newest local key for this name and purpose if `mayReuse` is set, or else creates one. Such a key is left
  * from an interrupted run, or from before the name was retired.
  */
-async function keyFor(
+async function findOrCreateKey(
   { keys }: Context,
   name: string,
   purpose: 'owner' | 'device',
@@ -173,14 +173,14 @@ async function keyFor(
 export function update(
   context: Context,
   name: string,
-  wishes: ServiceWishes,
+  options: ServiceWishes,
   deadline: Deadline,
-): Promise<OwnResult> {
-  return withTruth(context, name, deadline, async (truth, node, share, resumed) => {
-    const { certificate: previous, owner } = await expectHeld(context, truth)
+): Promise<NameChangeResult> {
+  return withNameState(context, name, deadline, async (state, node, nodeDeadline, resumed) => {
+    const { certificate: previous, owner } = await requireOwnedName(context, state)
     const { registration } = previous
-    const devices = wishes.devices ?? registration.devices
-    const homeNodes = wishes.homeNodes ?? registration.homeNodes
+    const devices = options.devices ?? registration.devices
+    const homeNodes = options.homeNodes ?? registration.homeNodes
     if (sameKeys(devices, registration.devices) && sameKeys(homeNodes, registration.homeNodes)) {
       return { name, certificate: previous, changed: resumed === 'update' }
     }
@@ -188,7 +188,7 @@ export function update(
       context,
       { action: 'update', name, previous, owner, devices, homeNodes },
       node,
-      share,
+      nodeDeadline,
     )
   })
 }
@@ -204,20 +204,20 @@ function sameKeys(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
 export function rotate(
   context: Context,
   name: string,
-  wishes: ServiceWishes,
+  options: ServiceWishes,
   deadline: Deadline,
-): Promise<OwnResult> {
-  return withTruth(context, name, deadline, async (truth, node, share, resumed) => {
-    const { certificate: previous, owner: previousOwner } = await expectHeld(context, truth)
+): Promise<NameChangeResult> {
+  return withNameState(context, name, deadline, async (state, node, nodeDeadline, resumed) => {
+    const { certificate: previous, owner: previousOwner } = await requireOwnedName(context, state)
     const { registration } = previous
-    const devices = wishes.devices ?? registration.devices
-    const homeNodes = wishes.homeNodes ?? registration.homeNodes
-    const isAsWished =
+    const devices = options.devices ?? registration.devices
+    const homeNodes = options.homeNodes ?? registration.homeNodes
+    const isAsRequested =
       sameKeys(devices, registration.devices) && sameKeys(homeNodes, registration.homeNodes)
-    if (resumed === 'rotate' && isAsWished) return { name, certificate: previous, changed: true }
+    if (resumed === 'rotate' && isAsRequested) return { name, certificate: previous, changed: true }
     const owner = await context.keys.create({ name, purpose: 'owner' })
     const intent = { action: 'rotate', name, previous, owner, previousOwner } as const
-    return submitIntent(context, { ...intent, devices, homeNodes }, node, share)
+    return submitIntent(context, { ...intent, devices, homeNodes }, node, nodeDeadline)
   })
 }
 
@@ -225,38 +225,38 @@ export function rotate(
  * Retires a name. The holder of its owner key can reclaim it at once; others must wait for the quarantine that the
  * federation's policy sets.
  */
-export function retire(context: Context, name: string, deadline: Deadline): Promise<OwnResult> {
-  return withTruth(context, name, deadline, async (truth, node, share, resumed) => {
-    if (truth.status === 'retired' && (await isOurs(context.keys, truth.holder.ownerKey))) {
-      const { certificate } = truth
+export function retire(context: Context, name: string, deadline: Deadline): Promise<NameChangeResult> {
+  return withNameState(context, name, deadline, async (state, node, nodeDeadline, resumed) => {
+    if (state.status === 'retired' && (await hasPrivateKey(context.keys, state.holder.ownerKey))) {
+      const { certificate } = state
       return { name, certificate, changed: resumed === 'retire' }
     }
-    const { certificate: previous, owner } = await expectHeld(context, truth)
+    const { certificate: previous, owner } = await requireOwnedName(context, state)
     const intent = { action: 'retire', name, previous, owner, devices: [], homeNodes: [] } as const
-    return submitIntent(context, intent, node, share)
+    return submitIntent(context, intent, node, nodeDeadline)
   })
 }
 
-type Truth = Exclude<LookupResult, { status: 'pending' }>
+type NameState = Exclude<LookupResult, { status: 'pending' }>
 
-type Act = (
-  truth: Truth,
+type NameOperation = (
+  state: NameState,
   node: IntroducedNode,
   deadline: Deadline,
   resumed: Registration['action'] | undefined,
-) => Promise<OwnResult>
+) => Promise<NameChangeResult>
 
 /**
  * Looks up the state of a name and calls `act` with it. Retries while every node reports that the name is being decided
  * or that the node has not caught up with its epoch, since both conditions are temporary.
  */
-function withTruth(
+function withNameState(
   context: Context,
   name: string,
   deadline: Deadline,
-  act: Act,
-): Promise<OwnResult> {
-  return withRetries(() => actAtOneNode(context, name, deadline, act), undecided, deadline)
+  act: NameOperation,
+): Promise<NameChangeResult> {
+  return withRetries(() => actAtOneNode(context, name, deadline, act), retryWhileUndecided, deadline)
 }
 
 /**
@@ -267,31 +267,31 @@ function actAtOneNode(
   context: Context,
   name: string,
   deadline: Deadline,
-  act: Act,
-): Promise<OwnResult> {
-  return context.federation.withNode(deadline, async (node, share) => {
+  act: NameOperation,
+): Promise<NameChangeResult> {
+  return context.federation.withNode(deadline, async (node, nodeDeadline) => {
     context.tell({ kind: 'stage', stage: 'looking-up' })
-    const found = await settledLookupAt(context, node, name, share)
+    const found = await settledLookupAt(context, node, name, nodeDeadline)
     const draft = await context.memory.loadDraft(name)
-    if (draft === undefined) return act(expectDecided(found), node, share, undefined)
+    if (draft === undefined) return act(requireDecided(found), node, nodeDeadline, undefined)
     const previous =
       'certificate' in found ? found.certificate : await context.memory.loadCertificate(name)
     if (previous === undefined || previous.registration.sequence < draft.sequence) {
       context.tell({ kind: 'resuming', name, action: draft.action })
-      const { certificate } = await carryOn(context, draft, previous, node, share)
-      return act(shownBy(certificate, node), node, share, draft.action)
+      const { certificate } = await submitDraft(context, draft, previous, node, nodeDeadline)
+      return act(nameStateOf(certificate, node), node, nodeDeadline, draft.action)
     }
     await context.memory.dropDraft(name)
     const isDone = equalBytes(previous.registration.id, draft.id)
     const resumed = isDone ? draft.action : undefined
-    if (found.status !== 'pending') return act(found, node, share, resumed)
+    if (found.status !== 'pending') return act(found, node, nodeDeadline, resumed)
     const opened = await context.federation.answers.openCertificate(
       name,
       previous,
       node.address,
-      share,
+      nodeDeadline,
     )
-    return act(shownBy(opened, node), node, share, resumed)
+    return act(nameStateOf(opened, node), node, nodeDeadline, resumed)
   })
 }
 
@@ -299,13 +299,13 @@ function actAtOneNode(
  * Returns the name state that a verified certificate proves. It overrides the response of a node that has not seen the
  * certificate yet.
  */
-function shownBy(certificate: Verified<Certificate>, { address: node }: IntroducedNode): Truth {
+function nameStateOf(certificate: Verified<Certificate>, { address: node }: IntroducedNode): NameState {
   const { name } = certificate.registration
   const base = { name, node, quorum: undefined, formerHolder: undefined, settled: true }
-  return { ...base, ...foundIn(certificate) }
+  return { ...base, ...lookupFieldsOf(certificate) }
 }
 
-function expectDecided(found: LookupResult): Truth {
+function requireDecided(found: LookupResult): NameState {
   if (found.status !== 'pending') return found
   throw new ClientError(
     'pending',
@@ -318,33 +318,33 @@ function expectDecided(found: LookupResult): Truth {
  * Returns the current certificate and the owner's signer of a name that must be registered to one of our keys.
  * @throws ClientError `unknown-name`, `not-owner`
  */
-async function expectHeld(
+async function requireOwnedName(
   { keys }: Context,
-  truth: Truth,
+  state: NameState,
 ): Promise<{ certificate: Verified<Certificate>; owner: Signer }> {
-  if (truth.status === 'absent') {
-    throw new ClientError('unknown-name', { code: 'name-not-registered', name: truth.name })
+  if (state.status === 'absent') {
+    throw new ClientError('unknown-name', { code: 'name-not-registered', name: state.name })
   }
-  const { certificate, holder, name } = truth
-  if (truth.status === 'retired') {
+  const { certificate, holder, name } = state
+  if (state.status === 'retired') {
     const since = showTime(holder.sinceMs)
     throw new ClientError('unknown-name', `'${name}' was retired on ${since}.`, {
       holder,
     })
   }
-  return { certificate, owner: await expectSigner(keys, holder.ownerKey, name, holder) }
+  return { certificate, owner: await requireSigner(keys, holder.ownerKey, name, holder) }
 }
 
 async function submitIntent(
   context: Context,
-  intent: Intent,
+  intent: RegistrationIntent,
   node: IntroducedNode,
   deadline: Deadline,
-): Promise<OwnResult> {
+): Promise<NameChangeResult> {
   const startedMs = context.clock.elapsedMs()
   const draft = await makeDraft(context, intent, node, deadline)
   // The time for our own proof of work and signing does not count against the node's deadline.
-  return carryOn(context, draft, intent.previous, node, notCounting(deadline, startedMs))
+  return submitDraft(context, draft, intent.previous, node, extendByOwnTime(deadline, startedMs))
 }
 
 /**
@@ -354,27 +354,27 @@ async function submitIntent(
  * Only a verified certificate with the same or a higher sequence number lets us delete the draft. A refusal comes from
  * a single node: if we deleted the draft because of it, the next attempt would sign a competing registration.
  */
-async function carryOn(
+async function submitDraft(
   context: Context,
   first: Registration,
   previous: Certificate | undefined,
   node: IntroducedNode,
   deadline: Deadline,
-): Promise<OwnResult> {
+): Promise<NameChangeResult> {
   const { memory, federation, tell } = context
   let draft = first
   for (let signing = 1; ; signing++) {
     try {
       const isInvited = needsInvitation(context, draft, previous)
-      const voucher = isInvited ? await voucherFor(context, draft, node, deadline) : undefined
-      const certificate = await submit(context, draft, node, deadline, voucher)
+      const voucher = isInvited ? await obtainVoucher(context, draft, node, deadline) : undefined
+      const certificate = await submitRegistration(context, draft, node, deadline, voucher)
       await memory.dropDraft(draft.name)
       if (isInvited) await dropInvitation(context, certificate)
       return resultOf(draft, certificate)
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
-      if (isOutcome(error)) await memory.dropDraft(draft.name)
-      if (signing === signingsMax || !isRefusedFor(error, 'old-epoch', 'stale')) throw error
+      if (isDraftLost(error)) await memory.dropDraft(draft.name)
+      if (signing === signingAttemptsMax || !isRefusedFor(error, 'old-epoch', 'stale')) throw error
       const fresh = await federation.answers.hello(node.address, deadline)
       if (!isTooOld(context, draft, fresh, error)) throw error
       tell({ kind: 'signing-again', name: draft.name, reason: error.message })
@@ -383,10 +383,10 @@ async function carryOn(
   }
 }
 
-function resultOf(draft: Registration, certificate: Verified<Certificate>): OwnResult {
+function resultOf(draft: Registration, certificate: Verified<Certificate>): NameChangeResult {
   const { name, id } = draft
   const { registration } = certificate
-  const changed = equalBytes(registration.id, id) || isSameWish(registration, draft)
+  const changed = equalBytes(registration.id, id) || isSameChange(registration, draft)
   return { name, certificate, changed }
 }
 
@@ -394,7 +394,7 @@ function resultOf(draft: Registration, certificate: Verified<Certificate>): OwnR
  * Whether the error proves that the draft has lost. These two codes are raised only for a verified certificate of
  * another registration.
  */
-function isOutcome({ code }: ClientError): boolean {
+function isDraftLost({ code }: ClientError): boolean {
   return code === 'taken' || code === 'superseded'
 }
 

@@ -1,15 +1,15 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { homeNodesMax } from '../../../proto/limits.js'
 import type { Context } from '../context.js'
-import { meetMembers } from '../nodes/discover-members.js'
+import { discoverMembers } from '../nodes/discover-members.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
-import { expectOtherHomeHelps } from '../requests/failures.js'
+import { rethrowUnlessNextNodeHelps } from '../requests/failures.js'
 import { shuffled } from '../shuffled.js'
 import { Stopwatch } from '../stopwatch.js'
 import { type Deadline, timedBy } from '../waiting.js'
 
 /** Member discovery and the probing of members may each take the remaining time divided by this number. */
-const part = 4
+const deadlineDivisor = 4
 
 /**
  * Picks home nodes at random among the members that respond. By default it fills the name's list to the maximum, so
@@ -21,35 +21,35 @@ const part = 4
  * @returns Only the new home nodes, or none if no other member responds.
  * @throws ClientError `aborted`, `closed`
  */
-export async function drawHomes(
+export async function pickHomeNodes(
   { federation, random, clock }: Pick<Context, 'federation' | 'random' | 'clock'>,
   listed: readonly Uint8Array[],
   deadline: Deadline,
   wanted = homeNodesMax - listed.length,
 ): Promise<readonly Uint8Array[]> {
   if (wanted <= 0) return []
-  await meetMembers(federation, federation.share(deadline, part))
+  await discoverMembers(federation, federation.share(deadline, deadlineDivisor))
   const isNew = (nodeKey: Uint8Array) => !listed.some((one) => equalBytes(one, nodeKey))
   const members = federation.newest.members.map(({ nodeKey }) => nodeKey).filter(isNew)
-  const drawn = shuffled(members, random)
+  const candidates = shuffled(members, random)
   const stopwatch = new Stopwatch(clock)
-  const share = timedBy(federation.share(deadline, part), stopwatch)
-  const answering = new Set<Uint8Array>()
-  const answers = askInTurn(drawn, {
+  const probeDeadline = timedBy(federation.share(deadline, deadlineDivisor), stopwatch)
+  const responsive = new Set<Uint8Array>()
+  const answers = askInTurn(candidates, {
     clock,
     stopwatch,
     width: wanted,
     doubtMs: () => federation.doubtMs,
-    ask: (nodeKey) => federation.withMember({ nodeKey }, share, async () => undefined),
+    ask: (nodeKey) => federation.withMember({ nodeKey }, probeDeadline, async () => undefined),
   })
   for await (const { asked, answer } of answers) {
     try {
       await answer
-      answering.add(asked)
+      responsive.add(asked)
     } catch (error) {
-      expectOtherHomeHelps(error)
+      rethrowUnlessNextNodeHelps(error)
     }
-    if (answering.size === wanted) break
+    if (responsive.size === wanted) break
   }
-  return drawn.filter((one) => answering.has(one))
+  return candidates.filter((one) => responsive.has(one))
 }

@@ -7,7 +7,7 @@ import { RefusedError } from '../../../proto/errors.js'
 import {
   type InvitationCode,
   parseInvitationCode,
-  plainCode,
+  normaliseInvitationCode,
 } from '../../../proto/invites/invitation-code.js'
 import { parseInvite } from '../../../proto/invites/invite.js'
 import type { Member } from '../../../proto/members/manifest.js'
@@ -18,33 +18,33 @@ import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Memory } from '../ports.js'
-import { isOutOfReach } from '../requests/failures.js'
+import { isUnreachableError } from '../requests/failures.js'
 import type { Deadline } from '../waiting.js'
 
 /**
  * The number of registrations that we remember having presented a code for. The member remembers one, and after an
  * interruption this client may not know which.
  */
-const shownMax = 2
+const presentedMax = 2
 
 /**
  * Stores an invitation code until a name is registered with it.
  * @param input The code, or a link that ends with it.
  * @throws ClientError `invalid-input`
  */
-export async function keepInvitation(memory: Memory, said: string): Promise<void> {
-  const code = codeIn(said)
-  const kept = await memory.loadInvitation?.()
-  if (kept?.code !== code) await memory.saveInvitation?.({ code, shown: [] })
+export async function storeInvitation(memory: Memory, input: string): Promise<void> {
+  const code = extractCode(input)
+  const stored = await memory.loadInvitation?.()
+  if (stored?.code !== code) await memory.saveInvitation?.({ code, shown: [] })
 }
 
-function codeIn(said: string): string {
-  if (parseInvitationCode(said) !== undefined) return plainCode(said)
+function extractCode(input: string): string {
+  if (parseInvitationCode(input) !== undefined) return normaliseInvitationCode(input)
   let code: string | undefined
   let fault = 'This invitation code is not complete. It must have 40 letters and digits.'
   try {
-    code = /rookery:/i.test(said) ? parseInvite(said).code : undefined
-    if (/rookery:/i.test(said)) fault = 'This link does not end with an invitation code.'
+    code = /rookery:/i.test(input) ? parseInvite(input).code : undefined
+    if (/rookery:/i.test(input)) fault = 'This link does not end with an invitation code.'
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error
     fault = error.message
@@ -67,11 +67,11 @@ export function needsInvitation(
  * Checks that an invitation code is stored, so that no proof of work is wasted on a claim that members would refuse.
  * @throws ClientError `not-invited`
  */
-export async function expectInvitation({ memory }: Pick<Context, 'memory'>): Promise<void> {
-  if ((await memory.loadInvitation?.()) === undefined) throw uninvited()
+export async function assertHasInvitation({ memory }: Pick<Context, 'memory'>): Promise<void> {
+  if ((await memory.loadInvitation?.()) === undefined) throw notInvitedError()
 }
 
-function uninvited(): ClientError {
+function notInvitedError(): ClientError {
   return new ClientError(
     'not-invited',
     'You need an invitation to register a name in this federation. Ask a member of the community for an invitation link.',
@@ -83,54 +83,54 @@ function uninvited(): ClientError {
  * issued the code.
  * @throws ClientError `not-invited`, also while that member is unreachable
  */
-export async function voucherFor(
+export async function obtainVoucher(
   context: Context,
   draft: Registration,
   node: IntroducedNode,
   deadline: Deadline,
 ): Promise<Voucher> {
   const { memory, federation } = context
-  const kept = await memory.loadInvitation?.()
-  const read = kept && parseInvitationCode(kept.code)
-  if (kept === undefined || read === undefined) throw uninvited()
+  const stored = await memory.loadInvitation?.()
+  const parsed = stored && parseInvitationCode(stored.code)
+  if (stored === undefined || parsed === undefined) throw notInvitedError()
   // Mirrors issue no vouchers, and older mirrors do not understand them.
   if (memberOf(federation.newest.members, node.presence.nodeKey) === undefined) {
-    const sentence = 'This node is a mirror. Only members can accept invitations.'
-    throw new ClientError('refused', sentence, { node: node.address })
+    const message = 'This node is a mirror. Only members can accept invitations.'
+    throw new ClientError('refused', message, { node: node.address })
   }
-  const member = memberOf(federation.newest.members, read.node)
+  const member = memberOf(federation.newest.members, parsed.node)
   if (member === undefined) {
     throw new ClientError('not-invited', { code: 'invitation-of-other-federation' })
   }
-  const before = kept.shown.filter(({ id }) => !equalBytes(id, draft.id))
-  await memory.saveInvitation?.({ code: kept.code, shown: [draft, ...before].slice(0, shownMax) })
-  return show(context, read, { draft, before, member, deadline })
+  const before = stored.shown.filter(({ id }) => !equalBytes(id, draft.id))
+  await memory.saveInvitation?.({ code: stored.code, shown: [draft, ...before].slice(0, presentedMax) })
+  return requestVoucher(context, parsed, { draft, before, member, deadline })
 }
 
-interface Showing {
+interface VoucherRequest {
   readonly draft: Registration
   readonly before: readonly Registration[]
   readonly member: Member
   readonly deadline: Deadline
 }
 
-async function show(
+async function requestVoucher(
   { federation }: Context,
   { secret: code }: InvitationCode,
-  { draft, before, member, deadline }: Showing,
+  { draft, before, member, deadline }: VoucherRequest,
 ): Promise<Voucher> {
   const registrationId = draft.id
   const ask = (replaced: Registration | undefined) =>
-    federation.withMember(member, deadline, async ({ address }, share) => {
+    federation.withMember(member, deadline, async ({ address }, nodeDeadline) => {
       const request = { kind: 'vouch', code, registrationId, replaced } as const
-      return (await federation.ask(address, request, share)).body.voucher
+      return (await federation.ask(address, request, nodeDeadline)).body.voucher
     })
   let refused: ClientError | undefined
   for (const replaced of before.length === 0 ? [undefined] : before) {
     try {
       return await ask(replaced)
     } catch (error) {
-      if (isOutOfReach(error)) throw awayError(member)
+      if (isUnreachableError(error)) throw issuerUnreachableError(member)
       if (!isRefused(error)) throw error
       refused = error
     }
@@ -138,7 +138,7 @@ async function show(
   throw new ClientError('not-invited', refused?.message ?? '', refused?.details)
 }
 
-function awayError({ nodeKey }: Member): ClientError {
+function issuerUnreachableError({ nodeKey }: Member): ClientError {
   const node = bytesToHex(nodeKey).slice(0, 8)
   return new ClientError('not-invited', { code: 'invitation-node-unreachable', node })
 }
@@ -156,7 +156,7 @@ export async function dropInvitation(
   { memory }: Context,
   { registration }: Certificate,
 ): Promise<void> {
-  const kept = await memory.loadInvitation?.()
-  const isUsed = kept?.shown.some(({ id }) => equalBytes(id, registration.id))
+  const stored = await memory.loadInvitation?.()
+  const isUsed = stored?.shown.some(({ id }) => equalBytes(id, registration.id))
   if (isUsed) await memory.saveInvitation?.(undefined)
 }

@@ -7,7 +7,7 @@ import { formatInvite, withInvitationCode } from '../../../proto/invites/invite.
 import { invitationSecretBytes } from '../../../proto/limits.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
-import { isOutOfReach } from '../requests/failures.js'
+import { isUnreachableError } from '../requests/failures.js'
 import { loginAsOwnDevice } from '../requests/sessions.js'
 import type { Deadline } from '../waiting.js'
 import { lookup } from './lookup.js'
@@ -45,29 +45,29 @@ export async function inviteFriends(
   }
   const secrets = Array.from({ length: count }, () => random(invitationSecretBytes))
   const hashes = secrets.map(invitationHash)
-  let away: ClientError | undefined
+  let unreachableError: ClientError | undefined
   for (const nodeKey of found.certificate.registration.homeNodes) {
     try {
-      return await federation.withMember({ nodeKey }, deadline, async (node, share) => {
-        await loginAsOwnDevice(context, node, name, share)
+      return await federation.withMember({ nodeKey }, deadline, async (node, nodeDeadline) => {
+        await loginAsOwnDevice(context, node, name, nodeDeadline)
         const request = { kind: 'leave-invitations', hashes } as const
-        const { left } = (await federation.ask(node.address, request, share)).body
+        const { left } = (await federation.ask(node.address, request, nodeDeadline)).body
         const invite = formatInvite({ federationId, addresses: [node.address] })
         const codes = secrets.map((secret) => formatInvitationCode(secret, nodeKey))
         return { links: codes.map((code) => withInvitationCode(invite, code)), left }
       })
     } catch (error) {
-      if (!isOutOfReach(error)) throw ofInvitations(error)
-      away = error
+      if (!isUnreachableError(error)) throw toInvitationError(error)
+      unreachableError = error
     }
   }
   throw (
-    away ??
+    unreachableError ??
     new ClientError('no-mailbox', `'${name}' has no home node, which is needed to invite friends.`)
   )
 }
 
-function ofInvitations(error: unknown): unknown {
+function toInvitationError(error: unknown): unknown {
   if (!(error instanceof ClientError) || error.details.refusal?.code !== 'not-invited') return error
   return new ClientError('not-invited', error.message, error.details)
 }

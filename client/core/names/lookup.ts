@@ -4,16 +4,16 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import type { Absence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
-import { typedName } from '../../../proto/names/names.js'
+import { parseTypedName } from '../../../proto/names/names.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError, shortAddress } from '../errors.js'
 import { fingerprintOf } from '../fingerprint.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Deadline } from '../waiting.js'
-import { isOurs } from './own-keys.js'
+import { hasPrivateKey } from './own-keys.js'
 import type { Holder, QuorumView } from './quorum-view.js'
-import { expectNoOlder } from './trust.js'
+import { assertNotOlder } from './trust.js'
 
 /**
  * How many nodes a lookup asks. With `one`, the node cannot forge a registration, but could withhold one. With
@@ -23,7 +23,7 @@ export type Assurance = (typeof assurances)[number]
 /** The values of the option `assurance` of a lookup. */
 export const assurances = ['one', 'quorum'] as const
 
-interface Answered {
+interface LookupResultBase {
   readonly name: string
   /** The mixnet address of a node that gave this result. */
   readonly node: string
@@ -32,7 +32,7 @@ interface Answered {
 }
 
 /** The result of a lookup for a name that is registered or was retired. */
-export interface FoundName extends Answered {
+export interface FoundName extends LookupResultBase {
   /** `held` if the name is registered, or `retired` if its last owner gave it up. */
   readonly status: 'held' | 'retired'
   readonly certificate: Verified<Certificate>
@@ -47,13 +47,13 @@ export interface FoundName extends Answered {
 }
 
 /** The result of a lookup for a name that is not registered. The node that was asked has signed this as `absence`. */
-export interface AbsentName extends Answered {
+export interface AbsentName extends LookupResultBase {
   readonly status: 'absent'
   readonly absence: Verified<Absence>
 }
 
 /** The result of a lookup for a name whose registration is still being decided. */
-export interface PendingName extends Answered {
+export interface PendingName extends LookupResultBase {
   readonly status: 'pending'
   readonly id: Uint8Array
 }
@@ -65,9 +65,9 @@ export interface PendingName extends Answered {
 export type LookupResult = FoundName | AbsentName | PendingName
 
 /** Returns the normal form of a typed name: `bob` for `@Bob`. @throws ClientError `invalid-name` */
-export function normalName(text: string): string {
+export function normaliseName(text: string): string {
   try {
-    return typedName(text)
+    return parseTypedName(text)
   } catch (error) {
     if (error instanceof RefusedError) throw new ClientError('invalid-name', error.message)
     throw error
@@ -86,16 +86,16 @@ export async function lookup(
   let unsettled: FoundName | undefined
   try {
     const { federation } = context
-    return await federation.withNode(deadline, async (node, share) => {
-      const found = await lookupAt(context, node, name, federation.soon(share))
-      if (!isUnsettled(found)) return withChange(found, unsettled)
+    return await federation.withNode(deadline, async (node, nodeDeadline) => {
+      const found = await lookupAt(context, node, name, federation.soon(nodeDeadline))
+      if (!isUnsettled(found)) return withFormerHolder(found, unsettled)
       // This certificate is at least as new as an earlier one, or `lookupAt` would have thrown `outdated`.
-      unsettled = withChange(found, unsettled)
+      unsettled = withFormerHolder(found, unsettled)
       throw unsettledError(found)
     })
   } catch (error) {
-    const isOver = error instanceof ClientError && ['aborted', 'closed'].includes(error.code)
-    if (unsettled === undefined || isOver) throw error
+    const isCancelled = error instanceof ClientError && ['aborted', 'closed'].includes(error.code)
+    if (unsettled === undefined || isCancelled) throw error
     return unsettled
   }
 }
@@ -108,7 +108,7 @@ function isUnsettled(found: LookupResult): found is FoundName {
  * Carries `formerHolder` over from an earlier response, because only the first certificate that shows a key change
  * reports it.
  */
-function withChange<Found extends LookupResult>(
+function withFormerHolder<Found extends LookupResult>(
   found: Found,
   earlier: FoundName | undefined,
 ): Found {
@@ -117,12 +117,12 @@ function withChange<Found extends LookupResult>(
 }
 
 function unsettledError({ name, node }: FoundName): ClientError {
-  const sentence = `Node ${shortAddress(node)} is not up to date. Its answer about '${name}' may be outdated.`
-  return new ClientError('unsettled', sentence, { node })
+  const message = `Node ${shortAddress(node)} is not up to date. Its answer about '${name}' may be outdated.`
+  return new ClientError('unsettled', message, { node })
 }
 
 /** One node's verified response about a name, before it is compared with stored certificates. */
-export type Statement =
+export type NodeLookupResponse =
   | {
       readonly kind: 'certificate'
       readonly certificate: Verified<Certificate>
@@ -138,16 +138,16 @@ export type Statement =
  * @throws ClientError `outdated` for an absence from an earlier epoch, `refused` for an absence signed by a mirror,
  *   `misbehaviour`, and the errors of node requests
  */
-export async function askAbout(
+export async function queryNode(
   { federation }: Context,
   { address: node, presence }: IntroducedNode,
   name: string,
   deadline: Deadline,
-): Promise<Statement> {
+): Promise<NodeLookupResponse> {
   const { requestId, body } = await federation.ask(node, { kind: 'lookup', name }, deadline)
   if (body.outcome === 'absent') {
     const question = { name, requestId, nodeKey: presence.nodeKey, node }
-    const absence = await federation.answers.openAbsence(question, body.absence, deadline)
+    const absence = await federation.answers.verifyAbsence(question, body.absence, deadline)
     return { kind: 'absence', absence }
   }
   const { epoch } = body
@@ -174,16 +174,16 @@ export async function lookupAt(
   name: string,
   deadline: Deadline,
 ): Promise<LookupResult> {
-  const statement = await askAbout(context, introduced, name, deadline)
+  const statement = await queryNode(context, introduced, name, deadline)
   const answered = { name, node: introduced.address, quorum: undefined }
   if (statement.kind === 'pending') return { ...answered, status: 'pending', id: statement.id }
   if (statement.kind === 'absence') {
-    await expectNeverSeen(context, name, answered.node)
+    await assertNoStoredCertificate(context, name, answered.node)
     return { ...answered, status: 'absent', absence: statement.absence }
   }
   const { certificate, settled } = statement
-  const formerHolder = await rememberNewest(context, certificate, answered.node)
-  return { ...answered, ...foundIn(certificate), formerHolder, settled }
+  const formerHolder = await storeNewestCertificate(context, certificate, answered.node)
+  return { ...answered, ...lookupFieldsOf(certificate), formerHolder, settled }
 }
 
 /**
@@ -201,32 +201,32 @@ export async function settledLookupAt(
   return found
 }
 
-async function expectNeverSeen({ memory }: Context, name: string, node: string): Promise<void> {
+async function assertNoStoredCertificate({ memory }: Context, name: string, node: string): Promise<void> {
   if ((await memory.loadCertificate(name)) === undefined) return
-  const sentence = `The node says that '${name}' is free, but a certificate for it has been verified here before.`
-  throw new ClientError('outdated', sentence, { node })
+  const message = `The node says that '${name}' is free, but a certificate for it has been verified here before.`
+  throw new ClientError('outdated', message, { node })
 }
 
 /** Returns the fields of a lookup result that follow from the certificate alone. */
-export function foundIn(certificate: Verified<Certificate>) {
+export function lookupFieldsOf(certificate: Verified<Certificate>) {
   const status = certificate.registration.action === 'retire' ? 'retired' : 'held'
   return { status, certificate, holder: holderOf(certificate) } as const
 }
-interface Seen {
+interface StoredCertificate {
   readonly certificate: Verified<Certificate>
   readonly formerHolder: Holder | undefined
 }
 
 /** Verifies a node's certificate for a name, checks that it is not older than the stored one, and stores it. */
-export async function verifyAndRemember(
+export async function verifyAndStoreCertificate(
   context: Context,
   name: string,
   certificate: Certificate,
   node: string,
   deadline: Deadline,
-): Promise<Seen> {
+): Promise<StoredCertificate> {
   const opened = await context.federation.answers.openCertificate(name, certificate, node, deadline)
-  return { certificate: opened, formerHolder: await rememberNewest(context, opened, node) }
+  return { certificate: opened, formerHolder: await storeNewestCertificate(context, opened, node) }
 }
 
 /**
@@ -235,18 +235,18 @@ export async function verifyAndRemember(
  * @returns The previous owner, if the event was emitted.
  * @throws ClientError `outdated`, `contradiction`
  */
-export async function rememberNewest(
+export async function storeNewestCertificate(
   { memory, keys, tell }: Context,
   certificate: Verified<Certificate>,
   node: string,
 ): Promise<Holder | undefined> {
   const { name, ownerKey } = certificate.registration
   const known = await memory.loadCertificate(name)
-  expectNoOlder(certificate, known, node)
+  assertNotOlder(certificate, known, node)
   const isChanged =
     known !== undefined &&
     !equalBytes(known.registration.ownerKey, ownerKey) &&
-    !(await isOurs(keys, ownerKey))
+    !(await hasPrivateKey(keys, ownerKey))
   const formerHolder = isChanged ? holderOf(known) : undefined
   // Emit before saving: once the certificate is stored, the change cannot be detected again.
   if (formerHolder) tell({ kind: 'key-changed', name, formerHolder, holder: holderOf(certificate) })

@@ -3,7 +3,7 @@ import { loginKeys } from '../../../proto/names/registration.js'
 import type { KeyEntry, Keys, Memory } from '../ports.js'
 
 /** Whether this client has the private key for a public key. Never prompts for a passphrase. */
-export async function isOurs(keys: Keys, publicKey: Uint8Array): Promise<boolean> {
+export async function hasPrivateKey(keys: Keys, publicKey: Uint8Array): Promise<boolean> {
   return (await keys.list()).some((entry) => equalBytes(entry.publicKey, publicKey))
 }
 
@@ -12,12 +12,12 @@ export async function isOwnName(
   { keys, memory }: { readonly keys: Pick<Keys, 'list'>; readonly memory: Memory },
   name: string,
 ): Promise<boolean> {
-  const made = (await keys.list()).filter((entry) => entry.name === name)
-  if (made.length === 0) return false
+  const localKeys = (await keys.list()).filter((entry) => entry.name === name)
+  if (localKeys.length === 0) return false
   const registration = (await memory.loadCertificate(name))?.registration
   if (registration === undefined) return true
-  const holding = [registration.ownerKey, ...loginKeys(registration)]
-  return made.some(({ publicKey }) => holding.some((key) => equalBytes(key, publicKey)))
+  const registeredKeys = [registration.ownerKey, ...loginKeys(registration)]
+  return localKeys.some(({ publicKey }) => registeredKeys.some((key) => equalBytes(key, publicKey)))
 }
 
 /**

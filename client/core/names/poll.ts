@@ -1,7 +1,7 @@
 /** Asks candidates until enough of them have given a usable response, with hedged requests for those that are slow. */
 import type { Clock } from '../ports.js'
 
-export interface PollOptions<Candidate> {
+export interface AskUntilEnoughOptions<Candidate> {
   /** The candidates, in the order in which they are asked. */
   readonly candidates: readonly Candidate[]
   /** The number of usable responses that is enough. */
@@ -12,7 +12,7 @@ export interface PollOptions<Candidate> {
    */
   readonly ask: (candidate: Candidate, signal: AbortSignal) => Promise<boolean>
   /** The time after which a further candidate is asked in addition to one that has not responded. */
-  readonly spareMs: number
+  readonly hedgeDelayMs: number
   readonly clock: Clock
 }
 
@@ -21,15 +21,15 @@ export interface PollOptions<Candidate> {
  * there are enough usable responses, or when all candidates have responded.
  * @throws The first error that `ask` throws.
  */
-export function poll<Candidate>(options: PollOptions<Candidate>): Promise<void> {
-  const { candidates, needed, ask, spareMs, clock } = options
+export function askUntilEnough<Candidate>(options: AskUntilEnoughOptions<Candidate>): Promise<void> {
+  const { candidates, needed, ask, hedgeDelayMs: spareMs, clock } = options
   const waiting = [...candidates]
   const stop = new AbortController()
   const timers = new Set<() => void>()
   let good = 0
-  let asked = 0
+  let inFlight = 0
   /** The number of requests in flight that have not yet been hedged with a further candidate. */
-  let hopeful = 0
+  let unhedged = 0
   return new Promise((resolve, reject) => {
     function finish(settle: () => void): void {
       for (const cancel of timers) cancel()
@@ -37,32 +37,32 @@ export function poll<Candidate>(options: PollOptions<Candidate>): Promise<void> 
       settle()
     }
 
-    function goOn(): void {
+    function advance(): void {
       if (stop.signal.aborted) return
-      while (good + hopeful < needed) {
+      while (good + unhedged < needed) {
         const candidate = waiting.shift()
         if (candidate === undefined) break
         start(candidate)
       }
-      if (good >= needed || asked === 0) finish(resolve)
+      if (good >= needed || inFlight === 0) finish(resolve)
     }
 
     function start(candidate: Candidate): void {
-      asked += 1
-      hopeful += 1
+      inFlight += 1
+      unhedged += 1
       const cancel = clock.startTimer(spareMs, () => {
         timers.delete(cancel)
-        hopeful -= 1
-        goOn()
+        unhedged -= 1
+        advance()
       })
       timers.add(cancel)
       ask(candidate, stop.signal).then(
         (isGood) => {
           cancel()
-          asked -= 1
-          if (timers.delete(cancel)) hopeful -= 1
+          inFlight -= 1
+          if (timers.delete(cancel)) unhedged -= 1
           if (isGood) good += 1
-          goOn()
+          advance()
         },
         (error: unknown) => {
           if (!stop.signal.aborted) finish(() => reject(error))
@@ -70,6 +70,6 @@ export function poll<Candidate>(options: PollOptions<Candidate>): Promise<void> 
       )
     }
 
-    goOn()
+    advance()
   })
 }

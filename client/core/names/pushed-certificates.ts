@@ -4,8 +4,8 @@ import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Signatures } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
-import { rememberNewest } from './lookup.js'
-import { openCertificateFor } from './trust.js'
+import { storeNewestCertificate } from './lookup.js'
+import { verifyCertificateFor } from './trust.js'
 
 /**
  * Emits `decided` for each pushed certificate that is valid.
@@ -15,13 +15,13 @@ export function followPushedCertificates(
   context: Context,
   signatures: Signatures,
 ): () => Promise<unknown> {
-  let taking: Promise<unknown> = Promise.resolve()
+  let handling: Promise<unknown> = Promise.resolve()
   context.onPushed('decided', ({ certificate }) => {
-    taking = Promise.all([taking, take(certificate, context, signatures)])
+    handling = Promise.all([handling, handlePushedCertificate(certificate, context, signatures)])
     // A failure is reported to the caller of the returned function.
-    taking.catch(() => {})
+    handling.catch(() => {})
   })
-  return () => taking
+  return () => handling
 }
 
 /**
@@ -29,7 +29,7 @@ export function followPushedCertificates(
  * it if it decides the slot of our own draft: a node pushes only once, and the waiting call may be busy with another
  * node right now.
  */
-async function take(
+async function handlePushedCertificate(
   certificate: Certificate,
   context: Context,
   signatures: Signatures,
@@ -37,11 +37,11 @@ async function take(
   const { federation, memory, tell } = context
   const { name, slot } = certificate.registration
   try {
-    const opened = openCertificateFor(name, certificate, federation.chain, signatures, 'unknown')
-    if (opened === undefined) return
-    tell({ kind: 'decided', certificate: opened })
+    const verified = verifyCertificateFor(name, certificate, federation.chain, signatures, 'unknown')
+    if (verified === undefined) return
+    tell({ kind: 'decided', certificate: verified })
     const draft = await memory.loadDraft(name)
-    if (draft && equalBytes(draft.slot, slot)) await rememberNewest(context, opened, 'unknown')
+    if (draft && equalBytes(draft.slot, slot)) await storeNewestCertificate(context, verified, 'unknown')
   } catch (error) {
     if (!(error instanceof ClientError)) throw error
   }

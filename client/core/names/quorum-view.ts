@@ -50,26 +50,26 @@ export interface QuorumView {
   readonly agreeing: number
 }
 
-const counting: readonly MemberAnswer[] = ['held', 'retired', 'absent']
+const countingAnswers: readonly MemberAnswer[] = ['held', 'retired', 'absent']
 
-export function counts({ said }: Pick<MemberView, 'said'>): boolean {
-  return counting.includes(said)
+export function countsTowardsQuorum({ said }: Pick<MemberView, 'said'>): boolean {
+  return countingAnswers.includes(said)
 }
 
-export function viewOf(epoch: number, members: readonly MemberView[], needed: number): QuorumView {
-  return { epoch, members, needed, agreeing: members.filter(counts).length }
+export function createQuorumView(epoch: number, members: readonly MemberView[], needed: number): QuorumView {
+  return { epoch, members, needed, agreeing: members.filter(countsTowardsQuorum).length }
 }
 
 /**
  * Returns the message of a `no-quorum` error: which members failed, and the newest registration that is known anyway.
  */
-export function noQuorumSentence(
+export function noQuorumMessage(
   name: string,
   view: QuorumView,
   known: Holder | undefined,
 ): string {
   const { agreeing, needed, members, epoch } = view
-  const failed = members.filter((one) => !counts(one)).map(failureText)
+  const failed = members.filter((one) => !countsTowardsQuorum(one)).map(describeMemberAnswer)
   const best =
     known === undefined
       ? 'No member has a valid registration of it.'
@@ -78,7 +78,7 @@ export function noQuorumSentence(
 }
 
 /** Describes a member's response in a short phrase, such as `member 2 does not answer`. */
-export function failureText({ member, said }: Pick<MemberView, 'member' | 'said'>): string {
+export function describeMemberAnswer({ member, said }: Pick<MemberView, 'member' | 'said'>): string {
   const texts: Readonly<Record<MemberAnswer, string>> = {
     held: 'answered',
     retired: 'answered',
@@ -96,5 +96,5 @@ export function failureText({ member, said }: Pick<MemberView, 'member' | 'said'
 
 /** Returns a phrase such as `member 2 does not answer` for each member that was asked and whose answer does not count. */
 export function quorumFailures(members: readonly Pick<MemberView, 'member' | 'said'>[]): string[] {
-  return members.filter((one) => one.said !== 'not-asked' && !counts(one)).map(failureText)
+  return members.filter((one) => one.said !== 'not-asked' && !countsTowardsQuorum(one)).map(describeMemberAnswer)
 }

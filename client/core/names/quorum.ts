@@ -20,47 +20,47 @@ import type { Verified } from '../../../proto/signatures/signatures.js'
 import { CarrierError } from '../../mixnet/carrier.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
-import { meetMembers, meetThrough } from '../nodes/discover-members.js'
+import { discoverMembers, discoverThrough } from '../nodes/discover-members.js'
 import { type Deadline, pause, remainingMs } from '../waiting.js'
 import {
-  askAbout,
-  foundIn,
+  queryNode,
+  lookupFieldsOf,
   holderOf,
   type LookupResult,
-  rememberNewest,
-  type Statement,
+  storeNewestCertificate,
+  type NodeLookupResponse,
 } from './lookup.js'
-import { poll } from './poll.js'
+import { askUntilEnough } from './poll.js'
 import {
-  counts,
+  countsTowardsQuorum,
   type MemberAnswer,
   type MemberView,
-  noQuorumSentence,
+  noQuorumMessage,
   type QuorumView,
-  viewOf,
+  createQuorumView,
 } from './quorum-view.js'
-import { expectNoOlder } from './trust.js'
+import { assertNotOlder } from './trust.js'
 
 /** The pauses between rounds of requests. They give members time to finish a decision or to catch up. */
-const pausesMs = [500, 1_500, 3_000]
+const retryPausesMs = [500, 1_500, 3_000]
 /** The number of rounds if the only obstacle is unresponsive members, which are therefore retried once. */
 const silentRoundsMax = 2
 /** The fraction of a node's timeout after which a further member is asked as well. */
-const sparePart = 1 / 5
+const hedgeFraction = 1 / 5
 
-interface Opinion {
+interface MemberResponse {
   readonly said: MemberAnswer
   readonly node: string | undefined
-  readonly statement?: Statement
+  readonly statement?: NodeLookupResponse
   readonly reason?: string
 }
 
 /** The responses collected for one name in one epoch. */
-interface Inquiry {
+interface QuorumLookup {
   readonly name: string
   readonly manifest: Manifest
   /** The responses of the members asked so far, by member index. */
-  readonly opinions: Map<number, Opinion>
+  readonly opinions: Map<number, MemberResponse>
 }
 
 /**
@@ -76,7 +76,7 @@ export async function lookupWithQuorum(
   for (;;) {
     const manifest = context.federation.newest
     const inquiry = { name, manifest, opinions: new Map() }
-    const found = await inquire(context, inquiry, deadline)
+    const found = await lookupInEpoch(context, inquiry, deadline)
     if (found !== undefined) return found
   }
 }
@@ -85,42 +85,42 @@ export async function lookupWithQuorum(
  * Runs the lookup among the members of one epoch.
  * @returns Undefined if a member revealed a later manifest, whose members must be asked instead.
  */
-async function inquire(
+async function lookupInEpoch(
   context: Context,
-  inquiry: Inquiry,
+  inquiry: QuorumLookup,
   deadline: Deadline,
 ): Promise<LookupResult | undefined> {
   const { federation } = context
   const { members, quorum } = inquiry.manifest
   if (members.length - federation.membersWithoutAddress.length < quorum) {
-    await meetMembers(federation, deadline)
+    await discoverMembers(federation, deadline)
   }
   for (let round = 1; ; round++) {
     await askRound(context, inquiry, deadline)
     if (federation.newest.epoch !== inquiry.manifest.epoch) return undefined
-    const found = await verdict(context, inquiry)
+    const found = await resultIfQuorum(context, inquiry)
     if (found !== undefined) return found
-    const pauseMs = pausesMs[round - 1]
+    const pauseMs = retryPausesMs[round - 1]
     const isOver = pauseMs === undefined || pauseMs >= remainingMs(deadline)
-    if (isOver || !mayChange(inquiry, round)) return withoutQuorum(context, inquiry)
+    if (isOver || !isRetryUseful(inquiry, round)) return finishWithoutQuorum(context, inquiry)
     await pause(pauseMs, deadline)
-    await meetAgain(context, inquiry, deadline)
+    await refreshMemberAddresses(context, inquiry, deadline)
   }
 }
 
-async function askRound(context: Context, inquiry: Inquiry, deadline: Deadline): Promise<void> {
+async function askRound(context: Context, inquiry: QuorumLookup, deadline: Deadline): Promise<void> {
   const { federation, clock, memory, random } = context
   const { name, manifest, opinions } = inquiry
-  const seen = await memory.loadCertificate(name)
-  const view = look(inquiry, seen)
+  const stored = await memory.loadCertificate(name)
+  const view = summarise(inquiry, stored)
   const [first = 0] = random(1)
   const candidates = manifest.members
     .map((_, i) => (first + i) % manifest.members.length)
-    .filter((i) => view.members.some((one) => one.member === i && !counts(one)))
-  await poll({
+    .filter((i) => view.members.some((one) => one.member === i && !countsTowardsQuorum(one)))
+  await askUntilEnough({
     candidates,
     needed: view.needed - view.agreeing,
-    spareMs: federation.nodeShareMs * sparePart,
+    hedgeDelayMs: federation.nodeShareMs * hedgeFraction,
     clock,
     async ask(index, stop) {
       const member = manifest.members[index]
@@ -128,10 +128,10 @@ async function askRound(context: Context, inquiry: Inquiry, deadline: Deadline):
       const node = federation.addressOf(member.nodeKey)
       opinions.set(index, { said: 'silent', node, reason: 'It did not answer in time.' })
       const signal = deadline.signal ? AbortSignal.any([deadline.signal, stop]) : stop
-      const opinion = await opinionOf(context, member, name, { ...deadline, signal })
+      const response = await askMember(context, member, name, { ...deadline, signal })
       if (stop.aborted) return false
-      opinions.set(index, opinion)
-      return counts(viewOfMember(member, index, opinion, seen))
+      opinions.set(index, response)
+      return countsTowardsQuorum(viewOfMember(member, index, response, stored))
     },
   })
 }
@@ -140,34 +140,34 @@ async function askRound(context: Context, inquiry: Inquiry, deadline: Deadline):
  * Asks one member, and classifies its response or failure.
  * @throws ClientError if asking another member would not help
  */
-async function opinionOf(
+async function askMember(
   context: Context,
   member: Member,
   name: string,
   deadline: Deadline,
-): Promise<Opinion> {
+): Promise<MemberResponse> {
   const { federation } = context
   try {
-    const share = federation.share(deadline)
-    return await federation.withMember(member, share, async (node) => {
-      const statement = await askAbout(context, node, name, share)
-      return { said: answerIn(statement), node: node.address, statement }
+    const nodeDeadline = federation.share(deadline)
+    return await federation.withMember(member, nodeDeadline, async (node) => {
+      const statement = await queryNode(context, node, name, nodeDeadline)
+      return { said: classifyResponse(statement), node: node.address, statement }
     })
   } catch (error) {
-    const said = error instanceof ClientError ? answerOfFailure(error) : undefined
+    const said = error instanceof ClientError ? classifyFailure(error) : undefined
     if (!(error instanceof ClientError) || said === undefined) throw error
     return { said, node: federation.addressOf(member.nodeKey), reason: error.message }
   }
 }
 
-function answerIn(statement: Statement): MemberAnswer {
+function classifyResponse(statement: NodeLookupResponse): MemberAnswer {
   if (statement.kind === 'absence') return 'absent'
   if (statement.kind === 'pending') return 'pending'
   if (!statement.settled) return 'lagging'
-  return foundIn(statement.certificate).status
+  return lookupFieldsOf(statement.certificate).status
 }
 
-function answerOfFailure({ code, details, cause }: ClientError): MemberAnswer | undefined {
+function classifyFailure({ code, details, cause }: ClientError): MemberAnswer | undefined {
   if (code === 'timeout') return 'silent'
   if (code === 'misbehaviour') return 'caught'
   if (code === 'outdated') return 'lagging'
@@ -183,31 +183,31 @@ function answerOfFailure({ code, details, cause }: ClientError): MemberAnswer | 
  * @param stored The newest certificate that this client has verified. A member that returns an older one counts as
  *   lagging.
  */
-function look({ manifest, opinions }: Inquiry, seen: Certificate | undefined): QuorumView {
+function summarise({ manifest, opinions }: QuorumLookup, stored: Certificate | undefined): QuorumView {
   const members = manifest.members.map((member, index) =>
-    viewOfMember(member, index, opinions.get(index), seen),
+    viewOfMember(member, index, opinions.get(index), stored),
   )
-  return viewOf(manifest.epoch, members, manifest.quorum)
+  return createQuorumView(manifest.epoch, members, manifest.quorum)
 }
 
 function viewOfMember(
   { nodeKey }: Member,
   member: number,
-  opinion: Opinion | undefined,
-  seen: Certificate | undefined,
+  response: MemberResponse | undefined,
+  stored: Certificate | undefined,
 ): MemberView {
-  if (opinion === undefined) {
+  if (response === undefined) {
     const nothing = { node: undefined, sequence: undefined, reason: undefined }
     return { member, nodeKey, said: 'not-asked', ...nothing }
   }
-  const { said, node, statement, reason } = opinion
+  const { said, node, statement, reason } = response
   const sequence =
     statement?.kind === 'certificate' ? statement.certificate.registration.sequence : undefined
   const view = { member, nodeKey, node, sequence }
-  const lags = seen !== undefined && (sequence ?? -1) < seen.registration.sequence
-  if (!counts(opinion)) return { ...view, said, reason: reason ?? reasons[said] }
+  const lags = stored !== undefined && (sequence ?? -1) < stored.registration.sequence
+  if (!countsTowardsQuorum(response)) return { ...view, said, reason: reason ?? reasons[said] }
   if (!lags) return { ...view, said, reason: undefined }
-  const known = `registration ${seen.registration.sequence} was verified here before`
+  const known = `registration ${stored.registration.sequence} was verified here before`
   return { ...view, said: 'lagging', reason: `It knows less: ${known}.` }
 }
 
@@ -220,16 +220,16 @@ const reasons: Partial<Record<MemberAnswer, string>> = {
  * Returns the result of the lookup, or undefined while fewer than q responses count.
  * @throws ClientError `contradiction`
  */
-async function verdict(context: Context, inquiry: Inquiry): Promise<LookupResult | undefined> {
+async function resultIfQuorum(context: Context, inquiry: QuorumLookup): Promise<LookupResult | undefined> {
   const { name } = inquiry
-  const quorum = look(inquiry, await context.memory.loadCertificate(name))
-  const best = highest(inquiry)
+  const quorum = summarise(inquiry, await context.memory.loadCertificate(name))
+  const best = highestCertificate(inquiry)
   if (quorum.agreeing < quorum.needed) return undefined
   if (best !== undefined) {
     const { node, certificate } = best
     try {
-      const formerHolder = await rememberNewest(context, certificate, node)
-      return { name, node, quorum, ...foundIn(certificate), formerHolder, settled: true }
+      const formerHolder = await storeNewestCertificate(context, certificate, node)
+      return { name, node, quorum, ...lookupFieldsOf(certificate), formerHolder, settled: true }
     } catch (error) {
       // A concurrent call has just verified a newer certificate, so these members lag behind.
       if (error instanceof ClientError && error.code === 'outdated') return undefined
@@ -243,7 +243,7 @@ async function verdict(context: Context, inquiry: Inquiry): Promise<LookupResult
   return undefined
 }
 
-interface Shown {
+interface ReturnedCertificate {
   readonly certificate: Verified<Certificate>
   readonly node: string
 }
@@ -253,18 +253,18 @@ interface Shown {
  * a certificate proves itself.
  * @throws ClientError `contradiction`
  */
-function highest({ opinions }: Inquiry): Shown | undefined {
-  const shown = [...opinions.values()].flatMap(({ statement, node = '' }) =>
+function highestCertificate({ opinions }: QuorumLookup): ReturnedCertificate | undefined {
+  const returned = [...opinions.values()].flatMap(({ statement, node = '' }) =>
     statement?.kind === 'certificate' ? [{ certificate: statement.certificate, node }] : [],
   )
-  const [best] = shown.toSorted(
+  const [best] = returned.toSorted(
     (a, b) => b.certificate.registration.sequence - a.certificate.registration.sequence,
   )
   if (best === undefined) return undefined
   const { sequence } = best.certificate.registration
-  for (const { certificate, node } of shown) {
+  for (const { certificate, node } of returned) {
     if (certificate.registration.sequence === sequence) {
-      expectNoOlder(certificate, best.certificate, node)
+      assertNotOlder(certificate, best.certificate, node)
     }
   }
   return best
@@ -274,42 +274,42 @@ function highest({ opinions }: Inquiry): Shown | undefined {
  * Whether another round could help: always if a member is voting or catching up, and once if members are unresponsive
  * or have no known address.
  */
-function mayChange({ opinions }: Inquiry, round: number): boolean {
+function isRetryUseful({ opinions }: QuorumLookup, round: number): boolean {
   const said = new Set([...opinions.values()].map((one) => one.said))
   if (said.has('pending') || said.has('lagging')) return true
   return (said.has('silent') || said.has('unknown')) && round < silentRoundsMax
 }
 
 /** Refreshes the members' addresses from a member that responded, since an unresponsive member may have moved. */
-async function meetAgain(context: Context, inquiry: Inquiry, deadline: Deadline): Promise<void> {
+async function refreshMemberAddresses(context: Context, inquiry: QuorumLookup, deadline: Deadline): Promise<void> {
   const opinions = [...inquiry.opinions.values()]
   const isLost = opinions.some(({ said }) => said === 'silent' || said === 'unknown')
-  const helper = opinions.find((one) => counts(one) && one.node !== undefined)?.node
-  if (isLost && helper !== undefined) await meetThrough(context.federation, helper, deadline)
+  const helper = opinions.find((one) => countsTowardsQuorum(one) && one.node !== undefined)?.node
+  if (isLost && helper !== undefined) await discoverThrough(context.federation, helper, deadline)
 }
 
 /**
  * Ends a lookup that has no quorum. Returns `pending` if the members that are still voting would complete the quorum.
  * @throws ClientError `no-quorum` otherwise
  */
-async function withoutQuorum(context: Context, inquiry: Inquiry): Promise<LookupResult> {
+async function finishWithoutQuorum(context: Context, inquiry: QuorumLookup): Promise<LookupResult> {
   const { name, opinions } = inquiry
-  const seen = await context.memory.loadCertificate(name)
-  const quorum = look(inquiry, seen)
-  const taking = [...opinions.values()].flatMap(({ statement, node = '' }) =>
+  const stored = await context.memory.loadCertificate(name)
+  const quorum = summarise(inquiry, stored)
+  const voting = [...opinions.values()].flatMap(({ statement, node = '' }) =>
     statement?.kind === 'pending' ? [{ id: statement.id, node }] : [],
   )
-  const [pending] = taking
-  if (pending !== undefined && quorum.agreeing + taking.length >= quorum.needed) {
+  const [pending] = voting
+  if (pending !== undefined && quorum.agreeing + voting.length >= quorum.needed) {
     return { name, quorum, status: 'pending', ...pending }
   }
-  const best = highest(inquiry)
-  const isNews = best !== undefined && !isOlder(best.certificate, seen)
-  if (isNews) await rememberNewest(context, best.certificate, best.node)
-  const known = isNews ? best.certificate : seen
+  const best = highestCertificate(inquiry)
+  const isCurrent = best !== undefined && !isOlder(best.certificate, stored)
+  if (isCurrent) await storeNewestCertificate(context, best.certificate, best.node)
+  const known = isCurrent ? best.certificate : stored
   const holder = known && holderOf(known)
-  const sentence = noQuorumSentence(name, quorum, holder)
-  throw new ClientError('no-quorum', sentence, { quorum, ...(holder && { holder }) })
+  const message = noQuorumMessage(name, quorum, holder)
+  throw new ClientError('no-quorum', message, { quorum, ...(holder && { holder }) })
 }
 
 function isOlder(one: Certificate, other: Certificate | undefined): boolean {

@@ -5,23 +5,23 @@
 import { lookupNamesMax } from '../../../proto/limits.js'
 import type { LookupOutcome, ResponseBody } from '../../../proto/requests/requests.js'
 import { misbehaviour } from '../errors.js'
-import { type Answered, type Exchange, timeoutError } from '../requests/exchange.js'
+import { type NodeResponse, type Exchange, timeoutError } from '../requests/exchange.js'
 import { Stopwatch } from '../stopwatch.js'
-import { before, type Deadline, pauseWith, remainingMs, timedBy } from '../waiting.js'
+import { raceDeadline, type Deadline, pauseWith, remainingMs, timedBy } from '../waiting.js'
 
 /**
  * How long a lookup waits to be batched with others while a request to its node is in flight. This is small compared
  * with a round trip on the public network (about a second), but long enough to collect other lookups on an overloaded
  * machine.
  */
-const companyMs = 25
+const batchDelayMs = 25
 
 /** A call that is waiting for the response about one name. */
-interface Asker {
+interface WaitingLookup {
   readonly name: string
   readonly deadline: Deadline
   readonly stopwatch: Stopwatch
-  readonly resolve: (answered: Answered) => void
+  readonly resolve: (answered: NodeResponse) => void
   readonly reject: (reason: unknown) => void
   /** True once the call has its response or has stopped waiting. */
   isOver: boolean
@@ -33,14 +33,14 @@ interface Asker {
 interface NodeQueue {
   readonly address: string
   /** The calls that are not part of a request yet. */
-  waiting: Asker[]
-  requestsUnderWay: number
+  waiting: WaitingLookup[]
+  requestsInFlight: number
   cancelTimer: (() => void) | undefined
   /** The maximum number of names per request. It drops to 1 when an older node refuses a batch. */
   namesMax: number
 }
 
-export class SharedLookups {
+export class LookupBatcher {
   readonly #exchange: Pick<Exchange, 'ask'>
   readonly #queues = new Map<string, NodeQueue>()
 
@@ -54,24 +54,24 @@ export class SharedLookups {
    * @returns The node's response or refusal for this name alone.
    * @throws ClientError as `Exchange.ask`
    */
-  async ask(address: string, name: string, deadline: Deadline): Promise<Answered> {
+  async ask(address: string, name: string, deadline: Deadline): Promise<NodeResponse> {
     const queue = this.#queueFor(address)
-    const { promise, ...settlers } = withSettlers<Answered>()
+    const { promise, ...settlers } = withSettlers<NodeResponse>()
     // Avoids an unhandled rejection if the caller has stopped waiting.
     promise.catch(() => {})
     const stopwatch = new Stopwatch(deadline.clock)
     pauseWith(deadline, stopwatch)
-    const asker: Asker = { name, deadline, stopwatch, ...settlers, isOver: false, onOver: () => {} }
-    queue.waiting.push(asker)
-    this.#goOn(queue)
+    const lookup: WaitingLookup = { name, deadline, stopwatch, ...settlers, isOver: false, onOver: () => {} }
+    queue.waiting.push(lookup)
+    this.#flush(queue)
     try {
-      const answered = await before(promise, deadline)
+      const answered = await raceDeadline(promise, deadline)
       if (answered === undefined) throw timeoutError(address, deadline, stopwatch)
       return answered
     } finally {
-      asker.isOver = true
-      queue.waiting = queue.waiting.filter((one) => one !== asker)
-      asker.onOver()
+      lookup.isOver = true
+      queue.waiting = queue.waiting.filter((one) => one !== lookup)
+      lookup.onOver()
     }
   }
 
@@ -81,7 +81,7 @@ export class SharedLookups {
     const queue: NodeQueue = {
       address,
       waiting: [],
-      requestsUnderWay: 0,
+      requestsInFlight: 0,
       cancelTimer: undefined,
       namesMax: lookupNamesMax,
     }
@@ -93,13 +93,13 @@ export class SharedLookups {
    * Sends full batches immediately. The remainder follows at once if no request is in flight, or else after the
    * batching delay.
    */
-  #goOn(queue: NodeQueue): void {
+  #flush(queue: NodeQueue): void {
     while (namesOf(queue.waiting).length >= queue.namesMax) this.#send(queue)
     const [first] = queue.waiting
     if (first === undefined) return
     // The microtask lets the other calls of this turn join the batch.
-    if (queue.requestsUnderWay === 0) queueMicrotask(() => this.#send(queue))
-    else queue.cancelTimer ??= first.deadline.clock.startTimer(companyMs, () => this.#send(queue))
+    if (queue.requestsInFlight === 0) queueMicrotask(() => this.#send(queue))
+    else queue.cancelTimer ??= first.deadline.clock.startTimer(batchDelayMs, () => this.#send(queue))
   }
 
   #send(queue: NodeQueue): void {
@@ -107,57 +107,57 @@ export class SharedLookups {
     queue.cancelTimer = undefined
     const names = namesOf(queue.waiting).slice(0, queue.namesMax)
     if (names.length === 0) return
-    const askers = queue.waiting.filter(({ name }) => names.includes(name))
-    queue.waiting = queue.waiting.filter((one) => !askers.includes(one))
-    queue.requestsUnderWay += 1
-    void this.#request(queue, names, askers)
+    const lookups = queue.waiting.filter(({ name }) => names.includes(name))
+    queue.waiting = queue.waiting.filter((one) => !lookups.includes(one))
+    queue.requestsInFlight += 1
+    void this.#request(queue, names, lookups)
       .catch((error: unknown) => {
-        for (const asker of askers) asker.reject(error)
+        for (const lookup of lookups) lookup.reject(error)
       })
       .finally(() => {
-        queue.requestsUnderWay -= 1
-        this.#goOn(queue)
+        queue.requestsInFlight -= 1
+        this.#flush(queue)
       })
   }
 
-  async #request(queue: NodeQueue, names: readonly string[], askers: readonly Asker[]) {
+  async #request(queue: NodeQueue, names: readonly string[], lookups: readonly WaitingLookup[]) {
     const [name = '', ...more] = names
     const body = { kind: 'lookup', name, ...(more.length > 0 && { more }) } as const
-    const answered = await this.#exchange.ask(queue.address, body, deadlineOf(askers))
-    if (isOfEarlierVersion(answered.body, names)) queue.namesMax = 1
-    const told = answersTo(names, answered, queue)
-    for (const asker of askers) {
-      const answer = told.get(asker.name)
-      if (answer !== undefined) asker.resolve(answer)
+    const answered = await this.#exchange.ask(queue.address, body, batchDeadline(lookups))
+    if (isBatchUnsupported(answered.body, names)) queue.namesMax = 1
+    const responses = splitResponse(names, answered, queue)
+    for (const lookup of lookups) {
+      const answer = responses.get(lookup.name)
+      if (answer !== undefined) lookup.resolve(answer)
     }
-    const leftOut = askers.filter((one) => !told.has(one.name) && !one.isOver)
+    const leftOut = lookups.filter((one) => !responses.has(one.name) && !one.isOver)
     queue.waiting.unshift(...leftOut)
   }
 }
 
 /** Returns the distinct names of the calls, in order. */
-function namesOf(askers: readonly Asker[]): readonly string[] {
-  return [...new Set(askers.map(({ name }) => name))]
+function namesOf(lookups: readonly WaitingLookup[]): readonly string[] {
+  return [...new Set(lookups.map(({ name }) => name))]
 }
 
 /** Returns a deadline for the batch that lasts as long as any of its calls is waiting. */
-function deadlineOf(askers: readonly Asker[]): Deadline {
-  const [last] = askers
+function batchDeadline(lookups: readonly WaitingLookup[]): Deadline {
+  const [last] = lookups
     .map(({ deadline }) => deadline)
     .toSorted((a, b) => remainingMs(b) - remainingMs(a))
   if (last === undefined) throw new RangeError('Nobody asks')
   const stop = new AbortController()
-  for (const asker of askers) {
-    asker.onOver = () => {
-      if (askers.every(({ isOver }) => isOver)) stop.abort()
+  for (const lookup of lookups) {
+    lookup.onOver = () => {
+      if (lookups.every(({ isOver }) => isOver)) stop.abort()
     }
   }
   const shared: Deadline = { ...last, signal: stop.signal }
-  return askers.reduce((deadline, { stopwatch }) => timedBy(deadline, stopwatch), shared)
+  return lookups.reduce((deadline, { stopwatch }) => timedBy(deadline, stopwatch), shared)
 }
 
 /** Whether an older node refused the batch. Such nodes accept only one name per Lookup. */
-function isOfEarlierVersion(body: ResponseBody, names: readonly string[]): boolean {
+function isBatchUnsupported(body: ResponseBody, names: readonly string[]): boolean {
   return names.length > 1 && body.kind === 'refusal' && body.code === 'malformed'
 }
 
@@ -168,19 +168,19 @@ function isOfEarlierVersion(body: ResponseBody, names: readonly string[]): boole
  * of them, it will refuse each in turn.
  * @throws ClientError `misbehaviour`
  */
-function answersTo(
+function splitResponse(
   names: readonly string[],
-  answered: Answered,
+  answered: NodeResponse,
   { address }: NodeQueue,
-): ReadonlyMap<string, Answered> {
+): ReadonlyMap<string, NodeResponse> {
   const { requestId, body } = answered
-  if (isOfEarlierVersion(body, names)) return new Map()
+  if (isBatchUnsupported(body, names)) return new Map()
   if (body.kind !== 'lookup') return new Map(names.slice(0, 1).map((name) => [name, answered]))
   const { more = [], ...first } = body
   const outcomes: readonly LookupOutcome[] = [first, ...more]
   if (outcomes.length > names.length) {
-    const sentence = `it gives ${outcomes.length} outcomes to a lookup of ${names.length}.`
-    throw misbehaviour(address, 'answer', sentence)
+    const reason = `it gives ${outcomes.length} outcomes to a lookup of ${names.length}.`
+    throw misbehaviour(address, 'answer', reason)
   }
   return new Map(
     outcomes.flatMap((outcome, i) => {

@@ -16,10 +16,10 @@ import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Deadline } from '../waiting.js'
 import { holderOf } from './lookup.js'
 import type { Holder } from './quorum-view.js'
-import { solveWork } from './solve-proof-of-work.js'
+import { solveProofOfWork } from './solve-proof-of-work.js'
 
 /** The content of a registration, before its epoch, time, nonce and proof of work are added. */
-export interface Intent {
+export interface RegistrationIntent {
   readonly action: Action
   readonly name: string
   /** The certified registration that this one follows. */
@@ -34,7 +34,7 @@ export interface Intent {
 /** Solves the proof of work, signs the registration, and stores it as the name's draft before it can be sent. */
 export async function makeDraft(
   context: Context,
-  intent: Intent,
+  intent: RegistrationIntent,
   node: IntroducedNode,
   deadline: Deadline,
 ): Promise<Registration> {
@@ -55,7 +55,7 @@ export async function makeDraft(
     nonce: random(nonceBytes),
   }
   tell({ kind: 'stage', stage: 'working' })
-  const counter = await solveWork(content, policy.admissionBits, context, deadline.signal)
+  const counter = await solveProofOfWork(content, policy.admissionBits, context, deadline.signal)
   const draft = signRegistration(content, intent.owner, counter, intent.previousOwner)
   await memory.saveDraft(draft)
   return draft
@@ -66,11 +66,11 @@ export async function intentOf(
   { keys }: Context,
   draft: Registration,
   previous: Certificate | undefined,
-): Promise<Intent> {
-  const owner = await expectSigner(keys, draft.ownerKey, draft.name, undefined)
+): Promise<RegistrationIntent> {
+  const owner = await requireSigner(keys, draft.ownerKey, draft.name, undefined)
   const previousOwner =
     draft.action === 'rotate' && previous !== undefined
-      ? await expectSigner(keys, previous.registration.ownerKey, draft.name, holderOf(previous))
+      ? await requireSigner(keys, previous.registration.ownerKey, draft.name, holderOf(previous))
       : undefined
   return {
     action: draft.action,
@@ -87,7 +87,7 @@ export async function intentOf(
  * Returns the signer for a public key of the name.
  * @throws ClientError `not-owner` if this device does not have the private key
  */
-export async function expectSigner(
+export async function requireSigner(
   keys: Context['keys'],
   publicKey: Uint8Array,
   name: string,
@@ -95,7 +95,7 @@ export async function expectSigner(
 ): Promise<Signer> {
   const signer = await keys.signer(publicKey)
   if (signer !== undefined) return signer
-  const of = holder === undefined ? '' : ` (${holder.fingerprint})`
-  const sentence = `This device does not have the private key of '${name}'${of}.`
-  throw new ClientError('not-owner', sentence, holder === undefined ? {} : { holder })
+  const keyHint = holder === undefined ? '' : ` (${holder.fingerprint})`
+  const message = `This device does not have the private key of '${name}'${keyHint}.`
+  throw new ClientError('not-owner', message, holder === undefined ? {} : { holder })
 }

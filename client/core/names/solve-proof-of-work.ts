@@ -1,10 +1,10 @@
 /**
  * Solves a proof of work in slices, so that the program stays responsive. See docs/protocol/names.md, "Proof of work".
  */
-import { findWork, type Worked } from '../../../proto/names/proof-of-work.js'
+import { findWork, type ProofOfWorkInput } from '../../../proto/names/proof-of-work.js'
 import type { Tell } from '../events.js'
 import type { Clock } from '../ports.js'
-import { expectGoingOn, pause } from '../waiting.js'
+import { throwIfAborted, pause } from '../waiting.js'
 
 /** The number of hashes per slice, which take about ten milliseconds on a slow core. */
 const sliceLength = 4_096
@@ -13,8 +13,8 @@ const sliceLength = 4_096
  * Returns a counter that solves the proof of work, and emits progress events while it searches.
  * @throws ClientError `aborted`
  */
-export async function solveWork(
-  worked: Worked,
+export async function solveProofOfWork(
+  worked: ProofOfWorkInput,
   bits: number,
   { clock, tell }: { readonly clock: Clock; readonly tell: Tell },
   signal: AbortSignal | undefined,
@@ -22,7 +22,7 @@ export async function solveWork(
   const expected = 2 ** bits
   const slices = findWork(worked, bits, sliceLength)
   for (let tried = sliceLength; ; tried += sliceLength) {
-    expectGoingOn(signal)
+    throwIfAborted(signal)
     const { done, value } = slices.next()
     if (done) return value
     tell({ kind: 'working', tried, expected })

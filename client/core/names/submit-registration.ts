@@ -15,13 +15,13 @@ import { ClientError, misbehaviour } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
 import { showTime } from '../show-time.js'
-import { type Deadline, remainingMs, within } from '../waiting.js'
-import { holderOf, lookupAt, verifyAndRemember } from './lookup.js'
-import { isOurs } from './own-keys.js'
-import { expectSigner } from './sign-registration.js'
+import { type Deadline, remainingMs, raceTimeout } from '../waiting.js'
+import { holderOf, lookupAt, verifyAndStoreCertificate } from './lookup.js'
+import { hasPrivateKey } from './own-keys.js'
+import { requireSigner } from './sign-registration.js'
 
 const pollDelays = { firstMs: 500, longestMs: 5_000 }
-const challengesMax = 3
+const challengeAttemptsMax = 3
 
 /**
  * Sends a draft to one node and waits until it is decided.
@@ -30,24 +30,24 @@ const challengesMax = 3
  * @throws ClientError `taken`, `superseded`, `pending` (not decided in time), `refused`, and the errors of node
  *   requests
  */
-export async function submit(
+export async function submitRegistration(
   context: Context,
   draft: Registration,
   node: IntroducedNode,
   deadline: Deadline,
   voucher?: Voucher | undefined,
 ): Promise<Verified<Certificate>> {
-  const pushed = watchFor(context, draft)
+  const pushed = watchForCertificate(context, draft)
   let isAccepted = false
   try {
     context.tell({ kind: 'stage', stage: 'registering' })
-    const outcome = await offer(context, draft, node, deadline, voucher)
+    const outcome = await sendRegister(context, draft, node, deadline, voucher)
     if (outcome.outcome !== 'pending') {
-      return await settleOutcome(context, draft, outcome, node, deadline)
+      return await handleRegisterOutcome(context, draft, outcome, node, deadline)
     }
     isAccepted = true
     context.tell({ kind: 'stage', stage: 'waiting-for-decision' })
-    const again = () => offer(context, draft, node, deadline, voucher)
+    const again = () => sendRegister(context, draft, node, deadline, voucher)
     return await awaitDecision(context, draft, node, pushed.certificate, deadline, again)
   } catch (error) {
     throw isAccepted && isTimeout(error) ? pendingError(draft, node) : error
@@ -57,7 +57,7 @@ export async function submit(
 }
 
 /** Waits for the first pushed certificate for the draft's slot. The certificate is not verified yet. */
-function watchFor(
+function watchForCertificate(
   { onPushed }: Context,
   draft: Registration,
 ): { certificate: Promise<Certificate>; stop: () => void } {
@@ -74,14 +74,14 @@ function watchFor(
  * Sends the Register request, with the node's challenge signed by the owner key. Retries with a new challenge if it has
  * expired.
  */
-async function offer(
+async function sendRegister(
   { federation, keys }: Context,
   draft: Registration,
   { address, presence }: IntroducedNode,
   deadline: Deadline,
   voucher: Voucher | undefined,
 ): Promise<RegisterOutcome> {
-  const signer = await expectSigner(keys, draft.ownerKey, draft.name, undefined)
+  const signer = await requireSigner(keys, draft.ownerKey, draft.name, undefined)
   for (let attempt = 1; ; attempt++) {
     const challenge = await federation.challenges.take(address, 'register', deadline)
     const signature = signer.sign(
@@ -92,12 +92,12 @@ async function offer(
       const request = { kind: 'register', ...signed, ...(voucher && { voucher }) } as const
       return (await federation.ask(address, request, deadline)).body
     } catch (error) {
-      if (!isRefusedFor(error, 'bad-challenge') || attempt === challengesMax) throw error
+      if (!isRefusedFor(error, 'bad-challenge') || attempt === challengeAttemptsMax) throw error
     }
   }
 }
 
-async function settleOutcome(
+async function handleRegisterOutcome(
   context: Context,
   draft: Registration,
   outcome: Exclude<RegisterOutcome, { outcome: 'pending' }>,
@@ -112,7 +112,7 @@ async function settleOutcome(
       'it certifies a different registration than the one sent.',
     )
   }
-  const { certificate } = await verifyAndRemember(
+  const { certificate } = await verifyAndStoreCertificate(
     context,
     draft.name,
     outcome.certificate,
@@ -120,17 +120,17 @@ async function settleOutcome(
     deadline,
   )
   if (certificate.registration.sequence < draft.sequence) {
-    const sentence = `it answers 'taken' with registration ${certificate.registration.sequence}, which ours follows.`
-    throw misbehaviour(address, 'answer', sentence)
+    const message = `it answers 'taken' with registration ${certificate.registration.sequence}, which ours follows.`
+    throw misbehaviour(address, 'answer', message)
   }
-  return settle(context, draft, certificate)
+  return resolveDraft(context, draft, certificate)
 }
 
 /**
  * Compares the draft with a verified certificate of the same or a higher sequence number. Returns the certificate if it
  * achieves the draft's purpose, and throws `superseded` or `taken` otherwise.
  */
-async function settle(
+async function resolveDraft(
   { keys }: Context,
   draft: Registration,
   certificate: Verified<Certificate>,
@@ -138,13 +138,13 @@ async function settle(
   const { id, ownerKey, action, sequence } = certificate.registration
   if (equalBytes(id, draft.id)) return certificate
   const holder = holderOf(certificate)
-  const ours = await isOurs(keys, ownerKey)
+  const ours = await hasPrivateKey(keys, ownerKey)
   if (draft.action === 'claim' && action !== 'retire' && ours) return certificate
   if (draft.action === 'retire' && action === 'retire') return certificate
-  if (ours && isSameWish(certificate.registration, draft)) return certificate
+  if (ours && isSameChange(certificate.registration, draft)) return certificate
   if (ours) {
-    const sentence = `Registration ${sequence} of '${draft.name}' was decided before: a ${action} by a key of yours.`
-    throw new ClientError('superseded', sentence, { holder })
+    const message = `Registration ${sequence} of '${draft.name}' was decided before: a ${action} by a key of yours.`
+    throw new ClientError('superseded', message, { holder })
   }
   throw takenError(draft.name, certificate)
 }
@@ -153,7 +153,7 @@ async function settle(
  * Whether two registrations make the same change. If a draft was signed again because a node found it too old, either
  * version satisfies the owner.
  */
-export function isSameWish(one: Registration, other: Registration): boolean {
+export function isSameChange(one: Registration, other: Registration): boolean {
   const key = (keys: readonly Uint8Array[]) => keys.map(bytesToHex).join()
   return (
     one.action === other.action &&
@@ -167,8 +167,8 @@ export function isSameWish(one: Registration, other: Registration): boolean {
 export function takenError(name: string, certificate: Certificate): ClientError {
   const holder = holderOf(certificate)
   const since = showTime(holder.sinceMs)
-  const sentence = `'${name}' is taken. It has belonged to key ${holder.fingerprint} since ${since} (registration ${holder.sequence}).`
-  return new ClientError('taken', sentence, { holder })
+  const message = `'${name}' is taken. It has belonged to key ${holder.fingerprint} since ${since} (registration ${holder.sequence}).`
+  return new ClientError('taken', message, { holder })
 }
 
 function isTimeout(error: unknown): boolean {
@@ -176,8 +176,8 @@ function isTimeout(error: unknown): boolean {
 }
 
 function pendingError({ name }: Registration, { address: node }: IntroducedNode): ClientError {
-  const sentence = `The registration of '${name}' was accepted, but is not confirmed yet. Try again later.`
-  return new ClientError('pending', sentence, { node })
+  const message = `The registration of '${name}' was accepted, but is not confirmed yet. Try again later.`
+  return new ClientError('pending', message, { node })
 }
 
 /**
@@ -190,24 +190,24 @@ async function awaitDecision(
   node: IntroducedNode,
   pushed: Promise<Certificate>,
   deadline: Deadline,
-  offerAgain: () => Promise<RegisterOutcome>,
+  resend: () => Promise<RegisterOutcome>,
 ): Promise<Verified<Certificate>> {
   for (let polls = 0; ; polls++) {
     const waitMs = retryDelayMs(polls, pollDelays)
-    const certificate = await within(pushed, Math.min(waitMs, remainingMs(deadline)), deadline)
+    const certificate = await raceTimeout(pushed, Math.min(waitMs, remainingMs(deadline)), deadline)
     if (certificate !== undefined) {
-      const opened = await openPushed(context, draft, certificate, node, deadline)
-      if (opened !== undefined) return settle(context, draft, opened)
+      const verified = await verifyPushed(context, draft, certificate, node, deadline)
+      if (verified !== undefined) return resolveDraft(context, draft, verified)
       pushed = new Promise(() => {})
     }
     const found = await lookupAt(context, node, draft.name, deadline)
     if (found.status === 'pending') continue
     if (found.status !== 'absent' && found.certificate.registration.sequence >= draft.sequence) {
-      return settle(context, draft, found.certificate)
+      return resolveDraft(context, draft, found.certificate)
     }
-    const outcome = await offerAgain()
+    const outcome = await resend()
     if (outcome.outcome !== 'pending') {
-      return settleOutcome(context, draft, outcome, node, deadline)
+      return handleRegisterOutcome(context, draft, outcome, node, deadline)
     }
   }
 }
@@ -216,7 +216,7 @@ async function awaitDecision(
  * Verifies and stores a pushed certificate, or returns undefined if it is invalid. The node is not blamed for that,
  * since anyone who knows our address can push.
  */
-async function openPushed(
+async function verifyPushed(
   context: Context,
   draft: Registration,
   certificate: Certificate,
@@ -224,7 +224,7 @@ async function openPushed(
   deadline: Deadline,
 ): Promise<Verified<Certificate> | undefined> {
   try {
-    const seen = await verifyAndRemember(context, draft.name, certificate, address, deadline)
+    const seen = await verifyAndStoreCertificate(context, draft.name, certificate, address, deadline)
     return seen.certificate
   } catch (error) {
     if (error instanceof ClientError && error.code === 'misbehaviour') return undefined

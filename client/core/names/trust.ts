@@ -9,7 +9,7 @@ import {
   type CertifiedManifest,
   extendChain,
   type ManifestChain,
-  newestOf,
+  newestManifestOf,
   openGenesis,
 } from '../../../proto/members/manifest.js'
 import { type Presence, verifyPresence } from '../../../proto/members/presence.js'
@@ -19,7 +19,7 @@ import type { Signatures, Verified } from '../../../proto/signatures/signatures.
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 
 /** Runs a check from `proto`, and converts its RefusedError into a `misbehaviour` error that names the node. */
-function held<T>(node: string, statement: 'manifest' | 'presence' | 'absence', check: () => T): T {
+function blameNodeOnFailure<T>(node: string, statement: 'manifest' | 'presence' | 'absence', check: () => T): T {
   try {
     return check()
   } catch (error) {
@@ -34,14 +34,14 @@ function held<T>(node: string, statement: 'manifest' | 'presence' | 'absence', c
  * @param node The node's mixnet address, for error messages.
  * @throws ClientError `misbehaviour` (manifest)
  */
-export function followManifests(
+export function verifyManifests(
   known: ManifestChain | undefined,
   manifests: readonly CertifiedManifest[],
   federationId: Uint8Array,
   signatures: Signatures,
   node: string,
 ): ManifestChain {
-  return held(node, 'manifest', () => {
+  return blameNodeOnFailure(node, 'manifest', () => {
     let chain = known
     for (const one of manifests) {
       const same = chain?.[one.manifest.epoch]
@@ -67,17 +67,17 @@ export function followManifests(
  * node key to that address.
  * @throws ClientError `misbehaviour` (presence)
  */
-export function expectPresenceOf(
+export function verifyPresenceAt(
   address: string,
   presence: Presence,
   chain: ManifestChain,
   signatures: Signatures,
 ): Verified<Presence> {
-  return held(address, 'presence', () => {
+  return blameNodeOnFailure(address, 'presence', () => {
     if (presence.mixnetAddress !== address) {
       throw new RefusedError('malformed', 'It names another mixnet address.')
     }
-    return expectPresenceIn(presence, chain, signatures)
+    return verifyPresenceInChain(presence, chain, signatures)
   })
 }
 
@@ -86,7 +86,7 @@ export function expectPresenceOf(
  * names. That epoch need not be the newest: a lagging member may have been replaced since, and is not lying.
  * @throws RefusedError
  */
-export function expectPresenceIn(
+export function verifyPresenceInChain(
   presence: Presence,
   chain: ManifestChain,
   signatures: Signatures,
@@ -111,7 +111,7 @@ export function isMember(nodeKey: Uint8Array, chain: ManifestChain, epoch: numbe
  * @returns Undefined if the certificate's epoch is unknown. The caller then fetches the manifests and tries again.
  * @throws ClientError `misbehaviour` (certificate)
  */
-export function openCertificateFor(
+export function verifyCertificateFor(
   name: string,
   certificate: Certificate,
   chain: ManifestChain,
@@ -120,8 +120,8 @@ export function openCertificateFor(
 ): Verified<Certificate> | undefined {
   const { registration } = certificate
   if (registration.name !== name) {
-    const sentence = `it is for '${registration.name}', not for '${name}'.`
-    throw misbehaviour(node, 'certificate', sentence)
+    const message = `it is for '${registration.name}', not for '${name}'.`
+    throw misbehaviour(node, 'certificate', message)
   }
   try {
     return openCertificate(certificate, chain, signatures)
@@ -132,7 +132,7 @@ export function openCertificateFor(
   }
 }
 
-export interface AbsenceQuestion {
+export interface AbsenceRequest {
   readonly name: string
   readonly requestId: Uint8Array
   /** The key of the node that was asked, from its presence. */
@@ -148,26 +148,26 @@ export interface AbsenceQuestion {
  *   again.
  * @throws ClientError `misbehaviour` (absence), `outdated`, `refused` (not a member)
  */
-export function openAbsenceFor(
-  { name, requestId, nodeKey, node }: AbsenceQuestion,
+export function verifyAbsenceFor(
+  { name, requestId, nodeKey, node }: AbsenceRequest,
   absence: Absence,
   chain: ManifestChain,
   signatures: Signatures,
 ): Verified<Absence> | undefined {
-  const { epoch } = newestOf(chain).manifest
+  const { epoch } = newestManifestOf(chain).manifest
   const fault = absenceFault()
   if (fault !== undefined) throw misbehaviour(node, 'absence', fault)
-  const opened = held(node, 'absence', () => verifyAbsence(absence, signatures))
+  const verified = blameNodeOnFailure(node, 'absence', () => verifyAbsence(absence, signatures))
   if (absence.epoch > epoch) return undefined
   if (absence.epoch < epoch) {
-    const sentence = `The node says that '${name}' is free, but only for epoch ${absence.epoch}.`
-    throw new ClientError('outdated', sentence, { node })
+    const message = `The node says that '${name}' is free, but only for epoch ${absence.epoch}.`
+    throw new ClientError('outdated', message, { node })
   }
   if (!isMember(nodeKey, chain, epoch)) {
-    const sentence = `Node ${shortAddress(node)} is not a member in epoch ${epoch}. Only members can confirm that '${name}' is free.`
-    throw new ClientError('refused', sentence, { node })
+    const message = `Node ${shortAddress(node)} is not a member in epoch ${epoch}. Only members can confirm that '${name}' is free.`
+    throw new ClientError('refused', message, { node })
   }
-  return opened
+  return verified
 
   function absenceFault(): string | undefined {
     if (!equalBytes(absence.federationId, chain[0].manifest.federationId)) {
@@ -185,21 +185,21 @@ export function openAbsenceFor(
  * @throws ClientError `outdated` for a lower sequence number, `contradiction` for a different registration with the
  *   same number
  */
-export function expectNoOlder(
+export function assertNotOlder(
   certificate: Verified<Certificate>,
-  seen: Certificate | undefined,
+  stored: Certificate | undefined,
   node: string,
 ): void {
-  if (seen === undefined) return
+  if (stored === undefined) return
   const { name, sequence, id } = certificate.registration
-  if (sequence < seen.registration.sequence) {
+  if (sequence < stored.registration.sequence) {
     throw new ClientError(
       'outdated',
-      `The node gives registration ${sequence} of '${name}', but ${seen.registration.sequence} has been verified here before.`,
+      `The node gives registration ${sequence} of '${name}', but ${stored.registration.sequence} has been verified here before.`,
       { node },
     )
   }
-  if (sequence === seen.registration.sequence && !equalBytes(id, seen.registration.id)) {
+  if (sequence === stored.registration.sequence && !equalBytes(id, stored.registration.id)) {
     throw new ClientError(
       'contradiction',
       `'${name}' has two different registrations with number ${sequence}: more members are dishonest than the federation tolerates. Trust neither.`,

@@ -2,17 +2,17 @@
 import { ClientError } from '../errors.js'
 import type { Deadline } from '../waiting.js'
 import type { Federation } from './federation.js'
-import { askNodes } from './nodes.js'
+import { fetchPresences } from './nodes.js'
 import type { IntroducedNode } from './verified-answers.js'
 
 /**
  * The maximum number of nodes that are asked for addresses. A single node could withhold some, and asking all nodes
  * would cost more than it helps.
  */
-const introducersMax = 3
+const sourceNodesMax = 3
 
 /** Discovers members in the background, so that calls need not wait for it. */
-export interface Meeting {
+export interface MemberDiscovery {
   start(): void
   /**
    * Resolves when no discovery is running.
@@ -21,19 +21,19 @@ export interface Meeting {
   ended(): Promise<void>
 }
 
-export function createMeeting(federation: Federation, until: () => Deadline): Meeting {
-  let underWay: Promise<void> = Promise.resolve()
+export function createMemberDiscovery(federation: Federation, until: () => Deadline): MemberDiscovery {
+  let running: Promise<void> = Promise.resolve()
   return {
     start() {
-      underWay = underWay.then(() => meetMembers(federation, until())).catch(expectClientError)
+      running = running.then(() => discoverMembers(federation, until())).catch(ignoreClientError)
       // A failure is reported by `ended`.
-      underWay.catch(() => {})
+      running.catch(() => {})
     },
-    ended: () => underWay,
+    ended: () => running,
   }
 }
 
-function expectClientError(error: unknown): void {
+function ignoreClientError(error: unknown): void {
   if (!(error instanceof ClientError)) throw error
 }
 
@@ -42,10 +42,10 @@ function expectClientError(error: unknown): void {
  * are up to date. Addresses that are still missing are left to later calls.
  * @throws ClientError `aborted`, `closed`
  */
-export async function meetMembers(federation: Federation, deadline: Deadline): Promise<void> {
-  for (const address of federation.addresses.slice(0, introducersMax)) {
-    if (!federation.isOutdated) return
-    await meetThrough(federation, address, deadline)
+export async function discoverMembers(federation: Federation, deadline: Deadline): Promise<void> {
+  for (const address of federation.addresses.slice(0, sourceNodesMax)) {
+    if (!federation.needsDiscovery) return
+    await discoverThrough(federation, address, deadline)
   }
 }
 
@@ -54,16 +54,16 @@ export async function meetMembers(federation: Federation, deadline: Deadline): P
  * @returns Whether a new address was found.
  * @throws ClientError `aborted`, `closed`
  */
-export async function seekNode(
+export async function findNewAddress(
   federation: Federation,
   nodeKey: Uint8Array,
   deadline: Deadline,
 ): Promise<boolean> {
   const known = federation.addressOf(nodeKey)
   const isFound = () => federation.addressOf(nodeKey) !== known
-  const introducers = federation.addresses.filter((address) => address !== known)
-  for (const address of introducers.slice(0, introducersMax)) {
-    await meetThrough(federation, address, deadline, isFound)
+  const sources = federation.addresses.filter((address) => address !== known)
+  for (const address of sources.slice(0, sourceNodesMax)) {
+    await discoverThrough(federation, address, deadline, isFound)
     if (isFound()) return true
   }
   return false
@@ -74,13 +74,13 @@ export async function seekNode(
  * it, the old address stays in use and the node is asked again next time.
  * @throws ClientError `aborted`, `closed`
  */
-export function followNode(
+export function followMovedNode(
   federation: Federation,
   { address, presence }: IntroducedNode,
   deadline: Deadline,
 ): Promise<void> {
   const isFound = () => federation.addressOf(presence.nodeKey) !== address
-  return meetThrough(federation, address, deadline, isFound)
+  return discoverThrough(federation, address, deadline, isFound)
 }
 
 /**
@@ -88,16 +88,16 @@ export function followNode(
  * ignored.
  * @throws ClientError `aborted`, `closed`
  */
-export async function meetThrough(
+export async function discoverThrough(
   federation: Federation,
   address: string,
   deadline: Deadline,
-  isEnough: () => boolean = () => !federation.isOutdated,
+  isEnough: () => boolean = () => !federation.needsDiscovery,
 ): Promise<void> {
   try {
-    await federation.withNodeAt(address, federation.share(deadline), async (node, share) => {
-      for await (const nodes of askNodes(federation, node.address, share)) {
-        await federation.answers.meet(address, nodes, share)
+    await federation.withNodeAt(address, federation.share(deadline), async (node, nodeDeadline) => {
+      for await (const nodes of fetchPresences(federation, node.address, nodeDeadline)) {
+        await federation.answers.meet(address, nodes, nodeDeadline)
         if (isEnough()) return
       }
     })

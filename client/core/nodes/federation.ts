@@ -9,23 +9,23 @@ import type { RequestBody } from '../../../proto/requests/requests.js'
 import type { Signatures } from '../../../proto/signatures/signatures.js'
 import { ClientError } from '../errors.js'
 import type { Tell } from '../events.js'
-import { SharedLookups } from '../names/shared-lookups.js'
+import { LookupBatcher } from '../names/shared-lookups.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
 import { Challenges } from '../requests/challenges.js'
-import type { Answered, Exchange } from '../requests/exchange.js'
-import { expectOtherNodeHelps, isNodeTimeout, worstOf } from '../requests/failures.js'
+import type { NodeResponse, Exchange } from '../requests/exchange.js'
+import { rethrowUnlessFailoverHelps, isNodeTimeout, mostInformativeError } from '../requests/failures.js'
 import { SharedWork } from '../requests/shared-work.js'
 import { Stopwatch } from '../stopwatch.js'
-import { type Deadline, pause, remainingMs, sooner, timedBy } from '../waiting.js'
-import { ClocksSeen } from './clocks-seen.js'
+import { type Deadline, pause, remainingMs, narrowDeadline, timedBy } from '../waiting.js'
+import { NodeClocks } from './clocks-seen.js'
 import { KnownNodes } from './known-nodes.js'
 import {
   type Answer,
   type AnswerTo,
   type IntroducedNode,
-  type Learned,
-  rememberedChain,
+  type NodeKnowledge,
+  loadStoredChain,
   VerifiedAnswers,
 } from './verified-answers.js'
 
@@ -49,12 +49,12 @@ export interface FederationOptions {
 }
 
 /** The maximum number of attempts, including the first, for a request that is refused with `retry`. */
-const refusedTriesMax = 3
+const refusalAttemptsMax = 3
 const refusedPauseMinMs = 100
 /** The longest time that a slow but working node is expected to take for a Hello. */
-const slowestMs = 12_000
+const slowHelloTimeoutMs = 12_000
 /** The maximum number of nodes among which a deadline is divided. */
-const sharersMax = 4
+const deadlineSplitMax = 4
 /** The age after which known addresses are refreshed, since all other nodes may have moved by then. */
 const addressAgeMsMax = 24 * 3_600_000
 
@@ -63,8 +63,8 @@ export class Federation {
   readonly answers: VerifiedAnswers
   readonly challenges: Challenges
   readonly #options: FederationOptions
-  readonly #learned: Learned
-  readonly #lookups: SharedLookups
+  readonly #knowledge: NodeKnowledge
+  readonly #lookups: LookupBatcher
   /** True if this instance uses an additional lane. It then spreads its requests over the members at random. */
   readonly #isSeparate: boolean
 
@@ -75,22 +75,22 @@ export class Federation {
   static async load(options: FederationOptions): Promise<Federation> {
     const { memory, invite, signatures } = options
     const nodes = await KnownNodes.load(memory, invite.addresses, options)
-    const chain = await rememberedChain(memory, invite.federationId, signatures)
-    const clocks = new ClocksSeen(options.clock)
+    const chain = await loadStoredChain(memory, invite.federationId, signatures)
+    const clocks = new NodeClocks(options.clock)
     const greetings = new SharedWork<IntroducedNode>()
-    const learned = { nodes, introduced: new Map(), greetings, clocks, chain }
-    return new Federation(options, learned, { isSeparate: false })
+    const knowledge = { nodes, introduced: new Map(), greetings, clocks, chain }
+    return new Federation(options, knowledge, { isSeparate: false })
   }
 
   private constructor(
     options: FederationOptions,
-    learned: Learned,
+    knowledge: NodeKnowledge,
     { isSeparate }: { readonly isSeparate: boolean },
   ) {
     const { invite, memory, signatures, clock, tell, onNews, onLeft } = options
     this.#options = options
-    this.#learned = learned
-    this.#lookups = new SharedLookups(options.exchange)
+    this.#knowledge = knowledge
+    this.#lookups = new LookupBatcher(options.exchange)
     this.#isSeparate = isSeparate
     this.challenges = new Challenges(clock, async (address, purpose, deadline) => {
       const { body } = await this.ask(address, { kind: 'challenge', purpose }, deadline)
@@ -107,7 +107,7 @@ export class Federation {
         onNews,
         onLeft: (node, deadline) => onLeft(node, this.share(deadline, 2)),
       },
-      learned,
+      knowledge,
     )
   }
 
@@ -115,12 +115,12 @@ export class Federation {
    * Returns an instance that sends its requests on another lane. Both instances share all knowledge about nodes and
    * manifests.
    */
-  askedBy(exchange: Exchange): Federation {
-    return new Federation({ ...this.#options, exchange }, this.#learned, { isSeparate: true })
+  onLane(exchange: Exchange): Federation {
+    return new Federation({ ...this.#options, exchange }, this.#knowledge, { isSeparate: true })
   }
 
   get #nodes(): KnownNodes {
-    return this.#learned.nodes
+    return this.#knowledge.nodes
   }
 
   get id(): Uint8Array {
@@ -147,8 +147,8 @@ export class Federation {
    *   slow.
    */
   share(deadline: Deadline, among = 1, round = 1): Deadline {
-    const part = remainingMs(deadline) / Math.min(among, sharersMax)
-    return sooner(deadline, Math.min(this.#options.nodeShareMs * 2 ** (round - 1), part))
+    const part = remainingMs(deadline) / Math.min(among, deadlineSplitMax)
+    return narrowDeadline(deadline, Math.min(this.#options.nodeShareMs * 2 ** (round - 1), part))
   }
 
   /** The time without a response after which a node is probably down. */
@@ -163,12 +163,12 @@ export class Federation {
 
   /** Returns a deadline for a request that a working node answers immediately: twice `silenceMs`. */
   soon(deadline: Deadline): Deadline {
-    return sooner(deadline, 2 * this.silenceMs)
+    return narrowDeadline(deadline, 2 * this.silenceMs)
   }
 
   /** The addresses of the known nodes, in the order in which they are tried. */
   get addresses(): readonly string[] {
-    return this.#isSeparate ? this.#nodes.scattered : this.#nodes.addresses
+    return this.#isSeparate ? this.#nodes.shuffledAddresses : this.#nodes.addresses
   }
 
   addressOf(nodeKey: Uint8Array): string | undefined {
@@ -178,7 +178,7 @@ export class Federation {
   /** Returns a node's address if the node has introduced itself in this run. */
   introducedAddressOf(nodeKey: Uint8Array): string | undefined {
     const address = this.addressOf(nodeKey)
-    return address !== undefined && this.#learned.introduced.has(address) ? address : undefined
+    return address !== undefined && this.#knowledge.introduced.has(address) ? address : undefined
   }
 
   /** Whether a request to this node has gone unanswered within the last minute. */
@@ -188,14 +188,14 @@ export class Federation {
   }
 
   /** Whether a node other than the given ones is known that has not been unresponsive within the last hour. */
-  hasOthers(nodeKeys: readonly Uint8Array[]): boolean {
+  hasOtherResponsiveNode(nodeKeys: readonly Uint8Array[]): boolean {
     const except = nodeKeys.map((key) => this.addressOf(key))
     return this.addresses.some((one) => !except.includes(one) && !this.#nodes.wasSilent(one))
   }
 
   /** Saves which nodes were unresponsive, for the next run. */
-  keepSilences(): Promise<void> {
-    return this.#nodes.keepSilences()
+  saveSilences(): Promise<void> {
+    return this.#nodes.saveSilences()
   }
 
   /** The members of the newest epoch whose address is unknown. */
@@ -207,21 +207,21 @@ export class Federation {
    * Whether the members' addresses should be fetched: one is missing, or they are so old that all members may have
    * moved.
    */
-  get isOutdated(): boolean {
+  get needsDiscovery(): boolean {
     const sinceMs = this.#options.clock.nowMs() - addressAgeMsMax
     return this.membersWithoutAddress.length > 0 || this.#nodes.areOlderThan(sinceMs)
   }
 
   /** The current time according to the clocks of the nodes contacted so far. */
   get timeMs(): number {
-    return this.#learned.clocks.timeMs
+    return this.#knowledge.clocks.timeMs
   }
 
   /**
    * The earliest time that it can be now, while it is unclear whether the local clock was set or the computer slept.
    */
   get earliestTimeMs(): number {
-    return this.#learned.clocks.earliestTimeMs
+    return this.#knowledge.clocks.earliestTimeMs
   }
 
   /**
@@ -240,24 +240,24 @@ export class Federation {
     for (let round = 1; ; round++) {
       const candidates = this.addresses.filter((one) => !skipped.has(one))
       if (candidates.length === 0 || (failures.length > 0 && remainingMs(deadline) === 0)) {
-        throw worstOf(failures.length > 0 ? failures : this.#nodes.caught)
+        throw mostInformativeError(failures.length > 0 ? failures : this.#nodes.caught)
       }
-      const shareOf = (place: number) =>
-        candidates.length === 1 ? deadline : this.share(deadline, candidates.length - place, round)
+      const deadlineFor = (position: number) =>
+        candidates.length === 1 ? deadline : this.share(deadline, candidates.length - position, round)
       const stopwatch = new Stopwatch(deadline.clock)
       const introductions = askInTurn(candidates, {
         clock: this.#options.clock,
         stopwatch,
         doubtMs: () => this.doubtMs,
-        ask: (address, place) =>
-          this.answers.introduce(address, timedBy(shareOf(place), stopwatch)),
+        ask: (address, position) =>
+          this.answers.introduce(address, timedBy(deadlineFor(position), stopwatch)),
         onDoubt: (address) => this.#nodes.noteSilence(address),
       })
-      let place = 0
+      let position = 0
       for await (const { asked: address, answer } of introductions) {
         try {
           const node = await answer
-          const result = await operation(node, shareOf(place))
+          const result = await operation(node, deadlineFor(position))
           this.#nodes.noteAnswer(address)
           if (this.#isSeparate) return result
           // Prefer the node's newest address next time, unless an attempt in this call failed, possibly at that
@@ -266,7 +266,7 @@ export class Federation {
           await this.#nodes.prefer(newest || address)
           return result
         } catch (error) {
-          const failure = expectOtherNodeHelps(error)
+          const failure = rethrowUnlessFailoverHelps(error)
           failures.push(failure)
           // Only a timeout may be a temporary fault of the network, so only then is the node tried again in the next
           // round.
@@ -277,7 +277,7 @@ export class Federation {
           else if (!isLast)
             this.#options.tell({ kind: 'next-node', node: address, reason: failure })
         }
-        place++
+        position++
       }
     }
   }
@@ -285,7 +285,7 @@ export class Federation {
   /** Marks a node as unresponsive. For a while it is tried after the others, and it needs a new introduction. */
   #noteSilence(address: string): void {
     this.#nodes.noteSilence(address)
-    this.#learned.introduced.delete(address)
+    this.#knowledge.introduced.delete(address)
   }
 
   /**
@@ -300,10 +300,10 @@ export class Federation {
     { isPatient = false } = {},
   ): Promise<T> {
     // Wait less for a node that recently timed out, but still long enough for a normal round trip.
-    const patienceMs = this.#nodes.wasSilent(address) ? this.doubtMs : this.silenceMs
+    const usualTimeoutMs = this.#nodes.wasSilent(address) ? this.doubtMs : this.silenceMs
     try {
-      const greetingMs = isPatient ? Math.max(patienceMs, slowestMs) : patienceMs
-      const node = await this.answers.introduce(address, sooner(deadline, greetingMs))
+      const helloTimeoutMs = isPatient ? Math.max(usualTimeoutMs, slowHelloTimeoutMs) : usualTimeoutMs
+      const node = await this.answers.introduce(address, narrowDeadline(deadline, helloTimeoutMs))
       const result = await operation(node, deadline)
       this.#nodes.noteAnswer(address)
       return result
@@ -324,25 +324,25 @@ export class Federation {
     { nodeKey }: Pick<Member, 'nodeKey'>,
     deadline: Deadline,
     operation: (node: IntroducedNode, deadline: Deadline) => Promise<T>,
-    patience?: { readonly isPatient: boolean },
+    waitOptions?: { readonly isPatient: boolean },
   ): Promise<T> {
     const address = this.addressOf(nodeKey)
     if (address === undefined)
       throw new ClientError('unreachable', 'The address of this node is not known.')
-    const reason = this.#nodes.reasonAgainst(address)
+    const reason = this.#nodes.misbehaviourOf(address)
     if (reason !== undefined) throw reason
-    const asked = (node: IntroducedNode, share: Deadline) => {
-      if (equalBytes(node.presence.nodeKey, nodeKey)) return operation(node, share)
+    const checkedOperation = (node: IntroducedNode, nodeDeadline: Deadline) => {
+      if (equalBytes(node.presence.nodeKey, nodeKey)) return operation(node, nodeDeadline)
       throw new ClientError('unreachable', 'Another node answers at this address.', {
         node: address,
       })
     }
-    return this.withNodeAt(address, deadline, asked, patience)
+    return this.withNodeAt(address, deadline, checkedOperation, waitOptions)
   }
 
   #distrust(reason: ClientError, node: string): void {
     this.#nodes.distrust(node, reason)
-    this.#learned.introduced.delete(node)
+    this.#knowledge.introduced.delete(node)
     this.#options.tell({ kind: 'misbehaviour', node, reason })
   }
 
@@ -361,16 +361,16 @@ export class Federation {
       if (body.kind !== 'refusal') return { requestId, body: body as AnswerTo<Body> }
       const pauseMs = Math.max(body.retryAfterMs, refusedPauseMinMs)
       // A full mailbox empties only when its owner comes online, which is unlikely to happen during this call.
-      const canMend = body.retry && body.code !== 'mailbox-full'
-      const isWorthwhile = canMend && attempt < refusedTriesMax
-      if (!isWorthwhile || pauseMs >= remainingMs(deadline)) {
+      const isTemporary = body.retry && body.code !== 'mailbox-full'
+      const shouldRetry = isTemporary && attempt < refusalAttemptsMax
+      if (!shouldRetry || pauseMs >= remainingMs(deadline)) {
         throw new ClientError('refused', body.sentence, { refusal: body, node: address })
       }
       await pause(pauseMs, deadline)
     }
   }
 
-  #askOnce(address: string, request: RequestBody, deadline: Deadline): Promise<Answered> {
+  #askOnce(address: string, request: RequestBody, deadline: Deadline): Promise<NodeResponse> {
     if (request.kind === 'lookup') return this.#lookups.ask(address, request.name, deadline)
     return this.#options.exchange.ask(address, request, deadline)
   }

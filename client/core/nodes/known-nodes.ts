@@ -8,17 +8,17 @@ import type { Presence, Role } from '../../../proto/members/presence.js'
 import type { ClientError } from '../errors.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { shuffled } from '../shuffled.js'
-import { nodesToRemember } from './nodes-remembered.js'
+import { mergePresences } from './nodes-remembered.js'
 
 /** A node's presence is saved again at most this often, unless its address changes. */
-const savedAgainMs = 12 * 3_600_000
+const resaveIntervalMs = 12 * 3_600_000
 /** For this long after a timeout, a node is skipped if another node can do the same job. */
-const silenceKeptMs = 60_000
+const skipAfterSilenceMs = 60_000
 /**
  * For this long after a timeout, a node is tried last and with a shorter timeout, unless it responds meanwhile. This
  * also applies to later runs.
  */
-const silenceRememberedMs = 3_600_000
+const demoteAfterSilenceMs = 3_600_000
 
 export interface KnownNodesPorts {
   readonly clock: Clock
@@ -33,10 +33,10 @@ export class KnownNodes {
   /** The time of each node's last timeout by the monotonic clock, by address. */
   readonly #silentAtMs = new Map<string, number>()
   /** True if the timeouts have changed since they were last saved. */
-  #isNews = false
-  #remembered: readonly Presence[]
+  #areSilencesUnsaved = false
+  #presences: readonly Presence[]
   #preferred: string | undefined
-  readonly #caught = new Map<string, ClientError>()
+  readonly #distrusted = new Map<string, ClientError>()
 
   static async load(
     memory: Memory,
@@ -50,7 +50,7 @@ export class KnownNodes {
   private constructor(
     memory: Memory,
     invited: readonly string[],
-    met: readonly Presence[],
+    presences: readonly Presence[],
     silences: Readonly<Record<string, number>>,
     ports: KnownNodesPorts,
   ) {
@@ -62,7 +62,7 @@ export class KnownNodes {
     }
     this.#memory = memory
     this.#invited = invited
-    this.#remembered = met
+    this.#presences = presences
     this.#ports = ports
   }
 
@@ -73,14 +73,14 @@ export class KnownNodes {
    */
   get addresses(): readonly string[] {
     const preferred = this.#preferred === undefined ? [] : [this.#preferred]
-    const known = [...preferred, ...this.#met('member'), ...this.#invited]
-    const addresses = [...new Set([...this.#silentLast(known), ...this.#met('mirror')])]
-    return addresses.filter((one) => !this.#caught.has(one))
+    const known = [...preferred, ...this.#addressesOfRole('member'), ...this.#invited]
+    const addresses = [...new Set([...this.#silentLast(known), ...this.#addressesOfRole('mirror')])]
+    return addresses.filter((one) => !this.#distrusted.has(one))
   }
 
   /** Like `addresses`, but with the members in a new random order each time, so that requests spread over them. */
-  get scattered(): readonly string[] {
-    const mirrors = this.#met('mirror')
+  get shuffledAddresses(): readonly string[] {
+    const mirrors = this.#addressesOfRole('mirror')
     const members = this.addresses.filter((one) => !mirrors.includes(one))
     return [
       ...this.#silentLast(shuffled(members, this.#ports.random)),
@@ -88,8 +88,8 @@ export class KnownNodes {
     ]
   }
 
-  #met(role: Role): readonly string[] {
-    return this.#remembered.flatMap((one) => (one.role === role ? one.mixnetAddress : []))
+  #addressesOfRole(role: Role): readonly string[] {
+    return this.#presences.flatMap((one) => (one.role === role ? one.mixnetAddress : []))
   }
 
   #silentLast(addresses: readonly string[]): readonly string[] {
@@ -99,12 +99,12 @@ export class KnownNodes {
 
   /** Whether a request to this node has gone unanswered within the last minute. */
   isSilent(address: string): boolean {
-    return this.#sinceSilenceMs(address) < silenceKeptMs
+    return this.#sinceSilenceMs(address) < skipAfterSilenceMs
   }
 
   /** Whether a request to this node has gone unanswered within the last hour, and the node has not responded since. */
   wasSilent(address: string): boolean {
-    return this.#sinceSilenceMs(address) < silenceRememberedMs
+    return this.#sinceSilenceMs(address) < demoteAfterSilenceMs
   }
 
   #sinceSilenceMs(address: string): number {
@@ -114,27 +114,27 @@ export class KnownNodes {
 
   noteSilence(address: string): void {
     this.#silentAtMs.set(address, this.#ports.clock.elapsedMs())
-    this.#isNews = true
+    this.#areSilencesUnsaved = true
   }
 
   noteAnswer(address: string): void {
-    if (this.#silentAtMs.delete(address)) this.#isNews = true
+    if (this.#silentAtMs.delete(address)) this.#areSilencesUnsaved = true
   }
 
   /** Saves the recent timeouts for the next run. */
-  async keepSilences(): Promise<void> {
-    if (!this.#isNews) return
-    this.#isNews = false
+  async saveSilences(): Promise<void> {
+    if (!this.#areSilencesUnsaved) return
+    this.#areSilencesUnsaved = false
     const { clock } = this.#ports
     const startedMs = clock.nowMs() - clock.elapsedMs()
-    const kept = [...this.#silentAtMs].filter(([address]) => this.wasSilent(address))
-    const silences = kept.map(([address, atMs]) => [address, Math.round(startedMs + atMs)] as const)
+    const recent = [...this.#silentAtMs].filter(([address]) => this.wasSilent(address))
+    const silences = recent.map(([address, atMs]) => [address, Math.round(startedMs + atMs)] as const)
     await this.#memory.saveSilences?.(Object.fromEntries(silences))
   }
 
   /** Returns the address in the node's newest presence. */
   addressOf(nodeKey: Uint8Array): string | undefined {
-    return this.#remembered.find((one) => equalBytes(one.nodeKey, nodeKey))?.mixnetAddress
+    return this.#presences.find((one) => equalBytes(one.nodeKey, nodeKey))?.mixnetAddress
   }
 
   /**
@@ -142,7 +142,7 @@ export class KnownNodes {
    * since.
    */
   areOlderThan(sinceMs: number): boolean {
-    const others = this.#remembered.slice(1)
+    const others = this.#presences.slice(1)
     return others.length > 0 && others.every(({ issuedAtMs }) => issuedAtMs < sinceMs)
   }
 
@@ -152,13 +152,13 @@ export class KnownNodes {
   async prefer(address: string): Promise<void> {
     if (this.#preferred === address) return
     this.#preferred = address
-    const [first] = this.#remembered
+    const [first] = this.#presences
     if (first === undefined || first.mixnetAddress === address) return
     const isPreferred = (one: Presence) => one.mixnetAddress === address
-    const others = this.#remembered.filter((one) => !isPreferred(one))
-    if (others.length === this.#remembered.length) return
-    this.#remembered = [...this.#remembered.filter(isPreferred), ...others]
-    await this.#memory.saveNodes(this.#remembered)
+    const others = this.#presences.filter((one) => !isPreferred(one))
+    if (others.length === this.#presences.length) return
+    this.#presences = [...this.#presences.filter(isPreferred), ...others]
+    await this.#memory.saveNodes(this.#presences)
   }
 
   /**
@@ -166,32 +166,32 @@ export class KnownNodes {
    * @param latestMs Presences issued after this time are ignored. A presence dated in the future would outrank all
    *   others of its node until then.
    */
-  async remember(met: readonly Presence[], newest: Manifest, latestMs: number): Promise<void> {
+  async remember(presences: readonly Presence[], newest: Manifest, latestMs: number): Promise<void> {
     const isNew = (node: Presence) => {
-      const known = this.#remembered.find((one) => equalBytes(one.nodeKey, node.nodeKey))
+      const known = this.#presences.find((one) => equalBytes(one.nodeKey, node.nodeKey))
       const isMoved = known?.mixnetAddress !== node.mixnetAddress
-      return isMoved || node.issuedAtMs - known.issuedAtMs > savedAgainMs
+      return isMoved || node.issuedAtMs - known.issuedAtMs > resaveIntervalMs
     }
     // A node that is still connecting to the mixnet has no address yet.
-    const news = met.filter(
+    const changed = presences.filter(
       (node) => node.mixnetAddress !== '' && isNew(node) && node.issuedAtMs <= latestMs,
     )
-    if (news.length === 0) return
-    this.#remembered = nodesToRemember(this.#remembered, news, newest)
-    await this.#memory.saveNodes(this.#remembered)
+    if (changed.length === 0) return
+    this.#presences = mergePresences(this.#presences, changed, newest)
+    await this.#memory.saveNodes(this.#presences)
   }
 
   /** Excludes a node that misbehaved from all further requests of this client. */
   distrust(address: string, reason: ClientError): void {
-    this.#caught.set(address, reason)
+    this.#distrusted.set(address, reason)
   }
 
   /** Returns the misbehaviour for which a node is excluded, if any. */
-  reasonAgainst(address: string): ClientError | undefined {
-    return this.#caught.get(address)
+  misbehaviourOf(address: string): ClientError | undefined {
+    return this.#distrusted.get(address)
   }
 
   get caught(): readonly ClientError[] {
-    return [...this.#caught.values()]
+    return [...this.#distrusted.values()]
   }
 }

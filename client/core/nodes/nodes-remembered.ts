@@ -4,26 +4,26 @@ import type { Manifest } from '../../../proto/members/manifest.js'
 import type { Presence } from '../../../proto/members/presence.js'
 
 /** The maximum number of stored nodes, which is enough for all members that a manifest can list. */
-const nodesRememberedMax = 64
+const storedNodesMax = 64
 
 /**
  * Merges presences, keeping the newest one of each node. Members come first, since anyone can run any number of
  * mirrors. If the list is full, the mirrors that were discovered earlier stay.
  */
-export function nodesToRemember(
+export function mergePresences(
   known: readonly Presence[],
-  news: readonly Presence[],
+  received: readonly Presence[],
   { members }: Manifest,
 ): readonly Presence[] {
   const byKey = new Map<string, Presence>()
-  for (const one of [...known, ...news]) {
-    const key = bytesToHex(one.nodeKey)
+  for (const presence of [...known, ...received]) {
+    const key = bytesToHex(presence.nodeKey)
     const earlier = byKey.get(key)
-    if (earlier === undefined || earlier.issuedAtMs <= one.issuedAtMs) byKey.set(key, one)
+    if (earlier === undefined || earlier.issuedAtMs <= presence.issuedAtMs) byKey.set(key, presence)
   }
   const memberKeys = new Set(members.map(({ nodeKey }) => bytesToHex(nodeKey)))
   const isMember = ({ nodeKey }: Presence) => memberKeys.has(bytesToHex(nodeKey))
   const nodes = [...byKey.values()]
-  const mirrors = nodes.filter((one) => !isMember(one))
-  return [...nodes.filter(isMember), ...mirrors].slice(0, nodesRememberedMax)
+  const mirrors = nodes.filter((presence) => !isMember(presence))
+  return [...nodes.filter(isMember), ...mirrors].slice(0, storedNodesMax)
 }

@@ -35,6 +35,6 @@ export function signingTimeMs(clock: Clock, node: NodeClock): number {
   const theirsMs = timeAtNodeMs(clock, node)
   if (Math.abs(node.clockOffsetMs) <= clockSkewMaxMs) return theirsMs
   const ours = showTime(clock.nowMs())
-  const sentence = `The clocks differ too much: this computer says ${ours}, node ${shortAddress(node.address)} says ${showTime(theirsMs)}. Correct this computer's clock, or use another node.`
-  throw new ClientError('clock', sentence, { node: node.address })
+  const message = `The clocks differ too much: this computer says ${ours}, node ${shortAddress(node.address)} says ${showTime(theirsMs)}. Correct this computer's clock, or use another node.`
+  throw new ClientError('clock', message, { node: node.address })
 }

@@ -19,7 +19,7 @@ const pagesMax = 256
  * of time can still use the pages so far.
  * @throws ClientError `misbehaviour` if the pages do not end, and the errors of `Federation.ask`
  */
-export async function* askNodes(
+export async function* fetchPresences(
   federation: Federation,
   address: string,
   deadline: Deadline,

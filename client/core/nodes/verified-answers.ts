@@ -4,35 +4,35 @@
  */
 
 import { RefusedError } from '../../../proto/errors.js'
-import { type Manifest, type ManifestChain, newestOf } from '../../../proto/members/manifest.js'
+import { type Manifest, type ManifestChain, newestManifestOf } from '../../../proto/members/manifest.js'
 import type { Presence } from '../../../proto/members/presence.js'
 import type { Absence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import {
-  contactWordsVersion,
+  contactTokensVersion,
   helloVersions,
   keySharesVersion,
   pollVersion,
   type RequestBody,
   type ResponseBody,
-  ringVersion,
-  shelfVersion,
+  pushVersion,
+  blobStoreVersion,
 } from '../../../proto/requests/requests.js'
 import type { Signatures, Verified } from '../../../proto/signatures/signatures.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { Tell } from '../events.js'
 import {
-  type AbsenceQuestion,
-  expectPresenceIn,
-  expectPresenceOf,
-  followManifests,
-  openAbsenceFor,
-  openCertificateFor,
+  type AbsenceRequest,
+  verifyPresenceInChain,
+  verifyPresenceAt,
+  verifyManifests,
+  verifyAbsenceFor,
+  verifyCertificateFor,
 } from '../names/trust.js'
 import type { Clock, Memory } from '../ports.js'
 import type { SharedWork } from '../requests/shared-work.js'
 import type { Deadline } from '../waiting.js'
-import type { ClocksSeen } from './clocks-seen.js'
+import type { NodeClocks } from './clocks-seen.js'
 import type { KnownNodes } from './known-nodes.js'
 import { clockSkewMaxMs, clockSkewMs } from './nodes-time.js'
 
@@ -65,17 +65,17 @@ export interface Answer<Body extends RequestBody> {
 }
 
 /** The knowledge about nodes that all lanes of one user share. */
-export interface Learned {
+export interface NodeKnowledge {
   readonly nodes: KnownNodes
   /** The introduced nodes by address, each with the time of its Hello by the monotonic clock. */
   readonly introduced: Map<string, IntroducedNode & { readonly atMs: number }>
   /** The Hello requests in flight, by address. Lanes share them. */
   readonly greetings: SharedWork<IntroducedNode>
-  readonly clocks: ClocksSeen
+  readonly clocks: NodeClocks
   chain: ManifestChain | undefined
 }
 
-export interface VerifiedAnswersParts {
+export interface VerifiedAnswersDeps {
   readonly federationId: Uint8Array
   readonly memory: Memory
   readonly signatures: Signatures
@@ -116,7 +116,7 @@ const introductionMsMax = 12 * 3_600_000
  * Loads and verifies the stored chain of manifests. Returns undefined if none is stored.
  * @throws ClientError `memory` if the stored chain is damaged or belongs to another federation
  */
-export async function rememberedChain(
+export async function loadStoredChain(
   memory: Memory,
   federationId: Uint8Array,
   signatures: Signatures,
@@ -124,31 +124,31 @@ export async function rememberedChain(
   const manifests = await memory.loadManifests()
   if (manifests.length === 0) return undefined
   try {
-    return followManifests(undefined, manifests, federationId, signatures, 'memory')
+    return verifyManifests(undefined, manifests, federationId, signatures, 'memory')
   } catch (error) {
-    const sentence =
+    const message =
       'The saved manifests are damaged, or belong to a different federation than the invite.'
-    throw new ClientError('memory', sentence, {}, { cause: error })
+    throw new ClientError('memory', message, {}, { cause: error })
   }
 }
 
 export class VerifiedAnswers {
-  readonly #parts: VerifiedAnswersParts
-  readonly #learned: Learned
+  readonly #deps: VerifiedAnswersDeps
+  readonly #knowledge: NodeKnowledge
 
-  constructor(parts: VerifiedAnswersParts, learned: Learned) {
-    this.#parts = parts
-    this.#learned = learned
+  constructor(deps: VerifiedAnswersDeps, knowledge: NodeKnowledge) {
+    this.#deps = deps
+    this.#knowledge = knowledge
   }
 
   /** The verified chain of manifests. It is available after the first node's introduction. */
   get chain(): ManifestChain {
-    if (this.#learned.chain === undefined) throw new Error('No node has introduced itself yet')
-    return this.#learned.chain
+    if (this.#knowledge.chain === undefined) throw new Error('No node has introduced itself yet')
+    return this.#knowledge.chain
   }
 
   get newest(): Manifest {
-    return newestOf(this.chain).manifest
+    return newestManifestOf(this.chain).manifest
   }
 
   /**
@@ -157,13 +157,13 @@ export class VerifiedAnswers {
    * @throws ClientError as `hello`
    */
   async introduce(address: string, deadline: Deadline): Promise<IntroducedNode> {
-    const { clock, onNews } = this.#parts
-    const known = this.#learned.introduced.get(address)
+    const { clock, onNews } = this.#deps
+    const known = this.#knowledge.introduced.get(address)
     const isOld = known !== undefined && clock.elapsedMs() - known.atMs > introductionMsMax
     if (isOld) onNews()
-    const isToAsk = known === undefined || isOld || this.#learned.clocks.isDoubtful(address)
-    if (!isToAsk) return known
-    return this.#learned.greetings.run(address, deadline, (own) => this.hello(address, own))
+    const needsHello = known === undefined || isOld || this.#knowledge.clocks.isDoubtful(address)
+    if (!needsHello) return known
+    return this.#knowledge.greetings.run(address, deadline, (own) => this.hello(address, own))
   }
 
   /**
@@ -171,29 +171,29 @@ export class VerifiedAnswers {
    * @throws ClientError `misbehaviour`, `timeout`, `refused`
    */
   async hello(address: string, deadline: Deadline): Promise<IntroducedNode> {
-    const { clock, signatures, federationId, ask } = this.#parts
-    let chain = this.#learned.chain
+    const { clock, signatures, federationId, ask } = this.#deps
+    let chain = this.#knowledge.chain
     for (let page = 0; page < manifestPagesMax; page++) {
       const before = chain?.length ?? 0
-      const knownEpoch = chain && newestOf(chain).manifest.epoch
+      const knownEpoch = chain && newestManifestOf(chain).manifest.epoch
       const askedAtMs = clock.elapsedMs()
       const versions = helloVersions
       const { body } = await ask(address, { kind: 'hello', versions, knownEpoch }, deadline)
       const roundTripMs = clock.elapsedMs() - askedAtMs
       if (!versions.includes(body.version)) {
-        const sentence = `it chooses version ${body.version}, which was not offered.`
-        throw misbehaviour(address, 'answer', sentence)
+        const message = `it chooses version ${body.version}, which was not offered.`
+        throw misbehaviour(address, 'answer', message)
       }
-      chain = followManifests(chain, body.manifests, federationId, signatures, address)
+      chain = verifyManifests(chain, body.manifests, federationId, signatures, address)
       if (body.more && chain.length > before) continue
       if (body.more) throw misbehaviour(address, 'manifest', 'it promises more and gives none.')
-      const presence = expectPresenceOf(address, body.self, chain, signatures)
+      const presence = verifyPresenceAt(address, body.self, chain, signatures)
       await this.#adopt(chain)
-      await this.#remember([presence])
-      const node = this.#keepIntroduction(address, presence, body, roundTripMs)
-      const isLeft = body.timeMs - presence.issuedAtMs > presenceAgeMsMax
-      const isLost = isLeft && this.#learned.nodes.addressOf(presence.nodeKey) === address
-      if (isLost) await this.#parts.onLeft(node, deadline)
+      await this.#storePresences([presence])
+      const node = this.#recordIntroduction(address, presence, body, roundTripMs)
+      const hasMoved = body.timeMs - presence.issuedAtMs > presenceAgeMsMax
+      const isNewAddressUnknown = hasMoved && this.#knowledge.nodes.addressOf(presence.nodeKey) === address
+      if (isNewAddressUnknown) await this.#deps.onLeft(node, deadline)
       return node
     }
     throw misbehaviour(address, 'manifest', 'its chain has no end.')
@@ -203,13 +203,13 @@ export class VerifiedAnswers {
    * Records a node's capabilities and clock offset from its response to Hello. The node read its clock about half a
    * round trip ago.
    */
-  #keepIntroduction(
+  #recordIntroduction(
     address: string,
     presence: Verified<Presence>,
     { timeMs, version }: AnswerTo<HelloBody>,
     roundTripMs: number,
   ): IntroducedNode {
-    const { clock, tell } = this.#parts
+    const { clock, tell } = this.#deps
     const aheadMs = clock.nowMs() - roundTripMs / 2 - timeMs
     const isSkewed = Math.abs(aheadMs) > clockSkewMs + roundTripMs
     if (isSkewed) {
@@ -220,32 +220,32 @@ export class VerifiedAnswers {
       address,
       presence,
       clockOffsetMs: isSkewed ? -aheadMs : 0,
-      hasShelf: version >= shelfVersion,
-      hasRings: version >= ringVersion,
-      knowsWords: version >= contactWordsVersion,
+      hasShelf: version >= blobStoreVersion,
+      hasRings: version >= pushVersion,
+      knowsWords: version >= contactTokensVersion,
       knowsPolls: version >= pollVersion,
       hasKeyShares: version >= keySharesVersion,
     }
-    this.#learned.nodes.noteAnswer(address)
-    this.#learned.clocks.note(address, Math.abs(aheadMs) > roundTripMs ? aheadMs : 0)
-    this.#learned.introduced.set(address, { ...node, atMs: clock.elapsedMs() })
+    this.#knowledge.nodes.noteAnswer(address)
+    this.#knowledge.clocks.note(address, Math.abs(aheadMs) > roundTripMs ? aheadMs : 0)
+    this.#knowledge.introduced.set(address, { ...node, atMs: clock.elapsedMs() })
     return node
   }
 
   async #adopt(chain: ManifestChain): Promise<void> {
-    const learned = this.#learned
-    if (learned.chain !== undefined && chain.length <= learned.chain.length) return
-    await this.#parts.memory.saveManifests(chain)
-    const known = learned.chain
+    const knowledge = this.#knowledge
+    if (knowledge.chain !== undefined && chain.length <= knowledge.chain.length) return
+    await this.#deps.memory.saveManifests(chain)
+    const known = knowledge.chain
     // A concurrent request may have adopted a longer chain meanwhile. Both chains were verified from the same genesis.
     if (known !== undefined && chain.length <= known.length) return
-    learned.chain = chain
-    if (known !== undefined) this.#parts.onNews()
+    knowledge.chain = chain
+    if (known !== undefined) this.#deps.onNews()
   }
 
-  #remember(met: readonly Presence[]): Promise<void> {
-    const latestMs = this.#parts.clock.nowMs() + clockSkewMaxMs
-    return this.#learned.nodes.remember(met, this.newest, latestMs)
+  #storePresences(presences: readonly Presence[]): Promise<void> {
+    const latestMs = this.#deps.clock.nowMs() + clockSkewMaxMs
+    return this.#knowledge.nodes.remember(presences, this.newest, latestMs)
   }
 
   /**
@@ -260,16 +260,16 @@ export class VerifiedAnswers {
     deadline: Deadline,
   ): Promise<Verified<Presence>[]> {
     if (nodes.some(({ epoch }) => epoch > this.newest.epoch)) await this.hello(node, deadline)
-    const held = nodes.flatMap((presence) => {
+    const valid = nodes.flatMap((presence) => {
       try {
-        return [expectPresenceIn(presence, this.chain, this.#parts.signatures)]
+        return [verifyPresenceInChain(presence, this.chain, this.#deps.signatures)]
       } catch (error) {
         if (error instanceof RefusedError) return []
         throw error
       }
     })
-    await this.#remember(held)
-    return held
+    await this.#storePresences(valid)
+    return valid
   }
 
   /**
@@ -293,34 +293,34 @@ export class VerifiedAnswers {
     node: string,
     deadline: Deadline,
   ): Promise<Verified<Certificate>> {
-    const { signatures } = this.#parts
-    const open = () => openCertificateFor(name, certificate, this.chain, signatures, node)
-    const opened = open() ?? (await this.#openLater(open, node, deadline))
-    if (opened !== undefined) return opened
-    const sentence = `it is of epoch ${certificate.epoch}, for which the node has no manifest.`
-    throw misbehaviour(node, 'certificate', sentence)
+    const { signatures } = this.#deps
+    const verify = () => verifyCertificateFor(name, certificate, this.chain, signatures, node)
+    const verified = verify() ?? (await this.#retryWithNewManifests(verify, node, deadline))
+    if (verified !== undefined) return verified
+    const message = `it is of epoch ${certificate.epoch}, for which the node has no manifest.`
+    throw misbehaviour(node, 'certificate', message)
   }
 
   /**
    * Verifies a node's signed statement that a name is free, fetching newer manifests from that node if necessary.
    * @throws ClientError `misbehaviour` (absence), `outdated`, `refused`, and the errors of `hello`
    */
-  async openAbsence(
-    question: AbsenceQuestion,
+  async verifyAbsence(
+    question: AbsenceRequest,
     absence: Absence,
     deadline: Deadline,
   ): Promise<Verified<Absence>> {
-    const { signatures } = this.#parts
-    const open = () => openAbsenceFor(question, absence, this.chain, signatures)
-    const opened = open() ?? (await this.#openLater(open, question.node, deadline))
-    if (opened !== undefined) return opened
-    const sentence = `it is of epoch ${absence.epoch}, for which the node has no manifest.`
-    throw misbehaviour(question.node, 'absence', sentence)
+    const { signatures } = this.#deps
+    const verify = () => verifyAbsenceFor(question, absence, this.chain, signatures)
+    const verified = verify() ?? (await this.#retryWithNewManifests(verify, question.node, deadline))
+    if (verified !== undefined) return verified
+    const message = `it is of epoch ${absence.epoch}, for which the node has no manifest.`
+    throw misbehaviour(question.node, 'absence', message)
   }
 
   /** Fetches the node's newer manifests, and repeats a verification that needed the manifest of an unknown epoch. */
-  async #openLater<T>(open: () => T | undefined, node: string, deadline: Deadline) {
+  async #retryWithNewManifests<T>(verify: () => T | undefined, node: string, deadline: Deadline) {
     await this.hello(node, deadline)
-    return open()
+    return verify()
   }
 }

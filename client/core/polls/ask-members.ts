@@ -2,12 +2,12 @@
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import { ClientError } from '../errors.js'
-import { meetMembers, meetThrough } from '../nodes/discover-members.js'
+import { discoverMembers, discoverThrough } from '../nodes/discover-members.js'
 import type { Federation } from '../nodes/federation.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Deadline } from '../waiting.js'
 
-export interface Outcome<Answer> {
+export interface MemberOutcome<Answer> {
   /** The member's index in the manifest. */
   readonly member: number
   /** The member's response. Undefined if `error` is set. */
@@ -15,7 +15,7 @@ export interface Outcome<Answer> {
   readonly error?: ClientError
 }
 
-export interface Question<Answer> {
+export interface MembersRequest<Answer> {
   /** The manifest indexes of the members to ask. */
   readonly members: readonly number[]
   readonly ask: (node: IntroducedNode, deadline: Deadline, member: number) => Promise<Answer>
@@ -30,25 +30,25 @@ export interface Question<Answer> {
 export async function askMembers<Answer>(
   federation: Federation,
   manifest: Pick<Manifest, 'members'>,
-  { members, ask, shareOf = (deadline) => federation.share(deadline) }: Question<Answer>,
+  { members, ask, shareOf = (deadline) => federation.share(deadline) }: MembersRequest<Answer>,
   deadline: Deadline,
-): Promise<readonly Outcome<Answer>[]> {
+): Promise<readonly MemberOutcome<Answer>[]> {
   const isUnknown = members.some((member) => {
     const key = manifest.members[member]?.nodeKey
     return key !== undefined && federation.addressOf(key) === undefined
   })
-  if (isUnknown) await meetMembers(federation, federation.soon(deadline))
-  const asking = members.map(async (member): Promise<Outcome<Answer>> => {
-    const one = manifest.members[member]
-    if (one === undefined) throw new RangeError(`There is no member ${member}`)
+  if (isUnknown) await discoverMembers(federation, federation.soon(deadline))
+  const asking = members.map(async (member): Promise<MemberOutcome<Answer>> => {
+    const entry = manifest.members[member]
+    if (entry === undefined) throw new RangeError(`There is no member ${member}`)
     try {
-      const answer = await federation.withMember(one, shareOf(deadline), (node, share) => {
-        if (!node.knowsPolls) throw earlierVersion(node)
-        return ask(node, share, member)
+      const answer = await federation.withMember(entry, shareOf(deadline), (node, nodeDeadline) => {
+        if (!node.knowsPolls) throw pollsUnsupportedError(node)
+        return ask(node, nodeDeadline, member)
       })
       return { member, answer }
     } catch (error) {
-      if (!(error instanceof ClientError) || isOver(error)) throw error
+      if (!(error instanceof ClientError) || isCancelled(error)) throw error
       return { member, error }
     }
   })
@@ -59,7 +59,7 @@ export async function askMembers<Answer>(
   const address = helperKey && federation.addressOf(helperKey)
   // An unresponsive member may have moved. Fetch the addresses from a member that responded, for the next attempt.
   if (isSilent && address !== undefined) {
-    await meetThrough(federation, address, federation.soon(deadline), () => false)
+    await discoverThrough(federation, address, federation.soon(deadline), () => false)
   }
   return outcomes
 }
@@ -80,25 +80,25 @@ export async function askWithFile<Answer>(
   }
 }
 
-function isOver({ code }: ClientError): boolean {
+function isCancelled({ code }: ClientError): boolean {
   return code === 'aborted' || code === 'closed'
 }
 
-const earlier = 'unsupported-version'
+const unsupportedCode = 'unsupported-version'
 
 /**
  * Creates the refusal for a member that does not support polls. Such a member is not asked, since it would reject the
  * request as malformed.
  */
-function earlierVersion({ address: node }: IntroducedNode): ClientError {
+function pollsUnsupportedError({ address: node }: IntroducedNode): ClientError {
   const sentence = 'This member runs an older version without polls.'
-  const refusal = { code: earlier, sentence, retry: false, retryAfterMs: 0 } as const
+  const refusal = { code: unsupportedCode, sentence, retry: false, retryAfterMs: 0 } as const
   return new ClientError('refused', sentence, { node, refusal })
 }
 
 /** Whether the error means that the member does not support polls. */
-export function isEarlierVersion({ details }: ClientError): boolean {
-  return details.refusal?.code === earlier
+export function isPollsUnsupported({ details }: ClientError): boolean {
+  return details.refusal?.code === unsupportedCode
 }
 
 /** Whether the error is a refusal that the member does not expect to change on a retry. */

@@ -19,7 +19,7 @@ export interface Receipt {
   readonly signature: Uint8Array
 }
 
-export interface Casting {
+export interface BallotSubmission {
   readonly file: PollFile
   readonly ballot: Ballot
   /** The receipts from earlier attempts. */
@@ -34,25 +34,25 @@ export interface Casting {
 export async function castBallot(
   context: Pick<Context, 'openFresh' | 'canBeApart'>,
   manifest: Manifest,
-  { file, ballot, receipts }: Casting,
+  { file, ballot, receipts }: BallotSubmission,
   deadline: Deadline,
 ): Promise<readonly Receipt[]> {
-  expectApart(context)
-  const client = await context.openFresh(deadline)
+  assertCanVoteAnonymously(context)
+  const lane = await context.openFresh(deadline)
   try {
-    const { federation } = client
+    const { federation } = lane
     const members = manifest.members.flatMap((_, member) => {
       return receipts.some((one) => one.member === member) ? [] : [member]
     })
-    const ask = (node: IntroducedNode, share: Deadline) =>
-      castAt(federation, node, { file, ballot }, share)
-    const asked = await askMembers(federation, manifest, { members, ask }, deadline)
-    const given = asked.flatMap(({ member, answer }): Receipt[] => {
+    const ask = (node: IntroducedNode, nodeDeadline: Deadline) =>
+      castAt(federation, node, { file, ballot }, nodeDeadline)
+    const outcomes = await askMembers(federation, manifest, { members, ask }, deadline)
+    const newReceipts = outcomes.flatMap(({ member, answer }): Receipt[] => {
       return answer === undefined ? [] : [{ member, signature: answer }]
     })
-    return [...receipts, ...given]
+    return [...receipts, ...newReceipts]
   } finally {
-    await client.close()
+    await lane.close()
   }
 }
 
@@ -60,17 +60,17 @@ export async function castBallot(
  * Checks that a ballot can be sent on a separate lane. Call it before the user makes a choice.
  * @throws ClientError `refused` if the ballot would have to use the lane on which the voter logs in
  */
-export function expectApart({ canBeApart }: Pick<Context, 'canBeApart'>): void {
+export function assertCanVoteAnonymously({ canBeApart }: Pick<Context, 'canBeApart'>): void {
   if (canBeApart) return
-  const sentence =
+  const message =
     'You cannot vote through a nym-client, because members could see whose vote it is. Connect without --nym-client.'
-  throw new ClientError('refused', sentence)
+  throw new ClientError('refused', message)
 }
 
 async function castAt(
   federation: Federation,
   { address, presence }: IntroducedNode,
-  { file, ballot }: Pick<Casting, 'file' | 'ballot'>,
+  { file, ballot }: Pick<BallotSubmission, 'file' | 'ballot'>,
   deadline: Deadline,
 ): Promise<Uint8Array> {
   const request = { kind: 'cast-ballot', fileHash: file.hash, ballot } as const

@@ -7,9 +7,9 @@ import { bytesToHex, compareBytes, equalBytes } from '../../../proto/basics/byte
 import { ballotIdsReadMax, ballotsReadMax } from '../../../proto/limits.js'
 import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
-import { isBallotOf } from '../../../proto/polls/poll-checks.js'
+import { isValidBallot } from '../../../proto/polls/poll-checks.js'
 import { hasKeysIn, type PollFile } from '../../../proto/polls/poll-file.js'
-import { isSignedList, type PollResult, type SignedList } from '../../../proto/polls/result-file.js'
+import { isBallotListSigned, type PollResult, type SignedBallotList } from '../../../proto/polls/result-file.js'
 import type { PollRequestBody } from '../../../proto/requests/polls.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Context } from '../context.js'
@@ -17,9 +17,9 @@ import { ClientError, misbehaviour } from '../errors.js'
 import type { Federation } from '../nodes/federation.js'
 import type { Answer, IntroducedNode } from '../nodes/verified-answers.js'
 import { shuffled } from '../shuffled.js'
-import { type Deadline, pause, remainingMs, sooner } from '../waiting.js'
-import { askMembers, askWithFile, type Outcome } from './ask-members.js'
-import { breathing } from './breathing.js'
+import { type Deadline, pause, remainingMs, narrowDeadline } from '../waiting.js'
+import { askMembers, askWithFile, type MemberOutcome } from './ask-members.js'
+import { createYielder } from './breathing.js'
 import type { CountChecks } from './count-result.js'
 
 type Parts = Pick<Context, 'federation' | 'random'>
@@ -30,9 +30,9 @@ const pageMsMax = 60_000
  * Gives a member half of the remaining time, so that a slow or endless response leaves as much time for the members
  * after it.
  */
-const halfOf = (deadline: Deadline) => sooner(deadline, remainingMs(deadline) / 2)
+const halfDeadline = (deadline: Deadline) => narrowDeadline(deadline, remainingMs(deadline) / 2)
 
-export interface Collected {
+export interface CollectedBallots {
   readonly result: PollResult
   /** The errors that explain why some members' lists are missing. */
   readonly errors: readonly ClientError[]
@@ -47,7 +47,7 @@ export async function collectBallots(
   file: PollFile,
   deadline: Deadline,
   checks: CountChecks = {},
-): Promise<Collected> {
+): Promise<CollectedBallots> {
   const { federation, random } = context
   const manifest = manifestOf(federation.chain, file.head.epoch)
   const listed = await collectLists(context, file, manifest, deadline)
@@ -56,30 +56,30 @@ export async function collectBallots(
   const ballots = new Map<string, Ballot>()
   // Ask the members one at a time: the first serves nearly all ballots, and the others only those still missing.
   for (const list of shuffled(lists, random)) {
-    const showing = await askMembers(
+    const outcomes = await askMembers(
       federation,
       manifest,
       {
         members: [list.member],
-        shareOf: halfOf,
-        ask: (node, share) =>
-          showAt(context, { node, file, manifest, list, ballots, checks }, share),
+        shareOf: halfDeadline,
+        ask: (node, nodeDeadline) =>
+          fetchBallots(context, { node, file, manifest, list, ballots, checks }, nodeDeadline),
       },
       deadline,
     )
-    errors.push(...errorsIn(showing))
+    errors.push(...errorsIn(outcomes))
   }
   // A list counts if all of its ballots were obtained, even if other members served them because this one was too slow.
-  const good = lists.filter(({ ids }) => ids.every((id) => ballots.has(bytesToHex(id))))
-  const held = new Set(good.flatMap(({ ids }) => ids.map(bytesToHex)))
-  const rising = [...ballots].filter(([id]) => held.has(id)).sort(([a], [b]) => (a < b ? -1 : 1))
+  const completeLists = lists.filter(({ ids }) => ids.every((id) => ballots.has(bytesToHex(id))))
+  const listedIds = new Set(completeLists.flatMap(({ ids }) => ids.map(bytesToHex)))
+  const sortedBallots = [...ballots].filter(([id]) => listedIds.has(id)).sort(([a], [b]) => (a < b ? -1 : 1))
   return {
     errors,
     result: {
       manifests: federation.chain.slice(0, file.head.epoch + 1),
       file,
-      ballots: rising.map(([, ballot]) => ballot),
-      lists: good.toSorted((a, b) => a.member - b.member),
+      ballots: sortedBallots.map(([, ballot]) => ballot),
+      lists: completeLists.toSorted((a, b) => a.member - b.member),
     },
   }
 }
@@ -90,26 +90,26 @@ async function collectLists(
   file: PollFile,
   manifest: Manifest,
   deadline: Deadline,
-): Promise<readonly Outcome<SignedList>[]> {
+): Promise<readonly MemberOutcome<SignedBallotList>[]> {
   const { federation } = context
-  const ask = (node: IntroducedNode, share: Deadline, member: number) => {
-    const list = () => listAt(context, { node, member, file, manifest }, share)
-    return askWithFile(federation, { address: node.address, file }, share, list)
+  const ask = (node: IntroducedNode, nodeDeadline: Deadline, member: number) => {
+    const list = () => fetchBallotList(context, { node, member, file, manifest }, nodeDeadline)
+    return askWithFile(federation, { address: node.address, file }, nodeDeadline, list)
   }
   const members = file.members.map(({ member }) => member)
-  const first = await askMembers(federation, manifest, { members, shareOf: halfOf, ask }, deadline)
+  const first = await askMembers(federation, manifest, { members, shareOf: halfDeadline, ask }, deadline)
   const late = [...manifest.members.keys()].filter((member) => !hasKeysIn(file, member))
   // These members may be gone for good, so they get much time only if the count needs them.
   const isNeeded = first.length - errorsIn(first).length < manifest.quorum
-  const question = { members: late, ask, ...(isNeeded && { shareOf: halfOf }) }
+  const question = { members: late, ask, ...(isNeeded && { shareOf: halfDeadline }) }
   return [...first, ...(await askMembers(federation, manifest, question, deadline))]
 }
 
-function errorsIn(outcomes: readonly Outcome<unknown>[]): ClientError[] {
+function errorsIn(outcomes: readonly MemberOutcome<unknown>[]): ClientError[] {
   return outcomes.flatMap(({ error }) => error ?? [])
 }
 
-interface Listing {
+interface ListRequest {
   readonly node: IntroducedNode
   readonly member: number
   readonly file: PollFile
@@ -120,11 +120,11 @@ interface Listing {
  * Fetches a member's list of ballot ids page by page, and verifies its signature.
  * @throws ClientError `misbehaviour` if the ids are not in order or the signature does not cover them
  */
-async function listAt(
+async function fetchBallotList(
   { federation }: Parts,
-  { node: { address }, member, file, manifest }: Listing,
+  { node: { address }, member, file, manifest }: ListRequest,
   deadline: Deadline,
-): Promise<SignedList> {
+): Promise<SignedBallotList> {
   const ids: Uint8Array[] = []
   for (;;) {
     const request = {
@@ -134,16 +134,16 @@ async function listAt(
       count: ballotIdsReadMax,
       isIdsOnly: true,
     } as const
-    const { body } = await askPatiently(federation, address, request, deadline)
+    const { body } = await askWhileBusy(federation, address, request, deadline)
     for (const id of body.ids) {
       const last = ids.at(-1)
-      if (last !== undefined && compareBytes(last, id) >= 0) throw badList(address)
+      if (last !== undefined && compareBytes(last, id) >= 0) throw invalidListError(address)
       ids.push(id)
     }
     if (ids.length < body.total && body.ids.length > 0) continue
     const list = { member, ids, signature: body.signature }
-    if (isSignedList(file, manifest, list, portableSignatures)) return list
-    throw badList(address)
+    if (isBallotListSigned(file, manifest, list, portableSignatures)) return list
+    throw invalidListError(address)
   }
 }
 
@@ -153,7 +153,7 @@ type ReadBallots = Extract<PollRequestBody, { kind: 'read-ballots' }>
  * Sends a request, and retries while the member responds `busy`. Members give priority to messages, so that can last a
  * while.
  */
-async function askPatiently(
+async function askWhileBusy(
   federation: Federation,
   address: string,
   request: ReadBallots,
@@ -161,7 +161,7 @@ async function askPatiently(
 ): Promise<Answer<ReadBallots>> {
   for (;;) {
     try {
-      return await federation.ask(address, request, sooner(deadline, pageMsMax))
+      return await federation.ask(address, request, narrowDeadline(deadline, pageMsMax))
     } catch (error) {
       const { refusal } = error instanceof ClientError ? error.details : {}
       if (refusal?.code !== 'busy' || refusal.retryAfterMs >= remainingMs(deadline)) throw error
@@ -170,12 +170,12 @@ async function askPatiently(
   }
 }
 
-function badList(address: string): ClientError {
+function invalidListError(address: string): ClientError {
   return misbehaviour(address, 'answer', 'its list of ballots is not what it has signed.')
 }
 
-interface Showing extends Omit<Listing, 'member'> {
-  readonly list: SignedList
+interface BallotsRequest extends Omit<ListRequest, 'member'> {
+  readonly list: SignedBallotList
   /** The ballots obtained so far, by id in hex. `fetchBallots` adds to this map. */
   readonly ballots: Map<string, Ballot>
   readonly checks: CountChecks
@@ -185,14 +185,14 @@ interface Showing extends Omit<Listing, 'member'> {
  * Fetches and verifies the ballots in a member's list that are still missing.
  * @throws ClientError `misbehaviour` if the member does not serve a valid ballot for each of them
  */
-async function showAt(
+async function fetchBallots(
   { federation }: Parts,
-  { node: { address }, file, manifest, list, ballots, checks }: Showing,
+  { node: { address }, file, manifest, list, ballots, checks }: BallotsRequest,
   deadline: Deadline,
 ): Promise<void> {
   const { signatures = portableSignatures, check } = checks
   const { ids } = list
-  const breathe = breathing()
+  const yieldIfDue = createYielder()
   const isMissing = (id: Uint8Array) => !ballots.has(bytesToHex(id))
   for (let at = ids.findIndex(isMissing); at !== -1; at = ids.findIndex(isMissing)) {
     const part = ids.slice(at, at + ballotsReadMax)
@@ -204,19 +204,19 @@ async function showAt(
       count,
       isIdsOnly: false,
     } as const
-    const { body } = await askPatiently(federation, address, request, deadline)
-    if (body.ballots.length === 0) throw notShown(address)
+    const { body } = await askWhileBusy(federation, address, request, deadline)
+    if (body.ballots.length === 0) throw missingBallotsError(address)
     for (const [i, ballot] of body.ballots.entries()) {
       const id = ballotId(ballot)
-      if (!equalBytes(id, ids[at + i] ?? new Uint8Array())) throw notShown(address)
+      if (!equalBytes(id, ids[at + i] ?? new Uint8Array())) throw missingBallotsError(address)
       if (!isMissing(id)) continue
-      await breathe()
-      if (!isBallotOf(file, ballot, manifest.quorum, signatures, check)) throw notShown(address)
+      await yieldIfDue()
+      if (!isValidBallot(file, ballot, manifest.quorum, signatures, check)) throw missingBallotsError(address)
       ballots.set(bytesToHex(id), ballot)
     }
   }
 }
 
-function notShown(address: string): ClientError {
+function missingBallotsError(address: string): ClientError {
   return misbehaviour(address, 'answer', 'it lists ballots that it does not show.')
 }

@@ -1,10 +1,10 @@
 /** Verifies poll result files offline, and counts their ballots. See docs/protocol/polls.md, "Counting". */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
-import { type Count, countBallots } from '../../../proto/polls/counting.js'
-import { type CheckSigners, isBallotOf } from '../../../proto/polls/poll-checks.js'
+import { type BallotCount, countBallots } from '../../../proto/polls/counting.js'
+import { type CheckSigners, isValidBallot } from '../../../proto/polls/poll-checks.js'
 import {
-  joinPollResults,
+  mergePollResults,
   type PollResult,
   readPollResult,
   verifyPollResult,
@@ -12,8 +12,8 @@ import {
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { Signatures } from '../../../proto/signatures/signatures.js'
 import { ClientError } from '../errors.js'
-import { worstOf } from '../requests/failures.js'
-import { breathing } from './breathing.js'
+import { mostInformativeError } from '../requests/failures.js'
+import { createYielder } from './breathing.js'
 
 export interface CountChecks {
   /** A faster check of BLS signatures than the built-in one, for example from a native library. */
@@ -23,7 +23,7 @@ export interface CountChecks {
 
 export interface CountedResult {
   readonly result: PollResult
-  readonly count: Count
+  readonly count: BallotCount
   readonly members: { readonly counted: number; readonly all: number }
 }
 
@@ -32,19 +32,19 @@ export interface CountedResult {
  * @throws ClientError `invalid-input` with the check that failed; `no-quorum` if too many members' lists are missing
  */
 export async function countResultFiles(
-  texts: readonly string[],
+  fileContents: readonly string[],
   checks: CountChecks = {},
 ): Promise<CountedResult> {
   const { signatures = portableSignatures, check } = checks
-  const breathe = breathing()
+  const yieldIfDue = createYielder()
   try {
-    const results = texts.map((text) => readPollResult(text))
+    const results = fileContents.map((text) => readPollResult(text))
     const [manifest] = results.map((result) => verifyPollResult(result, signatures))
-    const result = joinPollResults(results)
+    const result = mergePollResults(results)
     const quorum = manifest?.quorum ?? 0
     for (const [i, ballot] of result.ballots.entries()) {
-      await breathe()
-      if (isBallotOf(result.file, ballot, quorum, signatures, check)) continue
+      await yieldIfDue()
+      if (isValidBallot(result.file, ballot, quorum, signatures, check)) continue
       throw new RefusedError('bad-signature', `Ballot ${i + 1} is not valid.`)
     }
     return countResult(result)
@@ -69,15 +69,15 @@ export function countResult(
   const counted = new Set(lists.map(({ member }) => member)).size
   const all = manifest.members.length
   if (counted < manifest.quorum) {
-    const sentence = `Only ${counted} of ${all} members answered, and ${manifest.quorum} are needed to count the votes.`
-    const why = errors.length === 0 ? '' : ` Try again later. ${worstOf(errors).message}`
-    throw new ClientError('no-quorum', sentence + why)
+    const message = `Only ${counted} of ${all} members answered, and ${manifest.quorum} are needed to count the votes.`
+    const why = errors.length === 0 ? '' : ` Try again later. ${mostInformativeError(errors).message}`
+    throw new ClientError('no-quorum', message + why)
   }
   const count = countBallots(file.head.choices.length, all, ballots, lists)
   return { result, count, members: { counted, all } }
 }
 
 /** Whether the ballot with this id was counted. */
-export function isCounted({ counted }: Count, id: Uint8Array): boolean {
+export function isCounted({ counted }: BallotCount, id: Uint8Array): boolean {
   return counted.has(bytesToHex(id))
 }

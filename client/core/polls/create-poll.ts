@@ -2,11 +2,11 @@
  * Creates a poll, or the passes of a service, together with all members. See docs/protocol/polls.md, "The poll file".
  */
 import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
-import { isKeyOf, verifyPollFile } from '../../../proto/polls/poll-checks.js'
+import { isValidPollKey, verifyPollFile } from '../../../proto/polls/poll-checks.js'
 import {
   encodePollFile,
   encodePollHead,
-  keysOf,
+  keysPerMember,
   type PollFile,
   type PollHead,
   type PollHeadContent,
@@ -21,20 +21,20 @@ import type { Context } from '../context.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Deadline } from '../waiting.js'
-import { askMembers, isEarlierVersion, isFinalRefusal, type Outcome } from './ask-members.js'
+import { askMembers, isPollsUnsupported, isFinalRefusal, type MemberOutcome } from './ask-members.js'
 
 /**
  * A signed poll that the members have not stored yet. A member keeps only the first poll file that it receives, so
  * retries must send the same file.
  */
-export interface BegunPoll extends SignedPollHead {
+export interface PendingPoll extends SignedPollHead {
   /** The poll file, if an earlier attempt has already built it. */
   readonly file?: PollFile | undefined
   /** Persists a newly built poll file. It is called before any member receives the file. */
   readonly onFile?: (file: PollFile) => Promise<void>
 }
 
-export type HeadWishes = Omit<PollHeadContent, 'federationId' | 'epoch' | 'device' | 'random'>
+export type PollHeadOptions = Omit<PollHeadContent, 'federationId' | 'epoch' | 'device' | 'random'>
 
 /**
  * Builds and signs the head of a poll. Store the head until `finishPoll` succeeds, and reuse it for retries: members
@@ -44,11 +44,11 @@ export type HeadWishes = Omit<PollHeadContent, 'federationId' | 'epoch' | 'devic
  */
 export function beginPoll(
   { federation, random }: Pick<Context, 'federation' | 'random'>,
-  wishes: HeadWishes,
+  options: PollHeadOptions,
   device: Signer,
 ): SignedPollHead {
   const head = encodePollHead({
-    ...wishes,
+    ...options,
     federationId: federation.id,
     epoch: federation.newest.epoch,
     device: device.publicKey,
@@ -63,68 +63,68 @@ export function beginPoll(
  */
 export async function finishPoll(
   context: Pick<Context, 'federation'>,
-  begun: BegunPoll,
+  pending: PendingPoll,
   deadline: Deadline,
 ): Promise<Verified<PollFile>> {
   const { federation } = context
-  const manifest = manifestOf(federation.chain, begun.head.epoch)
-  const made = begun.file ?? (await fileOf(context, manifest, begun, deadline))
+  const manifest = manifestOf(federation.chain, pending.head.epoch)
+  const made = pending.file ?? (await buildPollFile(context, manifest, pending, deadline))
   const file = verifyPollFile(made, manifest, portableSignatures)
-  if (begun.file === undefined) await begun.onFile?.(file)
-  const ask = async ({ address }: IntroducedNode, share: Deadline) => {
-    await federation.ask(address, { kind: 'keep-poll', file }, share)
+  if (pending.file === undefined) await pending.onFile?.(file)
+  const ask = async ({ address }: IntroducedNode, nodeDeadline: Deadline) => {
+    await federation.ask(address, { kind: 'keep-poll', file }, nodeDeadline)
     return true
   }
   const members = file.members.map(({ member }) => member)
-  const left = await askMembers(federation, manifest, { members, ask }, deadline)
+  const stored = await askMembers(federation, manifest, { members, ask }, deadline)
   // One member is enough, because voters forward the file to the members that missed it.
-  if (left.some(({ answer }) => answer)) return file
-  throw left[0]?.error ?? new ClientError('timeout', 'No member accepted the poll.')
+  if (stored.some(({ answer }) => answer)) return file
+  throw stored[0]?.error ?? new ClientError('timeout', 'No member accepted the poll.')
 }
 
 /**
  * Asks all members for their keys, and builds the poll file from them.
  * @throws ClientError `no-quorum`, `refused`
  */
-async function fileOf(
+async function buildPollFile(
   { federation }: Pick<Context, 'federation'>,
   manifest: Manifest,
   signed: SignedPollHead,
   deadline: Deadline,
 ): Promise<PollFile> {
-  const asked = await askMembers(
+  const outcomes = await askMembers(
     federation,
     manifest,
     {
       members: manifest.members.map((_, member) => member),
-      ask: (node, share) => keysFrom({ federation }, node, signed, share),
+      ask: (node, nodeDeadline) => fetchPollKeys({ federation }, node, signed, nodeDeadline),
     },
     deadline,
   )
-  const members = asked.flatMap(({ member, answer }): PollMember[] => {
+  const members = outcomes.flatMap(({ member, answer }): PollMember[] => {
     return answer === undefined ? [] : [{ member, keys: answer }]
   })
-  if (members.length < manifest.quorum) throw tooFew(asked, manifest.quorum)
+  if (members.length < manifest.quorum) throw tooFewMembersError(outcomes, manifest.quorum)
   return encodePollFile(signed, members)
 }
 
-async function keysFrom(
+async function fetchPollKeys(
   { federation }: Pick<Context, 'federation'>,
   { address, presence }: IntroducedNode,
   { head, signature }: SignedPollHead,
   deadline: Deadline,
 ): Promise<readonly PollKey[]> {
   const keys: PollKey[] = []
-  while (keys.length < keysOf(head)) {
+  while (keys.length < keysPerMember(head)) {
     const request = { kind: 'open-poll', head, signature, day: keys.length } as const
     const { body } = await federation.ask(address, request, deadline)
     if (body.keys.length === 0) throw misbehaviour(address, 'answer', 'it has no key for the poll.')
-    for (const key of body.keys) keys.push(expectKey(address, presence.nodeKey, head, keys, key))
+    for (const key of body.keys) keys.push(verifyPollKey(address, presence.nodeKey, head, keys, key))
   }
   return keys
 }
 
-function expectKey(
+function verifyPollKey(
   address: string,
   nodeKey: Uint8Array,
   head: PollHead,
@@ -132,24 +132,24 @@ function expectKey(
   key: PollKey,
 ): PollKey {
   const day = before.length
-  if (day < keysOf(head) && isKeyOf(nodeKey, head, day, key, portableSignatures)) return key
+  if (day < keysPerMember(head) && isValidPollKey(nodeKey, head, day, key, portableSignatures)) return key
   throw misbehaviour(address, 'answer', 'its key for the poll is not valid.')
 }
 
-function tooFew(asked: readonly Outcome<unknown>[], quorum: number): ClientError {
-  const errors = asked.flatMap(({ error }) => error ?? [])
-  const earlier = errors.filter(isEarlierVersion).length
-  const all = asked.length
+function tooFewMembersError(outcomes: readonly MemberOutcome<unknown>[], quorum: number): ClientError {
+  const errors = outcomes.flatMap(({ error }) => error ?? [])
+  const olderCount = errors.filter(isPollsUnsupported).length
+  const all = outcomes.length
   const needed = `and ${quorum} are needed`
-  if (all - earlier < quorum) {
-    const sentence = `Only ${all - earlier} of ${all} members support polls, ${needed}. The others run an older version.`
-    return new ClientError('no-quorum', sentence)
+  if (all - olderCount < quorum) {
+    const message = `Only ${all - olderCount} of ${all} members support polls, ${needed}. The others run an older version.`
+    return new ClientError('no-quorum', message)
   }
-  const refused = errors.filter((one) => isFinalRefusal(one) && !isEarlierVersion(one))
+  const refused = errors.filter((one) => isFinalRefusal(one) && !isPollsUnsupported(one))
   const [first] = refused
   if (first !== undefined && all - refused.length < quorum) return first
   const answered = all - errors.length
-  const [other] = errors.filter((one) => !isEarlierVersion(one))
-  const sentence = `Only ${answered} of ${all} members answered, ${needed}. Try again later. ${other?.message ?? ''}`
-  return new ClientError('no-quorum', sentence.trim())
+  const [other] = errors.filter((one) => !isPollsUnsupported(one))
+  const message = `Only ${answered} of ${all} members answered, ${needed}. Try again later. ${other?.message ?? ''}`
+  return new ClientError('no-quorum', message.trim())
 }

@@ -8,15 +8,15 @@ import { portableSignatures } from '../../../proto/signatures/portable-signature
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError, misbehaviour } from '../errors.js'
-import { poll } from '../names/poll.js'
+import { askUntilEnough } from '../names/poll.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import { isOutOfReach, worstOf } from '../requests/failures.js'
+import { isUnreachableError, mostInformativeError } from '../requests/failures.js'
 import { shuffled } from '../shuffled.js'
 import type { Deadline } from '../waiting.js'
-import { askMembers, isEarlierVersion } from './ask-members.js'
+import { askMembers, isPollsUnsupported } from './ask-members.js'
 
 /** The fraction of a node's timeout after which a further member is asked as well. */
-const sparePart = 1 / 5
+const hedgeFraction = 1 / 5
 
 /**
  * Fetches and verifies a poll file, trying the members in random order.
@@ -32,17 +32,17 @@ export async function readPoll(
   const { newest } = federation
   const failures: ClientError[] = []
   let found: Verified<PollFile> | undefined
-  await poll({
+  await askUntilEnough({
     candidates: shuffled(
       newest.members.map((_, member) => member),
       random,
     ),
     needed: 1,
-    spareMs: federation.nodeShareMs * sparePart,
+    hedgeDelayMs: federation.nodeShareMs * hedgeFraction,
     clock,
     async ask(member, stop) {
       const signal = deadline.signal ? AbortSignal.any([deadline.signal, stop]) : stop
-      const ask = (node: IntroducedNode, share: Deadline) => readAt(context, node, fileHash, share)
+      const ask = (node: IntroducedNode, nodeDeadline: Deadline) => readAt(context, node, fileHash, nodeDeadline)
       const question = { members: [member], ask }
       const asking = askMembers(federation, newest, question, { ...deadline, signal })
       const [outcome] = await asking
@@ -52,15 +52,15 @@ export async function readPoll(
     },
   })
   if (found !== undefined) return found
-  if (failures.every(isEarlierVersion)) {
+  if (failures.every(isPollsUnsupported)) {
     throw new ClientError('no-quorum', 'The nodes of this community do not support polls yet.')
   }
-  const others = failures.filter((one) => !isEarlierVersion(one))
+  const others = failures.filter((one) => !isPollsUnsupported(one))
   const isUnknown = others.some(({ details }) => details.refusal?.code === 'no-ballot')
-  if (isUnknown && !others.some(isOutOfReach)) {
+  if (isUnknown && !others.some(isUnreachableError)) {
     throw new ClientError('unknown-name', 'Poll not found. It may have ended long ago.')
   }
-  throw others.find(({ code }) => code === 'invalid-input') ?? worstOf(others)
+  throw others.find(({ code }) => code === 'invalid-input') ?? mostInformativeError(others)
 }
 
 async function readAt(
@@ -74,14 +74,14 @@ async function readAt(
   if (!equalBytes(file.hash, fileHash)) throw misbehaviour(address, 'answer', 'it is another poll.')
   const { epoch } = file.head
   await federation.answers.reach(epoch, address, deadline)
-  return expectPoll(file, manifestOf(federation.chain, epoch))
+  return requireValidPoll(file, manifestOf(federation.chain, epoch))
 }
 
 /**
  * Verifies a poll file against the manifest of its epoch.
  * @throws ClientError `invalid-input`
  */
-export function expectPoll(file: PollFile, manifest: Manifest): Verified<PollFile> {
+export function requireValidPoll(file: PollFile, manifest: Manifest): Verified<PollFile> {
   try {
     return verifyPollFile(file, manifest, portableSignatures)
   } catch (error) {

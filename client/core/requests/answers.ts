@@ -9,7 +9,7 @@ import {
   requestIdOfResponse,
 } from '../../../proto/requests/requests.js'
 
-export type Arrival =
+export type IncomingFrame =
   | { readonly kind: 'answer'; readonly requestId: string; readonly body: ResponseBody }
   /** A response whose request id can be read, but whose body cannot be decoded. */
   | { readonly kind: 'unreadable'; readonly requestId: string; readonly fault: string }
@@ -20,7 +20,7 @@ export type Arrival =
  * Decodes and classifies an incoming message. Malformed input never throws, since anyone who knows our address can send
  * us anything.
  */
-export function readArrival(bytes: Uint8Array): Arrival {
+export function classifyFrame(bytes: Uint8Array): IncomingFrame {
   if (bytes[0] !== protocolVersion || bytes.length > responseBytesMax) return { kind: 'noise' }
   try {
     const { requestId, body } = decodeResponse(bytes)

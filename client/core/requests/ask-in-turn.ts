@@ -3,9 +3,9 @@
  */
 import type { Clock } from '../ports.js'
 import { Stopwatch } from '../stopwatch.js'
-import { before, deadlineIn, sooner } from '../waiting.js'
+import { raceDeadline, deadlineIn, narrowDeadline } from '../waiting.js'
 
-export interface Turns<Asked, Answer> {
+export interface AskInTurnOptions<Asked, Answer> {
   readonly clock: Clock
   /**
    * Asks one candidate. The call must time out by itself.
@@ -26,13 +26,13 @@ export interface Turns<Asked, Answer> {
   readonly onDoubt?: (asked: Asked) => void
 }
 
-export interface InTurn<Asked, Answer> {
+export interface CandidateOutcome<Asked, Answer> {
   readonly asked: Asked
   /** The candidate's response or failure. The promise is already settled. */
   readonly answer: Promise<Answer>
 }
 
-interface Question<Asked, Answer> extends InTurn<Asked, Answer> {
+interface PendingRequest<Asked, Answer> extends CandidateOutcome<Asked, Answer> {
   isDoubted: boolean
 }
 
@@ -41,7 +41,7 @@ interface Question<Asked, Answer> extends InTurn<Asked, Answer> {
  * consumer keeps iterating. Requests that are in flight when it stops are not cancelled.
  */
 export async function* askInTurn<Asked, Answer>(
-  all: readonly Asked[],
+  candidates: readonly Asked[],
   {
     clock,
     ask,
@@ -49,33 +49,33 @@ export async function* askInTurn<Asked, Answer>(
     doubtMs,
     stopwatch = new Stopwatch(clock),
     onDoubt,
-  }: Turns<Asked, Answer>,
-): AsyncGenerator<InTurn<Asked, Answer>, void, undefined> {
+  }: AskInTurnOptions<Asked, Answer>,
+): AsyncGenerator<CandidateOutcome<Asked, Answer>, void, undefined> {
   const never = deadlineIn(clock, Number.POSITIVE_INFINITY)
-  const queue = [...all.entries()]
-  const underWay = new Map<Question<Asked, Answer>, Promise<Question<Asked, Answer>>>()
-  const trusted = () => [...underWay.keys()].filter(({ isDoubted }) => !isDoubted)
+  const queue = [...candidates.entries()]
+  const inFlight = new Map<PendingRequest<Asked, Answer>, Promise<PendingRequest<Asked, Answer>>>()
+  const notYetSlow = () => [...inFlight.keys()].filter(({ isDoubted }) => !isDoubted)
   for (;;) {
-    while (trusted().length < width) {
+    while (notYetSlow().length < width) {
       const next = queue.shift()
       if (next === undefined) break
       const [index, asked] = next
-      const question = { asked, answer: ask(asked, index), isDoubted: false }
-      const over = () => question
-      underWay.set(question, question.answer.then(over, over))
+      const request = { asked, answer: ask(asked, index), isDoubted: false }
+      const settled = () => request
+      inFlight.set(request, request.answer.then(settled, settled))
     }
-    if (underWay.size === 0) return
-    const first = Promise.race(underWay.values())
-    const over =
-      queue.length === 0 ? await first : await before(first, sooner(never, doubtMs(), stopwatch))
-    if (over === undefined) {
-      for (const question of trusted()) {
-        question.isDoubted = true
-        onDoubt?.(question.asked)
+    if (inFlight.size === 0) return
+    const first = Promise.race(inFlight.values())
+    const settled =
+      queue.length === 0 ? await first : await raceDeadline(first, narrowDeadline(never, doubtMs(), stopwatch))
+    if (settled === undefined) {
+      for (const request of notYetSlow()) {
+        request.isDoubted = true
+        onDoubt?.(request.asked)
       }
     } else {
-      underWay.delete(over)
-      yield over
+      inFlight.delete(settled)
+      yield settled
     }
   }
 }

@@ -1,7 +1,7 @@
 /** Asks nodes for challenges. A challenge can be requested early, while another request is under way, which saves a round trip. */
 import type { RequestBody } from '../../../proto/requests/requests.js'
 import type { Clock } from '../ports.js'
-import { before, type Deadline } from '../waiting.js'
+import { raceDeadline, type Deadline } from '../waiting.js'
 
 export type ChallengePurpose = Extract<RequestBody, { kind: 'challenge' }>['purpose']
 
@@ -44,7 +44,7 @@ export class Challenges {
     this.#prefetched.delete(key)
     const isUsable = early !== undefined && this.#clock.elapsedMs() - early.askedAtMs < usableMs
     const challenge = isUsable
-      ? await before(early.challenge, deadline).catch(() => undefined)
+      ? await raceDeadline(early.challenge, deadline).catch(() => undefined)
       : undefined
     return challenge ?? this.#ask(address, purpose, deadline)
   }

@@ -12,10 +12,10 @@ import {
   type ResponseBody,
 } from '../../../proto/requests/requests.js'
 import {
-  type Asker,
+  type ClientTransport,
   CarrierError,
-  type CarrierEvents,
-  type CarrierState,
+  type TransportEvents,
+  type TransportState,
   type Frame,
   type SendOptions,
 } from '../../mixnet/carrier.js'
@@ -23,19 +23,19 @@ import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 import type { Clock, OpenCarrier, RandomBytes } from '../ports.js'
 import { Stopwatch } from '../stopwatch.js'
 import {
-  before,
+  raceDeadline,
   type Deadline,
-  expectGoingOn,
+  throwIfAborted,
   pauseWith,
   remainingMs,
-  sooner,
-  within,
+  narrowDeadline,
+  raceTimeout,
 } from '../waiting.js'
-import { readArrival } from './answers.js'
-import { ReplyBlocks } from './reply-blocks.js'
-import type { RoundTrips } from './round-trips.js'
+import { classifyFrame } from './answers.js'
+import { ReplyBlockBudget } from './reply-blocks.js'
+import type { RoundTripEstimator } from './round-trips.js'
 
-export interface Answered {
+export interface NodeResponse {
   readonly requestId: Uint8Array
   readonly body: ResponseBody
 }
@@ -45,7 +45,7 @@ export interface ExchangeOptions {
   readonly random: RandomBytes
   readonly clock: Clock
   /** The estimator of round-trip times. All exchanges of a client share it. */
-  readonly roundTrips: RoundTrips
+  readonly roundTrips: RoundTripEstimator
   /** Called for an unsolicited message. It may come from a node, or from anyone who knows our address. */
   readonly onUnasked: (body: ResponseBody) => void
   /** Called for a frame that is not part of the request protocol. It may come from anyone. */
@@ -61,7 +61,7 @@ interface LateRequest {
 }
 
 /** The maximum number of timed-out requests that are remembered in case their responses still arrive. */
-const lateMax = 64
+const lateRequestsMax = 64
 
 /**
  * Whether a request may start a burst of fast send slots: file chunks, and the first key packages of a new device, for
@@ -79,11 +79,11 @@ export class Exchange {
   readonly #waiting = new Map<string, { address: string; settle: Settle }>()
   /** The requests that timed out, by request id. */
   readonly #late = new Map<string, LateRequest>()
-  readonly #replyBlocks = new ReplyBlocks()
+  readonly #replyBlocks = new ReplyBlockBudget()
   /** One listener for changes of the connection state for each request that the transport has not accepted yet. */
-  readonly #queued = new Set<(state: CarrierState) => void>()
+  readonly #queued = new Set<(state: TransportState) => void>()
   readonly #loggedInAt = new Set<string>()
-  #carrier: Asker | undefined
+  #transport: ClientTransport | undefined
   #closed = false
 
   /**
@@ -92,14 +92,14 @@ export class Exchange {
    */
   static async open(options: ExchangeOptions, signal: AbortSignal): Promise<Exchange> {
     const exchange = new Exchange(options)
-    const events: CarrierEvents = {
+    const events: TransportEvents = {
       onFrame: (frame) => exchange.#onFrame(frame),
       onState(state) {
         for (const follow of exchange.#queued) follow(state)
       },
       signal,
     }
-    exchange.#carrier = await options.openCarrier(events)
+    exchange.#transport = await options.openCarrier(events)
     return exchange
   }
 
@@ -109,15 +109,15 @@ export class Exchange {
 
   /** This client's mixnet address. */
   get address(): string {
-    return this.#carrier?.address ?? ''
+    return this.#transport?.address ?? ''
   }
 
-  get state(): CarrierState {
-    return this.#carrier?.state ?? 'connecting'
+  get state(): TransportState {
+    return this.#transport?.state ?? 'connecting'
   }
 
   /** The timeouts that follow from the measured round-trip times. */
-  get roundTrips(): Pick<RoundTrips, 'doubtMs' | 'silenceMs'> {
+  get roundTrips(): Pick<RoundTripEstimator, 'doubtMs' | 'silenceMs'> {
     return this.#options.roundTrips
   }
 
@@ -128,7 +128,7 @@ export class Exchange {
    * @throws ClientError `timeout`, `unreachable`, `misbehaviour` (an undecodable response, or one of another kind),
    *   `aborted`, `closed`
    */
-  async ask(address: string, body: RequestBody, deadline: Deadline): Promise<Answered> {
+  async ask(address: string, body: RequestBody, deadline: Deadline): Promise<NodeResponse> {
     if (this.#closed) throw closedError()
     const requestId = this.#options.random(requestIdBytes)
     const bytes = encodeRequest({ id: requestId, body })
@@ -150,16 +150,16 @@ export class Exchange {
     const send = () =>
       this.#whileQueued(this.#send(address, bytes, surbs, options), stopwatch, withdrawal.signal)
     try {
-      const response = await this.#repeat(address, send, answer, deadline)
+      const response = await this.#sendUntilAnswered(address, send, answer, deadline)
       if (response === undefined) throw timeoutError(address, deadline, stopwatch)
       if (response.kind === body.kind || response.kind === 'refusal') {
         return { requestId, body: response }
       }
-      const sentence = `it answers a ${body.kind} request with '${response.kind}'.`
-      throw misbehaviour(address, 'answer', sentence)
+      const message = `it answers a ${body.kind} request with '${response.kind}'.`
+      throw misbehaviour(address, 'answer', message)
     } catch (error) {
       if (error instanceof ClientError && error.code === 'timeout') {
-        this.#keepLate(key, { address, stopwatch })
+        this.#rememberTimedOut(key, { address, stopwatch })
       }
       throw error
     } finally {
@@ -179,21 +179,21 @@ export class Exchange {
     return true
   }
 
-  #keepLate(key: string, late: LateRequest): void {
+  #rememberTimedOut(key: string, late: LateRequest): void {
     this.#late.set(key, late)
     const [oldest] = this.#late.keys()
-    if (this.#late.size > lateMax && oldest !== undefined) this.#late.delete(oldest)
+    if (this.#late.size > lateRequestsMax && oldest !== undefined) this.#late.delete(oldest)
   }
 
   /**
    * Learns from a response that arrived after its request timed out. Otherwise a slow node would time out every time.
    */
-  #onLate(requestId: string, bytes: Uint8Array): void {
+  #handleLateResponse(requestId: string, bytes: Uint8Array): void {
     const late = this.#late.get(requestId)
     if (late === undefined) return
     this.#late.delete(requestId)
     this.#replyBlocks.answered(late.address, bytes.length)
-    this.#options.roundTrips.answeredLate(late.stopwatch.elapsedMs)
+    this.#options.roundTrips.recordLateResponse(late.stopwatch.elapsedMs)
   }
 
   /**
@@ -206,7 +206,7 @@ export class Exchange {
     withdrawal: AbortSignal,
   ): Promise<T> {
     let resume = () => {}
-    const follow = (state: CarrierState): void => {
+    const follow = (state: TransportState): void => {
       resume()
       if (state === 'connected') resume = stopwatch.pause()
     }
@@ -225,7 +225,7 @@ export class Exchange {
    * Sends a request, and retransmits it with backoff until the response arrives. Returns undefined if the deadline
    * passes first.
    */
-  async #repeat(
+  async #sendUntilAnswered(
     address: string,
     send: () => Promise<'sent'>,
     answer: Promise<ResponseBody>,
@@ -234,16 +234,16 @@ export class Exchange {
     const { clock, roundTrips } = this.#options
     let waitMs = roundTrips.firstMs
     for (let attempt = 1; remainingMs(deadline) > 0; attempt++) {
-      expectGoingOn(deadline.signal)
+      throwIfAborted(deadline.signal)
       if (attempt > 1) this.#options.onRepeat(address, attempt)
-      const early = await before(Promise.race([send(), answer]), deadline)
+      const early = await raceDeadline(Promise.race([send(), answer]), deadline)
       if (early === undefined) break
       if (early !== 'sent') return early
       const sentAtMs = clock.elapsedMs()
-      const response = await before(answer, sooner(deadline, this.#jittered(waitMs)))
+      const response = await raceDeadline(answer, narrowDeadline(deadline, this.#jittered(waitMs)))
       if (response !== undefined) {
         if (attempt === 1) roundTrips.answered(clock.elapsedMs() - sentAtMs)
-        else roundTrips.answeredLate(waitMs)
+        else roundTrips.recordLateResponse(waitMs)
         return response
       }
       waitMs = roundTrips.after(waitMs)
@@ -257,16 +257,16 @@ export class Exchange {
     surbs: number,
     options?: SendOptions,
   ): Promise<'sent'> {
-    const carrier = this.#carrier
-    if (carrier === undefined || this.#closed) throw closedError()
+    const transport = this.#transport
+    if (transport === undefined || this.#closed) throw closedError()
     try {
-      await carrier.send(address, bytes, surbs, options)
+      await transport.send(address, bytes, surbs, options)
       return 'sent'
     } catch (error) {
       if (!(error instanceof CarrierError)) throw error
       if (this.#closed) throw closedError()
-      const sentence = `The mixnet did not accept a message: ${error.message}.`
-      throw new ClientError('unreachable', sentence, { node: address }, { cause: error })
+      const message = `The mixnet did not accept a message: ${error.message}.`
+      throw new ClientError('unreachable', message, { node: address }, { cause: error })
     }
   }
 
@@ -295,23 +295,23 @@ export class Exchange {
       this.#options.onForeign(bytes)
       return
     }
-    const arrival = readArrival(bytes)
-    if (arrival.kind === 'noise') return
-    if (arrival.kind === 'unasked') {
+    const incoming = classifyFrame(bytes)
+    if (incoming.kind === 'noise') return
+    if (incoming.kind === 'unasked') {
       this.#replyBlocks.pushed(bytes.length)
-      this.#options.onUnasked(arrival.body)
+      this.#options.onUnasked(incoming.body)
       return
     }
-    const waiting = this.#waiting.get(arrival.requestId)
+    const waiting = this.#waiting.get(incoming.requestId)
     if (waiting === undefined) {
-      this.#onLate(arrival.requestId, bytes)
+      this.#handleLateResponse(incoming.requestId, bytes)
       return
     }
     this.#replyBlocks.answered(waiting.address, bytes.length)
     waiting.settle(
-      arrival.kind === 'answer'
-        ? arrival.body
-        : misbehaviour(waiting.address, 'answer', arrival.fault),
+      incoming.kind === 'answer'
+        ? incoming.body
+        : misbehaviour(waiting.address, 'answer', incoming.fault),
     )
   }
 
@@ -321,7 +321,7 @@ export class Exchange {
     this.#closed = true
     for (const { settle } of this.#waiting.values()) settle(closedError())
     this.#waiting.clear()
-    await this.#carrier?.close()
+    await this.#transport?.close()
   }
 }
 
@@ -340,13 +340,13 @@ export async function openExchange(
     opening.then((late) => late.close()).catch(() => {})
   }
   try {
-    const exchange = await within(opening, remainingMs(deadline), deadline)
+    const exchange = await raceTimeout(opening, remainingMs(deadline), deadline)
     if (exchange !== undefined) return exchange
   } catch (error) {
     giveUp()
     if (!(error instanceof CarrierError)) throw error
-    const sentence = `The mixnet cannot be reached: ${error.message}.`
-    throw new ClientError('unreachable', sentence, {}, { cause: error })
+    const message = `The mixnet cannot be reached: ${error.message}.`
+    throw new ClientError('unreachable', message, {}, { cause: error })
   }
   giveUp()
   throw new ClientError('unreachable', 'The mixnet could not be reached in time.')
@@ -360,8 +360,8 @@ export function timeoutError(address: string, deadline: Deadline, request: Stopw
   if (remainingMs({ ...deadline, allowances: [] }) === 0 && request.pausedMs >= request.elapsedMs) {
     return new ClientError('timeout', 'The time ran out before a node could answer.')
   }
-  const sentence = `Node ${shortAddress(address)} did not answer in time.`
-  return new ClientError('timeout', sentence, { node: address })
+  const message = `Node ${shortAddress(address)} did not answer in time.`
+  return new ClientError('timeout', message, { node: address })
 }
 
 function closedError(): ClientError {

@@ -4,7 +4,7 @@ import { CarrierError } from '../../mixnet/carrier.js'
 import { ClientError } from '../errors.js'
 
 /** The refusal codes that describe the node's own condition, and say nothing about the request. */
-const nodeBound: readonly RefusalCode[] = [
+const nodeConditionCodes: readonly RefusalCode[] = [
   'rate-limited',
   'busy',
   'stopping-down',
@@ -16,13 +16,13 @@ const nodeBound: readonly RefusalCode[] = [
 ]
 
 /** Returns the error if trying another node may help, and rethrows it otherwise. */
-export function expectOtherNodeHelps(error: unknown): ClientError {
+export function rethrowUnlessFailoverHelps(error: unknown): ClientError {
   if (error instanceof ClientError && canOtherNodeHelp(error)) return error
   throw error
 }
 
 /** Whether a node did not respond in time, or could not be reached although the transport works. */
-export function isSilence(error: unknown): error is ClientError {
+export function isNodeUnresponsive(error: unknown): error is ClientError {
   if (!(error instanceof ClientError)) return false
   return isNodeTimeout(error) || (error.code === 'unreachable' && error.cause === undefined)
 }
@@ -35,7 +35,7 @@ export function isNodeTimeout(error: unknown): boolean {
 }
 
 /** Whether the mixnet or the nodes were unreachable, so that the caller can retry later or continue without them. */
-export function isOutOfReach(error: unknown): error is ClientError {
+export function isUnreachableError(error: unknown): error is ClientError {
   return error instanceof ClientError && ['unreachable', 'timeout'].includes(error.code)
 }
 
@@ -43,8 +43,8 @@ export function isOutOfReach(error: unknown): error is ClientError {
  * Like `rethrowUnlessFailoverHelps`, but for callers that try specific nodes in turn, such as home nodes. An
  * unreachable node also lets them continue.
  */
-export function expectOtherHomeHelps(error: unknown): ClientError {
-  return isSilence(error) ? error : expectOtherNodeHelps(error)
+export function rethrowUnlessNextNodeHelps(error: unknown): ClientError {
+  return isNodeUnresponsive(error) ? error : rethrowUnlessFailoverHelps(error)
 }
 
 /**
@@ -60,12 +60,12 @@ function canOtherNodeHelp({ code, details, cause }: ClientError): boolean {
 }
 
 /** The kinds of failure, most informative first: misbehaviour, then lagging, then refusals, then no response. */
-const byWeight: readonly ((error: ClientError) => boolean)[] = [
+const failuresByPriority: readonly ((error: ClientError) => boolean)[] = [
   ({ code }) => code === 'misbehaviour',
   ({ code }) => code === 'outdated',
   ({ code }) => code === 'pending',
   ({ code }) => code === 'unsettled',
-  ({ details: { refusal } }) => refusal !== undefined && !nodeBound.includes(refusal.code),
+  ({ details: { refusal } }) => refusal !== undefined && !nodeConditionCodes.includes(refusal.code),
   ({ code }) => code === 'clock',
   ({ code }) => code === 'refused',
   isNodeTimeout,
@@ -74,9 +74,9 @@ const byWeight: readonly ((error: ClientError) => boolean)[] = [
 ]
 
 /** Returns the most informative of several nodes' failures. */
-export function worstOf(failures: readonly ClientError[]): ClientError {
-  for (const isThis of byWeight) {
-    const found = failures.find(isThis)
+export function mostInformativeError(failures: readonly ClientError[]): ClientError {
+  for (const matches of failuresByPriority) {
+    const found = failures.find(matches)
     if (found !== undefined) return found
   }
   return new ClientError('timeout', 'No node can be reached.')

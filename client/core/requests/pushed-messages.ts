@@ -2,12 +2,12 @@
 import type { ResponseBody } from '../../../proto/requests/requests.js'
 import type { Context } from '../context.js'
 
-export type UnaskedMessages = ReturnType<typeof createUnaskedMessages>
+export type PushListeners = ReturnType<typeof createPushListeners>
 
 /**
  * Creates the listener lists for one lane: `unasked` for pushes, and `foreign` for frames outside the request protocol.
  */
-export function createUnaskedMessages() {
+export function createPushListeners() {
   const unasked = createListeners<ResponseBody>()
   const foreign = createListeners<Uint8Array>()
   return { unasked, foreign, onUnasked: unasked.call, onForeign: foreign.call }
@@ -16,7 +16,7 @@ export function createUnaskedMessages() {
 export function subscriptionsTo({
   unasked,
   foreign,
-}: UnaskedMessages): Pick<Context, 'onPushed' | 'onForeign'> {
+}: PushListeners): Pick<Context, 'onPushed' | 'onForeign'> {
   return {
     onPushed: (kind, listener) =>
       unasked.add((body) => {
@@ -27,13 +27,13 @@ export function subscriptionsTo({
 }
 
 interface Listeners<Told> {
-  readonly add: (listener: (told: Told) => void) => () => void
-  readonly call: (told: Told) => void
+  readonly add: (listener: (value: Told) => void) => () => void
+  readonly call: (value: Told) => void
 }
 
 function createListeners<Told>(): Listeners<Told> {
   // Each subscription has its own entry, so that the same function can be added twice.
-  const listeners = new Set<{ readonly listener: (told: Told) => void }>()
+  const listeners = new Set<{ readonly listener: (value: Told) => void }>()
   return {
     add(listener) {
       const entry = { listener }
@@ -42,8 +42,8 @@ function createListeners<Told>(): Listeners<Told> {
         listeners.delete(entry)
       }
     },
-    call(told) {
-      for (const { listener } of listeners) listener(told)
+    call(value) {
+      for (const { listener } of listeners) listener(value)
     },
   }
 }

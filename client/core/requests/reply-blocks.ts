@@ -3,26 +3,26 @@
  * request only replaces the blocks that the node has used. See docs/protocol/requests.md, "Reply blocks".
  */
 import { replyBlocksKept } from '../../../proto/limits.js'
-import { replyPackets } from '../../../proto/requests/reply-packets.js'
+import { countReplyPackets } from '../../../proto/requests/reply-packets.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
 
 /**
  * The maximum number of reply blocks per request. A packet holds about three, so this limits a request to about
  * thirteen packets.
  */
-const mostBlocks = 44
+const blocksMax = 44
 
 /**
  * The extra blocks for short and long responses. A node uses a further block to retransmit each lost packet, and may
  * use up its last one. It then cannot ask for more, and the response waits until we retransmit the request. So long
  * responses get more extra blocks.
  */
-const spareBlocks = { short: 1, long: 3 }
+const extraBlocks = { short: 1, long: 3 }
 /**
  * The assumed share of retransmitted packets in a response of several packets, since we cannot observe them. It is
  * twice the share that lost packets and acks cause on the public network.
  */
-const repeatedShare = 1 / 16
+const retransmittedShare = 1 / 16
 
 /** The expected number of packets in the response, for the requests whose response has more than one. */
 const answerPackets: Partial<Record<RequestBody['kind'], number>> = {
@@ -33,7 +33,7 @@ const answerPackets: Partial<Record<RequestBody['kind'], number>> = {
 }
 
 /** The requests that also replace the reply blocks which the node has used for pushes, so that it can keep pushing. */
-const isOfSession: Partial<Record<RequestBody['kind'], true>> = {
+const refillsPushBlocks: Partial<Record<RequestBody['kind'], true>> = {
   register: true,
   login: true,
   logout: true,
@@ -47,21 +47,21 @@ const isOfSession: Partial<Record<RequestBody['kind'], true>> = {
  * Estimates how many of our reply blocks each node has left, by address. If a node has too few, it asks our transport
  * for more.
  */
-export class ReplyBlocks {
-  readonly #left = new Map<string, number>()
+export class ReplyBlockBudget {
+  readonly #remaining = new Map<string, number>()
   /** The blocks that requested file chunks will use, by address. The next request cannot count on them. */
   readonly #reserved = new Map<string, number>()
 
   /** Returns the number of reply blocks to attach to a request, and adds them to the node's estimate. */
   take(address: string, body: RequestBody): number {
     // A login starts the count from zero, because the node may have restarted and lost all blocks.
-    const left = body.kind === 'login' ? 0 : (this.#left.get(address) ?? 0)
+    const remaining = body.kind === 'login' ? 0 : (this.#remaining.get(address) ?? 0)
     const answer = packetsOfAnswer(body)
-    const kept = isOfSession[body.kind] ? Math.max(answer, replyBlocksKept) : answer
-    const needed = Math.max(kept + spareBlocks.short, isLong(body) ? answer + spareBlocks.long : 0)
+    const target = refillsPushBlocks[body.kind] ? Math.max(answer, replyBlocksKept) : answer
+    const needed = Math.max(target + extraBlocks.short, hasLongResponse(body) ? answer + extraBlocks.long : 0)
     const reserved = this.#reserved.get(address) ?? 0
-    const blocks = Math.min(mostBlocks, Math.max(1, Math.round(needed + reserved - left)))
-    this.#left.set(address, left + blocks)
+    const blocks = Math.min(blocksMax, Math.max(1, Math.round(needed + reserved - remaining)))
+    this.#remaining.set(address, remaining + blocks)
     if (body.kind === 'take-piece') this.#reserved.set(address, reserved + answer)
     return blocks
   }
@@ -77,24 +77,24 @@ export class ReplyBlocks {
 
   /** Subtracts the blocks that a node used for a response of this size. */
   answered(address: string, bytes: number): void {
-    const left = this.#left.get(address)
-    const packets = replyPackets(bytes)
-    const used = packets > 1 ? packets * (1 + repeatedShare) : packets
-    if (left !== undefined) this.#left.set(address, Math.max(0, left - used))
+    const remaining = this.#remaining.get(address)
+    const packets = countReplyPackets(bytes)
+    const used = packets > 1 ? packets * (1 + retransmittedShare) : packets
+    if (remaining !== undefined) this.#remaining.set(address, Math.max(0, remaining - used))
   }
 
   /** Subtracts the blocks of a push from every node's estimate, because the sender of a push is unknown. */
   pushed(bytes: number): void {
-    for (const address of this.#left.keys()) this.answered(address, bytes)
+    for (const address of this.#remaining.keys()) this.answered(address, bytes)
   }
 }
 
-function isLong(body: RequestBody): body is Extract<RequestBody, { kind: 'fetch' | 'take-piece' }> {
+function hasLongResponse(body: RequestBody): body is Extract<RequestBody, { kind: 'fetch' | 'take-piece' }> {
   return body.kind === 'fetch' || body.kind === 'take-piece'
 }
 
 function packetsOfAnswer(body: RequestBody): number {
   // A client that has manifests rarely lacks one. If it does, the node asks for more blocks.
   if (body.kind === 'hello' && body.knownEpoch !== undefined) return 1
-  return isLong(body) ? replyPackets(body.bytesMax) : (answerPackets[body.kind] ?? 1)
+  return hasLongResponse(body) ? countReplyPackets(body.bytesMax) : (answerPackets[body.kind] ?? 1)
 }

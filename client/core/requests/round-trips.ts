@@ -4,7 +4,7 @@
  */
 
 /** The retransmission timing. The timeout grows by `factor` with each attempt, up to `longestMs`. */
-export interface Patience {
+export interface RetransmissionTiming {
   /** The minimum timeout of the first attempt, however fast responses arrive. */
   readonly firstMs: number
   readonly factor: number
@@ -19,7 +19,7 @@ export interface Patience {
 /**
  * The default timing. A round trip takes about a second on the public network, and a lost packet should not cost ten.
  */
-export const patienceDefault: Patience = { firstMs: 2_500, factor: 1.7, longestMs: 12_000 }
+export const retransmissionTimingDefault: RetransmissionTiming = { firstMs: 2_500, factor: 1.7, longestMs: 12_000 }
 
 const meanGain = 1 / 8
 const deviationGain = 1 / 4
@@ -33,45 +33,45 @@ const sleepFactor = 10
 
 const doubtMsMinDefault = 2_500
 /** The factor from `doubtMs` to `silenceMs`. It leaves time for the response to one retransmission. */
-const silencePart = 1.6
+const silenceFactor = 1.6
 
-export class RoundTrips {
-  readonly #patience: Patience
+export class RoundTripEstimator {
+  readonly #timing: RetransmissionTiming
   #meanMs: number | undefined
   #deviationMs = 0
   /** The timeout that backoff has reached since the last response to a request that was sent only once. */
   #backedOffMs = 0
 
-  constructor(patience: Patience) {
-    this.#patience = patience
+  constructor(patience: RetransmissionTiming) {
+    this.#timing = patience
   }
 
   /** The time to wait for a response to the first attempt. */
   get firstMs(): number {
-    const { firstMs, longestMs } = this.#patience
+    const { firstMs, longestMs } = this.#timing
     const expectedMs = (this.#meanMs ?? 0) + deviations * this.#deviationMs
     return Math.min(longestMs, Math.max(firstMs, expectedMs, this.#backedOffMs))
   }
 
   /** The time without a response after which another node may be asked in parallel. */
   get doubtMs(): number {
-    return Math.max(this.#patience.doubtMsMin ?? doubtMsMinDefault, this.firstMs)
+    return Math.max(this.#timing.doubtMsMin ?? doubtMsMinDefault, this.firstMs)
   }
 
   /** The time without a response after which a node is probably down. */
   get silenceMs(): number {
-    return this.doubtMs * silencePart
+    return this.doubtMs * silenceFactor
   }
 
   /** Returns the timeout for the next attempt, after an attempt went unanswered for `waitMs`. */
   after(waitMs: number): number {
-    const { factor, longestMs } = this.#patience
+    const { factor, longestMs } = this.#timing
     return Math.min(longestMs, waitMs * factor)
   }
 
   /** Records the round-trip time of a request that was sent only once. */
   answered(tookMs: number): void {
-    if (tookMs > sleepFactor * this.#patience.longestMs) return
+    if (tookMs > sleepFactor * this.#timing.longestMs) return
     this.#backedOffMs = 0
     if (this.#meanMs === undefined) {
       this.#meanMs = tookMs
@@ -86,8 +86,8 @@ export class RoundTrips {
    * Records a response to a request that was retransmitted or timed out. It gives no round-trip sample, because it
    * could belong to any attempt (Karn's algorithm). The longer timeout stays in effect until the next valid sample.
    */
-  answeredLate(waitMs: number): void {
-    if (waitMs > sleepFactor * this.#patience.longestMs) return
+  recordLateResponse(waitMs: number): void {
+    if (waitMs > sleepFactor * this.#timing.longestMs) return
     this.#backedOffMs = Math.max(this.#backedOffMs, waitMs)
   }
 }

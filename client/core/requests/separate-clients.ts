@@ -6,20 +6,20 @@ import { CarrierError } from '../../mixnet/carrier.js'
 import { ClientError } from '../errors.js'
 import type { Clock } from '../ports.js'
 import { Stopwatch } from '../stopwatch.js'
-import { before, type Deadline, expectGoingOn, pauseWith, remainingMs, within } from '../waiting.js'
+import { raceDeadline, type Deadline, throwIfAborted, pauseWith, remainingMs, raceTimeout } from '../waiting.js'
 
 /**
  * The maximum number of open lanes in the pool. A lane takes 2 to 3 MB and a WASM instance. Chromium allows 124
  * instances, which must also cover lanes that are closing, file transfers and ballots. A message to a larger group
  * replaces lanes as soon as they are idle.
  */
-export const openMax = 24
+export const openLanesMax = 24
 /** How long an idle lane stays open. Follow-up requests about a name usually come soon. */
 const idleMs = 30_000
 /** The age after which an idle lane is not reused, so that the next request about its name has new sender tags. */
 const ageMsMax = 10 * 60_000
 
-export interface SeparateClientsParts<NymClient> {
+export interface LanePoolParts<NymClient> {
   readonly clock: Clock
   /**
    * Opens a lane.
@@ -28,7 +28,7 @@ export interface SeparateClientsParts<NymClient> {
   readonly open: () => Promise<NymClient>
 }
 
-interface Opened<NymClient> {
+interface PooledLane<NymClient> {
   readonly client: Promise<NymClient>
   readonly openedAtMs: number
   /** The number of tasks that are using the lane. */
@@ -37,16 +37,16 @@ interface Opened<NymClient> {
   cancelClosing: () => void
 }
 
-export class SeparateClients<NymClient extends { close(): Promise<void> }> {
-  readonly #parts: SeparateClientsParts<NymClient>
-  readonly #byName = new Map<string, Opened<NymClient>>()
+export class LanePool<NymClient extends { close(): Promise<void> }> {
+  readonly #deps: LanePoolParts<NymClient>
+  readonly #byName = new Map<string, PooledLane<NymClient>>()
   readonly #closing = new Set<Promise<void>>()
   /** Callbacks that wake the callers which are waiting for a free lane. */
   #waiting: (() => void)[] = []
   #isClosed = false
 
-  constructor(parts: SeparateClientsParts<NymClient>) {
-    this.#parts = parts
+  constructor(deps: LanePoolParts<NymClient>) {
+    this.#deps = deps
   }
 
   /**
@@ -58,9 +58,9 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
     deadline: Deadline,
     work: (client: NymClient) => Promise<T>,
   ): Promise<T> {
-    const opened = await this.#take(name, deadline)
+    const lane = await this.#acquire(name, deadline)
     try {
-      const client = await within(opened.client, remainingMs(deadline), deadline)
+      const client = await raceTimeout(lane.client, remainingMs(deadline), deadline)
       if (client === undefined) {
         throw new ClientError('unreachable', 'The mixnet could not be reached in time.')
       }
@@ -68,16 +68,16 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
     } catch (error) {
       // The lane itself has failed, so the next caller gets a new one.
       const isBroken = error instanceof ClientError && error.cause instanceof CarrierError
-      if (isBroken && this.#byName.get(name) === opened) this.#byName.delete(name)
+      if (isBroken && this.#byName.get(name) === lane) this.#byName.delete(name)
       throw error
     } finally {
-      this.#giveBack(name, opened)
+      this.#release(name, lane)
     }
   }
 
-  async #take(name: string, deadline: Deadline): Promise<Opened<NymClient>> {
+  async #acquire(name: string, deadline: Deadline): Promise<PooledLane<NymClient>> {
     for (;;) {
-      expectGoingOn(deadline.signal)
+      throwIfAborted(deadline.signal)
       if (this.#isClosed) throw closedError()
       const known = this.#byName.get(name)
       if (known !== undefined && (known.users > 0 || this.#isYoung(known))) {
@@ -86,8 +86,8 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
         return known
       }
       if (known !== undefined) this.#close(name, known)
-      if (this.#byName.size >= openMax) this.#closeIdle()
-      if (this.#byName.size < openMax) return this.#open(name)
+      if (this.#byName.size >= openLanesMax) this.#closeIdle()
+      if (this.#byName.size < openLanesMax) return this.#open(name)
       const isFree = new Promise<true>((resolve) => {
         this.#waiting.push(() => resolve(true))
       })
@@ -95,21 +95,21 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
       const waiting = new Stopwatch(deadline.clock)
       pauseWith(deadline, waiting)
       const resume = waiting.pause()
-      if ((await before(isFree, deadline).finally(resume)) === undefined) {
-        const sentence = 'Too many lookups at the same time. Try again in a moment.'
-        throw new ClientError('timeout', sentence)
+      if ((await raceDeadline(isFree, deadline).finally(resume)) === undefined) {
+        const message = 'Too many lookups at the same time. Try again in a moment.'
+        throw new ClientError('timeout', message)
       }
     }
   }
 
-  #isYoung({ openedAtMs }: Opened<NymClient>): boolean {
-    return this.#parts.clock.elapsedMs() - openedAtMs < ageMsMax
+  #isYoung({ openedAtMs }: PooledLane<NymClient>): boolean {
+    return this.#deps.clock.elapsedMs() - openedAtMs < ageMsMax
   }
 
-  #open(name: string): Opened<NymClient> {
-    const { clock, open } = this.#parts
+  #open(name: string): PooledLane<NymClient> {
+    const { clock, open } = this.#deps
     const nowMs = clock.elapsedMs()
-    const opened: Opened<NymClient> = {
+    const lane: PooledLane<NymClient> = {
       client: open(),
       openedAtMs: nowMs,
       users: 1,
@@ -117,18 +117,18 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
       cancelClosing: () => {},
     }
     // A failure to open is reported to the callers of `use`.
-    opened.client.catch(() => {})
-    this.#byName.set(name, opened)
-    return opened
+    lane.client.catch(() => {})
+    this.#byName.set(name, lane)
+    return lane
   }
 
-  #giveBack(name: string, opened: Opened<NymClient>): void {
-    const { clock } = this.#parts
-    opened.users -= 1
-    if (opened.users === 0) {
-      opened.idleSinceMs = clock.elapsedMs()
-      if (this.#byName.get(name) !== opened) this.#close(name, opened)
-      else opened.cancelClosing = clock.startTimer(idleMs, () => this.#close(name, opened))
+  #release(name: string, lane: PooledLane<NymClient>): void {
+    const { clock } = this.#deps
+    lane.users -= 1
+    if (lane.users === 0) {
+      lane.idleSinceMs = clock.elapsedMs()
+      if (this.#byName.get(name) !== lane) this.#close(name, lane)
+      else lane.cancelClosing = clock.startTimer(idleMs, () => this.#close(name, lane))
     }
     for (const wake of this.#waiting.splice(0)) wake()
   }
@@ -140,10 +140,10 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
     if (first !== undefined) this.#close(...first)
   }
 
-  #close(name: string, opened: Opened<NymClient>): void {
-    opened.cancelClosing()
-    if (this.#byName.get(name) === opened) this.#byName.delete(name)
-    const closing = opened.client
+  #close(name: string, lane: PooledLane<NymClient>): void {
+    lane.cancelClosing()
+    if (this.#byName.get(name) === lane) this.#byName.delete(name)
+    const closing = lane.client
       .then(
         (client) => client.close(),
         () => {},
@@ -157,7 +157,7 @@ export class SeparateClients<NymClient extends { close(): Promise<void> }> {
   /** Closes all lanes, including those in use. */
   async close(): Promise<void> {
     this.#isClosed = true
-    for (const [name, opened] of [...this.#byName]) this.#close(name, opened)
+    for (const [name, lane] of [...this.#byName]) this.#close(name, lane)
     for (const wake of this.#waiting.splice(0)) wake()
     await Promise.all(this.#closing)
   }

@@ -37,7 +37,7 @@ export interface Pong {
 type LoginBody = Extract<RequestBody, { kind: 'login' }>
 type LogoutBody = Extract<RequestBody, { kind: 'logout' }>
 
-const challengesMax = 3
+const challengeAttemptsMax = 3
 
 /**
  * Logs in as a device of a name, at the first node that responds. The session ends after `sessionSeconds`, or when the
@@ -47,8 +47,8 @@ const challengesMax = 3
  *   requests
  */
 export function login(context: Context, name: string, deadline: Deadline): Promise<Session> {
-  return context.federation.withNode(deadline, async (node, share) => {
-    return loginAsOwnDevice(context, node, name, share)
+  return context.federation.withNode(deadline, async (node, nodeDeadline) => {
+    return loginAsOwnDevice(context, node, name, nodeDeadline)
   })
 }
 
@@ -63,7 +63,7 @@ export async function loginAt(
   signer: Signer,
   deadline: Deadline,
 ): Promise<Session> {
-  const { waiting, sessionSeconds } = await prove(
+  const { waiting, sessionSeconds } = await sendWithDeviceProof(
     context,
     node,
     signer,
@@ -84,7 +84,7 @@ export async function loginAsOwnDevice(
   name: string,
   deadline: Deadline,
 ): Promise<Session> {
-  return loginAt(context, node, name, await deviceOf(context, node, name, deadline), deadline)
+  return loginAt(context, node, name, await findDeviceSigner(context, node, name, deadline), deadline)
 }
 
 /** Ends a session at the node that has it. */
@@ -93,10 +93,10 @@ export function logout(
   { name, node: address }: Pick<Session, 'name' | 'node'>,
   deadline: Deadline,
 ): Promise<void> {
-  return context.federation.withNodeAt(address, deadline, async (node, share) => {
-    const signer = await deviceOf(context, node, name, share)
+  return context.federation.withNodeAt(address, deadline, async (node, nodeDeadline) => {
+    const signer = await findDeviceSigner(context, node, name, nodeDeadline)
     const withProof = (proof: DeviceProof): LogoutBody => ({ kind: 'logout', ...proof })
-    await prove(context, node, signer, { kind: 'logout', name }, withProof, share)
+    await sendWithDeviceProof(context, node, signer, { kind: 'logout', name }, withProof, nodeDeadline)
   })
 }
 
@@ -111,16 +111,16 @@ export function ping(
   if (node !== undefined) return federation.withNodeAt(node, deadline, pingAt)
   return federation.withNode(deadline, pingAt)
 
-  async function pingAt({ address }: IntroducedNode, share: Deadline): Promise<Pong> {
+  async function pingAt({ address }: IntroducedNode, nodeDeadline: Deadline): Promise<Pong> {
     const askedAtMs = clock.elapsedMs()
-    const { body } = await federation.ask(address, { kind: 'ping' }, share)
+    const { body } = await federation.ask(address, { kind: 'ping' }, nodeDeadline)
     const { timeMs, sessionSeconds } = body
     const roundTripMs = clock.elapsedMs() - askedAtMs
     return { node: address, timeMs, sessionSeconds, roundTripMs }
   }
 }
 
-async function deviceOf(
+async function findDeviceSigner(
   context: Context,
   node: IntroducedNode,
   name: string,
@@ -133,15 +133,15 @@ async function deviceOf(
     const signer = await context.keys.signer(key)
     if (signer !== undefined) return signer
   }
-  const sentence = `This device does not have a key to log in as '${name}'.`
-  throw new ClientError('not-owner', sentence, { holder: found.holder })
+  const message = `This device does not have a key to log in as '${name}'.`
+  throw new ClientError('not-owner', message, { holder: found.holder })
 }
 
 /**
  * Sends a login or logout with the node's challenge signed by the device key. Retries with a new challenge if it has
  * expired.
  */
-async function prove<Body extends LoginBody | LogoutBody>(
+async function sendWithDeviceProof<Body extends LoginBody | LogoutBody>(
   { federation }: Context,
   { address, presence }: IntroducedNode,
   signer: Signer,
@@ -158,7 +158,7 @@ async function prove<Body extends LoginBody | LogoutBody>(
       const request = withProof({ ...proof, signature: signer.sign(message) })
       return (await federation.ask(address, request, deadline)).body
     } catch (error) {
-      if (!isRefusedFor(error, 'bad-challenge') || attempt === challengesMax) throw error
+      if (!isRefusedFor(error, 'bad-challenge') || attempt === challengeAttemptsMax) throw error
     }
   }
 }

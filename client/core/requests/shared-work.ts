@@ -1,7 +1,7 @@
 import { Stopwatch } from '../stopwatch.js'
-import { before, type Deadline, pauseWith, timedBy } from '../waiting.js'
+import { raceDeadline, type Deadline, pauseWith, timedBy } from '../waiting.js'
 
-interface Running<Result> {
+interface RunningWork<Result> {
   /** Resolves when the work has ended, without a result if it has failed. */
   readonly outcome: Promise<{ readonly result?: Result }>
   readonly stopwatch: Stopwatch
@@ -9,7 +9,7 @@ interface Running<Result> {
 
 /** Lets callers that need the same answer at the same time share the requests of the first. */
 export class SharedWork<Result extends object> {
-  readonly #running = new Map<string, Running<Result>>()
+  readonly #running = new Map<string, RunningWork<Result>>()
 
   /**
    * Returns the result of the running work for this key, or else starts `work`. A failure is not shared, since it may
@@ -22,7 +22,7 @@ export class SharedWork<Result extends object> {
   ): Promise<Result> {
     for (let other = this.#running.get(key); other; other = this.#running.get(key)) {
       pauseWith(deadline, other.stopwatch)
-      const outcome = await before(other.outcome, deadline)
+      const outcome = await raceDeadline(other.outcome, deadline)
       // The deadline has passed, so `work` sends nothing and throws its usual timeout error.
       if (outcome === undefined) return work(deadline)
       if (outcome.result !== undefined) return outcome.result

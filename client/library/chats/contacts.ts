@@ -1,6 +1,6 @@
 /** Implements `rookery.contacts`. */
 import { ClientError } from '../../core/errors.js'
-import { normalName } from '../../core/names/lookup.js'
+import { normaliseName } from '../../core/names/lookup.js'
 import { lookAlikesOf } from '../../messaging/contacts/look-alikes.js'
 import type { Contact } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
@@ -10,39 +10,39 @@ import type { Contacts } from '../rookery.js'
  * @param readOnlyMessenger Returns a messenger for read-only calls, which works even if the name does not list this
  *   device.
  */
-export function contactsOf(
+export function createContactsApi(
   messenger: () => Promise<Messenger>,
-  reading: () => Promise<Messenger>,
+  readOnlyMessenger: () => Promise<Messenger>,
 ): Contacts {
   return {
-    list: async () => (await reading()).contacts(),
+    list: async () => (await readOnlyMessenger()).contacts(),
     async check(text) {
-      const name = normalName(text)
-      return (await (await messenger()).checkContact(name)) ?? noContact(name)
+      const name = normaliseName(text)
+      return (await (await messenger()).checkContact(name)) ?? throwUnknownContact(name)
     },
-    lookAlikes: async (name) => lookAlikesOf(await reading(), normalName(name)),
-    safetyNumber: async (name) => (await messenger()).safetyNumber(normalName(name)),
+    lookAlikes: async (name) => lookAlikesOf(await readOnlyMessenger(), normaliseName(name)),
+    safetyNumber: async (name) => (await messenger()).safetyNumber(normaliseName(name)),
     async accept(text) {
-      const name = normalName(text)
-      const one = await messenger()
-      contactIn(one, name)
-      await one.accept(name)
-      await one.acceptRequest(`@${name}`)
-      return contactIn(one, name)
+      const name = normaliseName(text)
+      const activeMessenger = await messenger()
+      requireContact(activeMessenger, name)
+      await activeMessenger.accept(name)
+      await activeMessenger.acceptRequest(`@${name}`)
+      return requireContact(activeMessenger, name)
     },
     async block(text) {
-      return (await messenger()).block(normalName(text))
+      return (await messenger()).block(normaliseName(text))
     },
     async unblock(text) {
-      return (await messenger()).unblock(normalName(text))
+      return (await messenger()).unblock(normaliseName(text))
     },
     async dismiss(text) {
-      const name = normalName(text)
-      const one = await messenger()
-      const conversation = one.conversation(`@${name}`)
-      if (conversation?.standing === 'request') return one.dismissRequest(conversation.key)
-      const sentence = `There is no message request from '${name}'.`
-      throw new ClientError('unknown-name', sentence)
+      const name = normaliseName(text)
+      const activeMessenger = await messenger()
+      const conversation = activeMessenger.conversation(`@${name}`)
+      if (conversation?.standing === 'request') return activeMessenger.dismissRequest(conversation.key)
+      const errorMessage = `There is no message request from '${name}'.`
+      throw new ClientError('unknown-name', errorMessage)
     },
   }
 }
@@ -51,10 +51,10 @@ export function contactsOf(
  * Returns the contact with this name.
  * @throws ClientError `unknown-name`
  */
-function contactIn(one: Pick<Messenger, 'contacts'>, name: string): Contact {
-  return one.contacts().find((contact) => contact.name === name) ?? noContact(name)
+function requireContact(activeMessenger: Pick<Messenger, 'contacts'>, name: string): Contact {
+  return activeMessenger.contacts().find((contact) => contact.name === name) ?? throwUnknownContact(name)
 }
 
-function noContact(name: string): never {
+function throwUnknownContact(name: string): never {
   throw new ClientError('unknown-name', `'${name}' is not a contact yet.`)
 }

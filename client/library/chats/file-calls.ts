@@ -1,26 +1,26 @@
 /** Implements the Rookery's methods for sending and downloading files. rookery.ts documents them. */
-import { normalName } from '../../core/names/lookup.js'
+import { normaliseName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
-import { within } from '../../core/waiting.js'
+import { raceTimeout } from '../../core/waiting.js'
 import type { FileTransfers, PreparedFile } from '../../messaging/files/file-transfers.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import type { FileContent, Groups, Rookery, SendFileOptions, SentMessage } from '../rookery.js'
-import { readGiven } from './given-file.js'
-import type { TextSender } from './text-sender.js'
+import { readFileContent } from './given-file.js'
+import type { MessageSender } from './text-sender.js'
 
 /** The default time that `sendFile` waits for the upload. Ten megabytes take some minutes. */
-const timeoutMsDefault = 600_000
+const uploadWaitMsDefault = 600_000
 
-type FileCalls = Pick<
+type FileApi = Pick<
   Rookery,
   'sendFile' | 'fileOf' | 'retryFile' | 'stopFile' | 'filesUnderWay'
 > & {
   readonly sendGroupFile: Groups['sendFile']
 }
 
-export function fileCallsOf(activeName: ActiveName, sender: TextSender): FileCalls {
+export function createFileApi(activeName: ActiveName, sender: MessageSender): FileApi {
   const transfers = async (): Promise<FileTransfers> => {
-    activeName.expectOpen()
+    activeName.assertOpen()
     return (await activeName.messaging()).files
   }
 
@@ -31,16 +31,16 @@ export function fileCallsOf(activeName: ActiveName, sender: TextSender): FileCal
     write: (prepared: PreparedFile) => Promise<SentMessage>,
   ): Promise<SentMessage> {
     const { width, height, durationMs, signal, keepDetails = false } = options
-    const { content: whole, name } = await readGiven(file)
+    const { content: original, name } = await readFileContent(file)
     // Imported lazily, so that a web page downloads this code only when the user first sends a file.
-    const { withoutDetails } = await import(
+    const { stripMetadata: withoutDetails } = await import(
       '../../messaging/files/picture-details/without-details.js'
     )
-    const plain = (picture: Uint8Array) => (keepDetails ? picture : withoutDetails(picture))
-    const content = plain(whole)
-    const preview = options.preview && plain(options.preview)
+    const stripMetadata = (picture: Uint8Array) => (keepDetails ? picture : withoutDetails(picture))
+    const content = stripMetadata(original)
+    const preview = options.preview && stripMetadata(options.preview)
     const files = await transfers()
-    const given = {
+    const attachment = {
       content,
       name: options.name ?? name,
       ...(preview && { preview }),
@@ -48,28 +48,28 @@ export function fileCallsOf(activeName: ActiveName, sender: TextSender): FileCal
       ...(height !== undefined && { height }),
       ...(durationMs !== undefined && { durationMs }),
     }
-    const prepared = await files.prepare(conversation, given, signal)
+    const prepared = await files.prepare(conversation, attachment, signal)
     let sent: SentMessage
     try {
       sent = await write(prepared)
     } finally {
       await files.discard(prepared.key)
     }
-    return options.wait === 'written' ? sent : followFile(files, sent, options)
+    return options.wait === 'written' ? sent : waitForUpload(files, sent, options)
   }
 
-  async function followFile(
+  async function waitForUpload(
     files: FileTransfers,
     sent: SentMessage,
-    { timeoutMs = timeoutMsDefault, signal }: SendFileOptions,
+    { timeoutMs = uploadWaitMsDefault, signal }: SendFileOptions,
   ): Promise<SentMessage> {
-    const ended =
+    const abortSignal =
       signal === undefined ? activeName.signal : AbortSignal.any([signal, activeName.signal])
     // The upload continues even if the caller stops waiting for it.
-    const isOver = files.settled(sent.key).then((upload) => ({ upload }))
-    const settled = await within(isOver, timeoutMs, { clock: systemClock, signal: ended }).catch(
+    const uploadEnded = files.settled(sent.key).then((upload) => ({ upload }))
+    const settled = await raceTimeout(uploadEnded, timeoutMs, { clock: systemClock, signal: abortSignal }).catch(
       (error: unknown) => {
-        if (!ended.aborted) throw error
+        if (!abortSignal.aborted) throw error
       },
     )
     if (!settled) return sent
@@ -79,21 +79,21 @@ export function fileCallsOf(activeName: ActiveName, sender: TextSender): FileCal
 
   return {
     async sendFile(to, file, options = {}) {
-      const name = normalName(to)
+      const name = normaliseName(to)
       const { text = '' } = options
       return send(`@${name}`, file, options, (prepared) =>
         sender.send(name, text, textOptions(options), prepared.options),
       )
     },
     async sendGroupFile(key, file, options = {}) {
-      activeName.expectOpen()
+      activeName.assertOpen()
       const group = (await activeName.messenger()).currentGroup(key)
       return send(group, file, options, (prepared) =>
         sender.sendGroup(group, options.text ?? '', textOptions(options), prepared.options),
       )
     },
     async *fileOf(key, { timeoutMs, signal } = {}) {
-      activeName.expectOpen()
+      activeName.assertOpen()
       yield* (await activeName.reading()).files.contentOf(key, { signal, patienceMs: timeoutMs })
     },
     retryFile: async (key) => (await transfers()).retry(key),

@@ -3,7 +3,7 @@
  * message.
  */
 import { ClientError } from '../../core/errors.js'
-import { barePicture } from '../../messaging/content/profile-picture.js'
+import { stripProfilePicture } from '../../messaging/content/profile-picture.js'
 
 /** The side lengths to try, in pixels. If the JPEG is too large at one length, it is rendered again at the next. */
 const sides = [192, 128, 64]
@@ -14,18 +14,18 @@ const qualities = [0.85, 0.7, 0.5]
  * Returns the largest and best JPEG that is small enough for a profile.
  * @param render Renders a square JPEG with the given side length in pixels.
  */
-export async function fittingPicture(
-  draw: (side: number, quality: number) => Promise<Uint8Array>,
+export async function fitProfilePicture(
+  render: (side: number, quality: number) => Promise<Uint8Array>,
 ): Promise<Uint8Array> {
   for (const side of sides) {
     for (const quality of qualities) {
-      const bare = barePicture(await draw(side, quality))
-      if (bare !== undefined) return bare
+      const withoutMetadata = stripProfilePicture(await render(side, quality))
+      if (withoutMetadata !== undefined) return withoutMetadata
     }
   }
   throw new ClientError('invalid-input', { code: 'picture-too-large' })
 }
 
-export function noPicture(cause: unknown): ClientError {
+export function unreadablePictureError(cause: unknown): ClientError {
   return new ClientError('invalid-input', { code: 'picture-unreadable' }, {}, { cause })
 }

@@ -1,10 +1,10 @@
 /** Reads a file in any of the forms that the library accepts: bytes, a Blob or File, or a stream. */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
-import { expectSize } from '../../messaging/files/file-size.js'
+import { expectFileSize } from '../../messaging/files/file-size.js'
 import type { FileContent } from '../rookery.js'
 
-export interface ReadFile {
+export interface LoadedFile {
   readonly content: Uint8Array
   /** The file name. Empty if the file has none. */
   readonly name: string
@@ -14,30 +14,30 @@ export interface ReadFile {
  * Reads the whole file into memory.
  * @throws ClientError `invalid-input` as soon as the file is known to be too large
  */
-export async function readGiven(file: FileContent): Promise<ReadFile> {
+export async function readFileContent(file: FileContent): Promise<LoadedFile> {
   if (file instanceof Uint8Array) {
-    expectSize(file.length)
+    expectFileSize(file.length)
     return { content: file.slice(), name: '' }
   }
   if (file instanceof Blob) {
-    expectSize(file.size)
+    expectFileSize(file.size)
     const content = new Uint8Array(await file.arrayBuffer())
     return { content, name: 'name' in file && typeof file.name === 'string' ? file.name : '' }
   }
   if (typeof file !== 'object' || !(Symbol.asyncIterator in file)) {
-    const sentence =
+    const errorMessage =
       'A file must be a Blob, a Uint8Array, or a stream, for example from createReadStream.'
-    throw new ClientError('invalid-input', sentence)
+    throw new ClientError('invalid-input', errorMessage)
   }
   const parts: Uint8Array[] = []
   let size = 0
-  for await (const part of file) {
-    if (!(part instanceof Uint8Array)) {
+  for await (const chunk of file) {
+    if (!(chunk instanceof Uint8Array)) {
       throw new ClientError('invalid-input', 'This stream does not contain bytes.')
     }
-    size += part.length
-    expectSize(size)
-    parts.push(part)
+    size += chunk.length
+    expectFileSize(size)
+    parts.push(chunk)
   }
   return { content: concatBytes(...parts), name: 'path' in file ? `${file.path}` : '' }
 }

@@ -5,9 +5,9 @@
 import { ClientError } from '../../core/errors.js'
 import type { Conversation } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import { type Until, waitingFor } from '../messenger/waiting-for.js'
+import { type WaitLimits, waitForCondition } from '../messenger/waiting-for.js'
 
-type IsDone = (group: Conversation) => boolean
+type IsChangeApplied = (group: Conversation) => boolean
 
 /**
  * Requests a change, and waits until the group reflects it.
@@ -15,20 +15,20 @@ type IsDone = (group: Conversation) => boolean
  * @returns False if the timeout passed or a signal was aborted first. The change then continues in the background.
  * @throws ClientError `refused`, and the errors of `change`
  */
-export async function changeGroup(
+export async function changeGroupAndWait(
   messenger: Pick<Messenger, 'onEvent' | 'conversation' | 'currentGroup'>,
   key: string,
-  until: Until,
-  change: () => Promise<IsDone>,
+  limits: WaitLimits,
+  change: () => Promise<IsChangeApplied>,
 ): Promise<boolean> {
   let refusal: string | undefined
-  const stop = messenger.onEvent((event) => {
+  const unsubscribe = messenger.onEvent((event) => {
     if (event.kind !== 'warning' || event.conversation !== messenger.currentGroup(key)) return
     if (event.code === 'not-changed') refusal = event.sentence
   })
   try {
     const isDone = await change()
-    const outcome = await waitingFor(messenger, until, () => {
+    const outcome = await waitForCondition(messenger, limits, () => {
       const group = messenger.conversation(messenger.currentGroup(key))
       if (group !== undefined && isDone(group)) return 'done'
       return refusal === undefined ? undefined : 'refused'
@@ -36,6 +36,6 @@ export async function changeGroup(
     if (outcome === 'refused') throw new ClientError('refused', refusal ?? 'Not changed.')
     return outcome === 'done'
   } finally {
-    stop()
+    unsubscribe()
   }
 }

@@ -1,5 +1,5 @@
 /** Implements the methods of `rookery.groups` for join links and join requests. */
-import { normalName } from '../../core/names/lookup.js'
+import { normaliseName } from '../../core/names/lookup.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Groups } from '../rookery.js'
 
@@ -12,26 +12,26 @@ type GroupLinks = Pick<
  * @param readOnlyMessenger Returns a messenger for read-only calls, which works even if the name does not list this
  *   device.
  */
-export function groupLinksOf(
+export function createGroupLinksApi(
   messenger: () => Promise<Messenger>,
-  reading: () => Promise<Messenger>,
+  readOnlyMessenger: () => Promise<Messenger>,
 ): GroupLinks {
   return {
-    link: async (group) => (await reading()).link(group),
+    link: async (group) => (await readOnlyMessenger()).link(group),
     async changeLink(group, change) {
-      const one = await messenger()
-      await one.changeLink(group, change ?? {})
-      return one.link(group)
+      const activeMessenger = await messenger()
+      await activeMessenger.changeLink(group, change ?? {})
+      return activeMessenger.link(group)
     },
     async join(link) {
-      const one = await messenger()
-      const joined = await one.join(link)
+      const activeMessenger = await messenger()
+      const joined = await activeMessenger.join(link)
       if (typeof joined !== 'string') return { joining: joined }
-      const group = one.conversation(joined)
+      const group = activeMessenger.conversation(joined)
       return group ? { group } : {}
     },
-    joining: async () => (await reading()).joining(),
+    joining: async () => (await readOnlyMessenger()).joining(),
     forgetJoining: async (key) => (await messenger()).forgetJoining(key),
-    turnAway: async (group, name) => (await messenger()).turnAway(group, normalName(name)),
+    turnAway: async (group, name) => (await messenger()).turnAway(group, normaliseName(name)),
   }
 }

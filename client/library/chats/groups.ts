@@ -1,34 +1,34 @@
 /** Implements `rookery.groups`. */
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { normalName } from '../../core/names/lookup.js'
-import { expectGoingOn } from '../../core/waiting.js'
+import { normaliseName } from '../../core/names/lookup.js'
+import { throwIfAborted } from '../../core/waiting.js'
 import type { Conversation } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import type { Until } from '../messenger/waiting-for.js'
+import type { WaitLimits } from '../messenger/waiting-for.js'
 import type { Groups } from '../rookery.js'
-import { changeGroup } from './group-changes.js'
-import { groupLinksOf } from './group-links.js'
+import { changeGroupAndWait } from './group-changes.js'
+import { createGroupLinksApi } from './group-links.js'
 
-interface GroupParts {
+interface GroupDeps {
   readonly messenger: () => Promise<Messenger>
   /** Returns a messenger for read-only calls, which works even if the name does not list this device. */
   readonly reading: () => Promise<Messenger>
   readonly sendGroup: Groups['send']
   readonly sendFile: Groups['sendFile']
-  readonly untilOf: (call?: CallOptions) => Until
+  readonly untilOf: (call?: CallOptions) => WaitLimits
 }
 
-export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: GroupParts): Groups {
-  async function changed(
+export function createGroupsApi({ messenger, reading, sendGroup, sendFile, untilOf }: GroupDeps): Groups {
+  async function applyChange(
     key: string,
     call: CallOptions | undefined,
-    change: (one: Messenger) => Promise<(group: Conversation) => boolean>,
+    change: (activeMessenger: Messenger) => Promise<(group: Conversation) => boolean>,
   ): Promise<Conversation> {
-    const one = await messenger()
-    if (await changeGroup(one, key, untilOf(call), () => change(one)))
-      return groupIn(one, one.currentGroup(key))
-    expectGoingOn(call?.signal)
+    const activeMessenger = await messenger()
+    if (await changeGroupAndWait(activeMessenger, key, untilOf(call), () => change(activeMessenger)))
+      return requireGroup(activeMessenger, activeMessenger.currentGroup(key))
+    throwIfAborted(call?.signal)
     throw new ClientError('timeout', 'The change is not confirmed yet. Rookery keeps trying.')
   }
 
@@ -37,39 +37,39 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
       return (await reading()).conversations().filter(({ kind }) => kind === 'group')
     },
     async create(title, members, options) {
-      const one = await messenger()
-      return groupIn(one, await one.createGroup(title, members.map(normalName), options))
+      const activeMessenger = await messenger()
+      return requireGroup(activeMessenger, await activeMessenger.createGroup(title, members.map(normaliseName), options))
     },
     send: sendGroup,
     sendFile,
     invite(key, names, call) {
-      return changed(key, call, async (one) => {
-        const invited = names.map(normalName)
-        await one.invite(one.currentGroup(key), invited)
+      return applyChange(key, call, async (activeMessenger) => {
+        const invited = names.map(normaliseName)
+        await activeMessenger.invite(activeMessenger.currentGroup(key), invited)
         return ({ members }) => invited.every((name) => members.includes(name))
       })
     },
     letIn(key, text, call) {
-      return changed(key, call, async (one) => {
-        const name = normalName(text)
-        await one.letIn(one.currentGroup(key), name)
+      return applyChange(key, call, async (activeMessenger) => {
+        const name = normaliseName(text)
+        await activeMessenger.letIn(activeMessenger.currentGroup(key), name)
         return ({ members }) => members.includes(name)
       })
     },
-    ...groupLinksOf(messenger, reading),
+    ...createGroupLinksApi(messenger, reading),
     remove(key, text, call) {
-      return changed(key, call, async (one) => {
-        const name = normalName(text)
-        await one.remove(one.currentGroup(key), name)
+      return applyChange(key, call, async (activeMessenger) => {
+        const name = normaliseName(text)
+        await activeMessenger.remove(activeMessenger.currentGroup(key), name)
         return ({ members }) => !members.includes(name)
       })
     },
     changeRoles(key, change, call) {
-      return changed(key, call, async (one) => {
+      return applyChange(key, call, async (activeMessenger) => {
         const { allow = [], restrict = [] } = change ?? {}
-        const promote = change?.promote?.map(normalName) ?? []
-        const demote = change?.demote?.map(normalName) ?? []
-        await one.changeRoles(key, { promote, demote, allow, restrict })
+        const promote = change?.promote?.map(normaliseName) ?? []
+        const demote = change?.demote?.map(normaliseName) ?? []
+        await activeMessenger.changeRoles(key, { promote, demote, allow, restrict })
         return ({ roles }) =>
           roles !== undefined &&
           promote.every((name) => roles.admins.includes(name)) &&
@@ -79,32 +79,32 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
       })
     },
     rename(key, title, call) {
-      return changed(key, call, async (one) => {
-        await one.rename(one.currentGroup(key), title)
+      return applyChange(key, call, async (activeMessenger) => {
+        await activeMessenger.rename(activeMessenger.currentGroup(key), title)
         return (group) => group.title === title
       })
     },
     // Unlike the other changes, this one is not redirected to a group that has replaced this one: the user may be
     // leaving the old group only to tidy up.
     async leave(key) {
-      const one = await messenger()
-      await one.leave(key)
-      return groupIn(one, key)
+      const activeMessenger = await messenger()
+      await activeMessenger.leave(key)
+      return requireGroup(activeMessenger, key)
     },
     async accept(key) {
-      const one = await messenger()
-      await one.acceptRequest(key)
-      return groupIn(one, key)
+      const activeMessenger = await messenger()
+      await activeMessenger.acceptRequest(key)
+      return requireGroup(activeMessenger, key)
     },
     async dismiss(key) {
-      const one = await messenger()
-      const { standing, title } = groupIn(one, key)
-      if (standing === 'request') return one.dismissRequest(key)
+      const activeMessenger = await messenger()
+      const { standing, title } = requireGroup(activeMessenger, key)
+      if (standing === 'request') return activeMessenger.dismissRequest(key)
       throw new ClientError('invalid-input', { code: 'still-group-member', title })
     },
     async recreate(key, reason) {
-      const one = await messenger()
-      return groupIn(one, await one.recreate(groupIn(one, key).key, reason))
+      const activeMessenger = await messenger()
+      return requireGroup(activeMessenger, await activeMessenger.recreate(requireGroup(activeMessenger, key).key, reason))
     },
   }
 }
@@ -113,8 +113,8 @@ export function groupsOf({ messenger, reading, sendGroup, sendFile, untilOf }: G
  * Returns the group with this key.
  * @throws ClientError `unknown-name`
  */
-function groupIn(one: Pick<Messenger, 'conversation'>, key: string): Conversation {
-  const group = one.conversation(key)
+function requireGroup(activeMessenger: Pick<Messenger, 'conversation'>, key: string): Conversation {
+  const group = activeMessenger.conversation(key)
   if (group?.kind === 'group') return group
   throw new ClientError('unknown-name', 'Group not found.')
 }

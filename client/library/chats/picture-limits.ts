@@ -23,14 +23,14 @@ export const previewLimits: PictureLimits = {
 const qualities = [0.85, 0.7, 0.5]
 
 /** Calls `draw` with falling sizes and qualities. @returns the first result within the limits, or undefined if there is none */
-export async function drawWithin<Drawn extends { readonly bytes: number }>(
+export async function renderWithinLimits<Drawn extends { readonly bytes: number }>(
   { sides, bytesMax }: PictureLimits,
-  draw: (side: number, quality: number) => Promise<Drawn>,
+  render: (side: number, quality: number) => Promise<Drawn>,
 ): Promise<Drawn | undefined> {
   for (const side of sides) {
     for (const quality of qualities) {
-      const drawn = await draw(side, quality)
-      if (drawn.bytes <= bytesMax) return drawn
+      const rendered = await render(side, quality)
+      if (rendered.bytes <= bytesMax) return rendered
     }
   }
   return undefined

@@ -1,9 +1,9 @@
 /** Decodes, scales and encodes pictures in Node.js, which has no built-in support for that. */
 import { ClientError } from '../../core/errors.js'
 import { mediaTypeOf } from '../../messaging/files/media-type.js'
-import { turnIn } from '../../messaging/files/picture-details/turn.js'
+import { readOrientation } from '../../messaging/files/picture-details/turn.js'
 import { pictureSizeOf } from '../../messaging/files/picture-size.js'
-import { noPicture } from './fitting-picture.js'
+import { unreadablePictureError } from './fitting-picture.js'
 
 export interface Pixels {
   readonly width: number
@@ -24,7 +24,7 @@ const megapixelsMax = 60
  * Decodes a picture.
  * @throws ClientError `invalid-input` if it is not a readable JPEG or PNG
  */
-export async function pixelsOf(content: Uint8Array): Promise<Pixels> {
+export async function decodePixels(content: Uint8Array): Promise<Pixels> {
   const type = mediaTypeOf(content)
   if (type !== 'image/jpeg' && type !== 'image/png') {
     throw new ClientError('invalid-input', 'This file is not a JPEG or PNG.')
@@ -32,22 +32,22 @@ export async function pixelsOf(content: Uint8Array): Promise<Pixels> {
   const { default: png } = await import('pngjs')
   const { default: jpeg } = await import('jpeg-js')
   try {
-    expectReadable(content)
+    assertWithinPixelLimit(content)
     if (type === 'image/png') return { ...png.PNG.sync.read(Buffer.from(content)), turn: 1 }
     const limits = { maxResolutionInMP: megapixelsMax, maxMemoryUsageInMB: 1_024 }
-    const read = jpeg.decode(content, { useTArray: true, ...limits })
+    const decoded = jpeg.decode(content, { useTArray: true, ...limits })
     // The buffer begins with the last zero byte of the EXIF identifier, which is skipped.
-    const notes = 'exifBuffer' in read ? read.exifBuffer : undefined
-    return { ...read, turn: notes instanceof Uint8Array ? turnIn(notes.subarray(1)) : 1 }
+    const exif = 'exifBuffer' in decoded ? decoded.exifBuffer : undefined
+    return { ...decoded, turn: exif instanceof Uint8Array ? readOrientation(exif.subarray(1)) : 1 }
   } catch (cause) {
     if (cause instanceof ClientError) throw cause
-    throw noPicture(cause)
+    throw unreadablePictureError(cause)
   }
 }
 
-function expectReadable(content: Uint8Array): void {
+function assertWithinPixelLimit(content: Uint8Array): void {
   const size = pictureSizeOf(content)
-  if (size === undefined) throw noPicture(undefined)
+  if (size === undefined) throw unreadablePictureError(undefined)
   if (size.pixels <= megapixelsMax * 1_000_000) return
   throw new ClientError(
     'invalid-input',
@@ -70,13 +70,13 @@ export function uprightSize({ width, height, turn }: Pixels): Size {
  * centre to fill the size, and drawn on white.
  * @param quality The JPEG quality, from 0 to 1.
  */
-export async function drawnJpeg(pixels: Pixels, size: Size, quality: number): Promise<Uint8Array> {
+export async function renderJpeg(pixels: Pixels, size: Size, quality: number): Promise<Uint8Array> {
   const { default: jpeg } = await import('jpeg-js')
-  const drawn = { ...size, data: scaled(pixels, size) }
-  return new Uint8Array(jpeg.encode(drawn, Math.round(100 * quality)).data)
+  const image = { ...size, data: scalePixels(pixels, size) }
+  return new Uint8Array(jpeg.encode(image, Math.round(100 * quality)).data)
 }
 
-function scaled(pixels: Pixels, size: Size): Uint8Array {
+function scalePixels(pixels: Pixels, size: Size): Uint8Array {
   const { turn } = pixels
   // The target size in the orientation in which the pixels are stored.
   const { width, height } = uprightSize({ ...pixels, ...size })
@@ -90,7 +90,7 @@ function scaled(pixels: Pixels, size: Size): Uint8Array {
       const x = [2, 3, 7, 8].includes(turn) ? width - 1 - across : across
       const y = [3, 4, 6, 7].includes(turn) ? height - 1 - down : down
       data.set(
-        averageOf(pixels, left + x * step, top + y * step, step),
+        averageColour(pixels, left + x * step, top + y * step, step),
         4 * (row * size.width + column),
       )
     }
@@ -99,7 +99,7 @@ function scaled(pixels: Pixels, size: Size): Uint8Array {
 }
 
 /** Returns the average colour of a square of pixels on a white background, as RGBA. */
-function averageOf({ width, data }: Pixels, left: number, top: number, side: number): number[] {
+function averageColour({ width, data }: Pixels, left: number, top: number, side: number): number[] {
   const [fromX, fromY] = [Math.max(0, Math.floor(left)), Math.max(0, Math.floor(top))]
   const toX = Math.max(fromX + 1, Math.floor(left + side))
   const toY = Math.max(fromY + 1, Math.floor(top + side))
@@ -107,10 +107,10 @@ function averageOf({ width, data }: Pixels, left: number, top: number, side: num
   for (let y = fromY; y < toY; y++) {
     for (let x = fromX; x < toX; x++) {
       const at = 4 * (y * width + x)
-      const cover = (data[at + 3] ?? 255) / 255
-      red += ((data[at] ?? 0) - 255) * cover
-      green += ((data[at + 1] ?? 0) - 255) * cover
-      blue += ((data[at + 2] ?? 0) - 255) * cover
+      const alpha = (data[at + 3] ?? 255) / 255
+      red += ((data[at] ?? 0) - 255) * alpha
+      green += ((data[at + 1] ?? 0) - 255) * alpha
+      blue += ((data[at + 2] ?? 0) - 255) * alpha
     }
   }
   const count = (toX - fromX) * (toY - fromY)

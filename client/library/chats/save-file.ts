@@ -6,14 +6,14 @@ import { join, parse, resolve } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { harmlessFileName } from '../../messaging/content/harmless-name.js'
+import { sanitiseFileName } from '../../messaging/content/harmless-name.js'
 import type { Message } from '../../messaging/events.js'
 import type { Rookery } from '../rookery.js'
 
 /**
  * The file extension for each media type. It is used for files that arrive without a name, such as voice recordings.
  */
-const endings: Readonly<Record<string, string>> = {
+const extensionByMediaType: Readonly<Record<string, string>> = {
   'image/jpeg': '.jpg',
   'image/png': '.png',
   'image/gif': '.gif',
@@ -28,7 +28,7 @@ const endings: Readonly<Record<string, string>> = {
   'text/plain': '.txt',
 }
 /** The highest number that is appended to a file name that already exists in the folder. */
-const numberMax = 1_000
+const duplicateNumberMax = 1_000
 
 /**
  * Downloads the file of a message and saves it. The file is written completely or not at all, and never overwrites
@@ -47,18 +47,18 @@ export async function saveFile(
   if (file === undefined) throw new ClientError('unknown-name', 'This message has no file.')
   const path = resolve(to)
   const isFolder = (await stat(path).catch(() => undefined))?.isDirectory() ?? false
-  const name = harmlessFileName(file.name) || `file${endings[file.type] ?? ''}`
-  const whole = isFolder ? join(path, name) : path
-  await expectRoom(parse(whole).dir, file.size)
-  const part = join(parse(whole).dir, `.${randomBytes(6).toString('hex')}.part`)
+  const name = sanitiseFileName(file.name) || `file${extensionByMediaType[file.type] ?? ''}`
+  const targetPath = isFolder ? join(path, name) : path
+  await assertFreeSpace(parse(targetPath).dir, file.size)
+  const temporaryPath = join(parse(targetPath).dir, `.${randomBytes(6).toString('hex')}.part`)
   try {
     await pipeline(
       rookery.fileOf(key, options),
-      createWriteStream(part, { flags: 'wx', mode: 0o600 }),
+      createWriteStream(temporaryPath, { flags: 'wx', mode: 0o600 }),
     )
-    return await place(part, whole, isFolder)
+    return await linkToFreeName(temporaryPath, targetPath, isFolder)
   } finally {
-    await rm(part, { force: true })
+    await rm(temporaryPath, { force: true })
   }
 }
 
@@ -66,7 +66,7 @@ export async function saveFile(
  * Checks for free space in advance, because the download takes minutes.
  * @throws Error with the code `ENOSPC`
  */
-async function expectRoom(folder: string, bytes: number): Promise<void> {
+async function assertFreeSpace(folder: string, bytes: number): Promise<void> {
   const disk = await statfs(folder).catch(() => undefined)
   // Some file systems do not report their size.
   if (disk === undefined || disk.blocks === 0 || disk.bavail * disk.bsize >= bytes) return
@@ -75,7 +75,7 @@ async function expectRoom(folder: string, bytes: number): Promise<void> {
 }
 
 /** The error codes of file systems without hard links, such as those of memory cards and USB sticks. */
-const linkless: readonly unknown[] = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']
+const noHardLinkCodes: readonly unknown[] = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']
 
 function codeOf(error: unknown): unknown {
   return error instanceof Error && 'code' in error ? error.code : undefined
@@ -86,19 +86,19 @@ function codeOf(error: unknown): unknown {
  * even if another process writes to the folder at the same time.
  * @param mayNumber Whether to append a number if the name is taken.
  */
-async function place(part: string, whole: string, mayNumber: boolean): Promise<string> {
-  const { dir, name, ext } = parse(whole)
-  for (let number = 1; number <= (mayNumber ? numberMax : 1); number++) {
-    const path = number === 1 ? whole : join(dir, `${name} (${number})${ext}`)
+async function linkToFreeName(temporaryPath: string, targetPath: string, mayNumber: boolean): Promise<string> {
+  const { dir, name, ext } = parse(targetPath)
+  for (let number = 1; number <= (mayNumber ? duplicateNumberMax : 1); number++) {
+    const path = number === 1 ? targetPath : join(dir, `${name} (${number})${ext}`)
     try {
-      await link(part, path).catch((error: unknown) => {
-        if (!linkless.includes(codeOf(error))) throw error
-        return copyFile(part, path, constants.COPYFILE_EXCL)
+      await link(temporaryPath, path).catch((error: unknown) => {
+        if (!noHardLinkCodes.includes(codeOf(error))) throw error
+        return copyFile(temporaryPath, path, constants.COPYFILE_EXCL)
       })
       return path
     } catch (error) {
       if (codeOf(error) !== 'EEXIST') throw error
     }
   }
-  throw new ClientError('invalid-input', `${whole} already exists.`)
+  throw new ClientError('invalid-input', `${targetPath} already exists.`)
 }

@@ -1,15 +1,15 @@
 /** Implements `smallPicture` and `pictureToSend` for Node.js. */
 import type { FileContent } from '../rookery.js'
-import { fittingPicture, noPicture } from './fitting-picture.js'
-import { readGiven } from './given-file.js'
+import { fitProfilePicture, unreadablePictureError } from './fitting-picture.js'
+import { readFileContent } from './given-file.js'
 import {
-  drawWithin,
+  renderWithinLimits,
   type PictureLimits,
   pictureLimits,
   previewLimits,
   sizeWithin,
 } from './picture-limits.js'
-import { drawnJpeg, pixelsOf, uprightSize } from './pixels.js'
+import { renderJpeg, decodePixels, uprightSize } from './pixels.js'
 
 /**
  * Makes a profile picture for `profiles.set`: crops a square from the centre of a JPEG or PNG, and scales it down. The
@@ -17,10 +17,10 @@ import { drawnJpeg, pixelsOf, uprightSize } from './pixels.js'
  * @throws ClientError `invalid-input` if the file is not a readable JPEG or PNG
  */
 export async function smallPicture(file: FileContent): Promise<Uint8Array> {
-  const { content } = await readGiven(file)
-  const pixels = await pixelsOf(content)
-  return fittingPicture((side, quality) =>
-    drawnJpeg(pixels, { width: side, height: side }, quality),
+  const { content } = await readFileContent(file)
+  const pixels = await decodePixels(content)
+  return fitProfilePicture((side, quality) =>
+    renderJpeg(pixels, { width: side, height: side }, quality),
   )
 }
 
@@ -41,20 +41,20 @@ export interface PictureToSend {
  * @throws ClientError `invalid-input` if the file is not a readable JPEG or PNG
  */
 export async function pictureToSend(file: FileContent): Promise<PictureToSend> {
-  const { content } = await readGiven(file)
-  const pixels = await pixelsOf(content)
-  const whole = uprightSize(pixels)
-  const within = async (limits: PictureLimits) => {
-    const fitting = await drawWithin(limits, async (side, quality) => {
-      const size = sizeWithin(whole, side)
-      const drawn = await drawnJpeg(pixels, size, quality)
-      return { ...size, content: drawn, bytes: drawn.length }
+  const { content } = await readFileContent(file)
+  const pixels = await decodePixels(content)
+  const fullSize = uprightSize(pixels)
+  const renderWithin = async (limits: PictureLimits) => {
+    const fitting = await renderWithinLimits(limits, async (side, quality) => {
+      const size = sizeWithin(fullSize, side)
+      const jpeg = await renderJpeg(pixels, size, quality)
+      return { ...size, content: jpeg, bytes: jpeg.length }
     })
-    if (fitting === undefined) throw noPicture(undefined)
+    if (fitting === undefined) throw unreadablePictureError(undefined)
     return fitting
   }
   const isSmall = content.length <= pictureLimits.bytesMax
-  const sent = isSmall ? { ...whole, content } : await within(pictureLimits)
-  const { content: preview } = await within(previewLimits)
+  const sent = isSmall ? { ...fullSize, content } : await renderWithin(pictureLimits)
+  const { content: preview } = await renderWithin(previewLimits)
   return { content: sent.content, options: { width: sent.width, height: sent.height, preview } }
 }

@@ -4,30 +4,30 @@
  */
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { normalName } from '../../core/names/lookup.js'
+import { normaliseName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
-import { isOutOfReach } from '../../core/requests/failures.js'
-import { turns } from '../../core/turns.js'
-import { within } from '../../core/waiting.js'
+import { isUnreachableError } from '../../core/requests/failures.js'
+import { createKeyedMutex } from '../../core/turns.js'
+import { raceTimeout } from '../../core/waiting.js'
 import { expectSendable } from '../../messaging/content/sendable-text.js'
 import type { Message } from '../../messaging/events.js'
 import type { Messenger, WriteOptions } from '../../messaging/messenger.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import type { SendOptions, SentMessage, WaitFor } from '../rookery.js'
-import { followText, reasonOf } from './sending.js'
+import { sendAndWait, deliveryReasonOf } from './sending.js'
 
 /** The longest time that the first outgoing message waits for the mailbox to be fetched. */
-const catchingUpMsMax = 10_000
+const catchUpMsMax = 10_000
 /**
  * The longest time for which a send-only command skips fetching, so that receipts and group changes are fetched at
  * least once a day.
  */
-const readMsMax = 86_400_000
+const fetchIntervalMsMax = 86_400_000
 
-export class TextSender {
+export class MessageSender {
   readonly #activeName: ActiveName
   readonly #client: Client | undefined
-  readonly #turns = turns()
+  readonly #turns = createKeyedMutex()
   #caughtUp: Promise<unknown> | undefined
 
   /** @param client Undefined when offline. Messages then wait on this device. */
@@ -47,13 +47,13 @@ export class TextSender {
     call: SendOptions = {},
     attached?: WriteOptions,
   ): Promise<SentMessage> {
-    const name = normalName(to)
+    const name = normaliseName(to)
     if (attached === undefined) expectSendable(text)
     const key = `@${name}`
-    return this.#inTurn(key, call, name, async (messenger) => {
+    return this.#sendInOrder(key, call, name, async (messenger) => {
       const isNew = messenger.conversation(key) === undefined
       if (isNew && this.#client !== undefined && call.wait !== 'written') {
-        await this.#expectRegistered(messenger, name, call)
+        await this.#assertRegistered(messenger, name, call)
       }
       return () => messenger.send(name, text, { ...writeOptions(call), ...attached })
     })
@@ -66,7 +66,7 @@ export class TextSender {
     attached?: WriteOptions,
   ): Promise<SentMessage> {
     if (attached === undefined) expectSendable(text)
-    return this.#inTurn(group, call, undefined, async (messenger) => {
+    return this.#sendInOrder(group, call, undefined, async (messenger) => {
       // Sending a message to a group accepts its invitation.
       await messenger.acceptRequest(group)
       // A prepared file is already stored under the key of this group, so its message is not redirected to a successor
@@ -82,7 +82,7 @@ export class TextSender {
    * @param prepare May take time, and runs concurrently with other calls. It returns the function that queues the
    *   message.
    */
-  async #inTurn(
+  async #sendInOrder(
     conversation: string,
     call: SendOptions,
     name: string | undefined,
@@ -95,7 +95,7 @@ export class TextSender {
       const { messenger, write } = await preparing
       // The messenger queues messages in the order of the calls, so the next message need not wait for this one's
       // delivery. The promise is wrapped in an object so that the turn ends without awaiting it.
-      return { sent: this.#follow(messenger, write, call) }
+      return { sent: this.#writeAndWait(messenger, write, call) }
     })
     return sent
   }
@@ -107,7 +107,7 @@ export class TextSender {
   ) {
     const messenger = await this.#activeName.messenger()
     const write = await prepare(messenger)
-    if (this.#isFollowed(call) && !(await this.#isUpToDate(messenger, name))) {
+    if (this.#waitsForDelivery(call) && !(await this.#maySkipFetch(messenger, name))) {
       await this.#catchUp(messenger)
     }
     return { messenger, write }
@@ -117,38 +117,38 @@ export class TextSender {
    * Refuses a name that is not registered. If no node answers in time, the message waits on this device. The messenger
    * makes the lookup, so that it need not repeat it before sending.
    */
-  async #expectRegistered(messenger: Messenger, name: string, call: CallOptions): Promise<void> {
+  async #assertRegistered(messenger: Messenger, name: string, call: CallOptions): Promise<void> {
     const { timeoutMs } = this.#activeName.untilOf(call)
-    const ending = { clock: systemClock, signal: call.signal }
+    const waitOptions = { clock: systemClock, signal: call.signal }
     try {
-      await within(messenger.checkContact(name), timeoutMs, ending)
+      await raceTimeout(messenger.checkContact(name), timeoutMs, waitOptions)
     } catch (error) {
       const isPending = error instanceof ClientError && error.code === 'pending'
-      if (!isPending && !isOutOfReach(error)) throw error
+      if (!isPending && !isUnreachableError(error)) throw error
     }
   }
 
-  #isFollowed({ wait }: SendOptions): boolean {
+  #waitsForDelivery({ wait }: SendOptions): boolean {
     return wait !== 'written' && this.#client !== undefined
   }
 
-  async #follow(
+  async #writeAndWait(
     messenger: Messenger,
     write: () => Promise<Message>,
     call: SendOptions,
   ): Promise<SentMessage> {
     const { wait = 'stored' } = call
     const message =
-      wait !== 'written' && this.#isFollowed(call)
-        ? await followText(messenger, write, wait, this.#activeName.untilOf(call))
+      wait !== 'written' && this.#waitsForDelivery(call)
+        ? await sendAndWait(messenger, write, wait, this.#activeName.untilOf(call))
         : await write()
     const { state = 'waiting' } = message
-    const reason = reasonOf(message) ?? (state === 'waiting' ? this.#reasonToWait(wait) : undefined)
+    const reason = deliveryReasonOf(message) ?? (state === 'waiting' ? this.#defaultWaitingReason(wait) : undefined)
     return { ...message, state, ...(reason && { reason }) }
   }
 
   /** Returns the reason to show for a `waiting` message if no recipient has a specific one. */
-  #reasonToWait(wait: WaitFor): string {
+  #defaultWaitingReason(wait: WaitFor): string {
     if (this.#client === undefined)
       return 'You are offline. It will be sent when you are online again.'
     if (wait === 'written') return 'It will be sent as soon as possible.'
@@ -159,11 +159,11 @@ export class TextSender {
    * Whether a send-only command may skip fetching first: only if it has fetched recently and knows all devices of the
    * recipient. Never for groups, whose membership cannot be looked up at a node.
    */
-  async #isUpToDate(messenger: Messenger, name: string | undefined): Promise<boolean> {
+  async #maySkipFetch(messenger: Messenger, name: string | undefined): Promise<boolean> {
     if (!this.#activeName.isWriting || name === undefined) return false
     const { readAtMs } = await this.#activeName.messaging()
     const times = messenger.homes.map((home) => home.readAtMs ?? 0)
-    if (Date.now() - Math.max(readAtMs, ...times) > readMsMax) return false
+    if (Date.now() - Math.max(readAtMs, ...times) > fetchIntervalMsMax) return false
     try {
       return await messenger.isCurrentWith(name)
     } catch (error) {
@@ -182,9 +182,9 @@ export class TextSender {
     // This run has emptied every mailbox already, and home nodes push what arrives later.
     if (homes.length > 0 && homes.every(({ readAtMs }) => readAtMs !== undefined))
       this.#caughtUp ??= Promise.resolve()
-    const ending = { clock: systemClock, signal: this.#activeName.signal }
+    const waitOptions = { clock: systemClock, signal: this.#activeName.signal }
     // Home nodes that do not answer must not prevent sending.
-    this.#caughtUp ??= within(messenger.fetch(), catchingUpMsMax, ending).catch(() => undefined)
+    this.#caughtUp ??= raceTimeout(messenger.fetch(), catchUpMsMax, waitOptions).catch(() => undefined)
     return this.#caughtUp
   }
 }

@@ -23,7 +23,7 @@ export function durationOf(ms: number): {
   readonly count: number
   readonly unit: (typeof units)[number][0]
 } {
-  const [unit, unitMs] = units.find(([, one]) => ms >= one && ms % one === 0) ?? ['second', 1_000]
+  const [unit, unitMs] = units.find(([, length]) => ms >= length && ms % length === 0) ?? ['second', 1_000]
   return { count: Math.round(ms / unitMs), unit }
 }
 

@@ -4,7 +4,7 @@
  * federation is rejected.
  */
 import { asciiBytes, bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
-import { pastedText } from '../../../proto/basics/pasted-text.js'
+import { normalisePastedText } from '../../../proto/basics/pasted-text.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { ownerKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
@@ -23,17 +23,17 @@ export interface DeviceCode {
   readonly key: Uint8Array
 }
 
-export function deviceCode(code: DeviceCode): string {
-  return `${scheme}${code.name}@${bytesToHex(code.key)}.${checkOf(code)}`
+export function formatDeviceCode(code: DeviceCode): string {
+  return `${scheme}${code.name}@${bytesToHex(code.key)}.${checksumOf(code)}`
 }
 
 /** Whether a text looks like a device code. It does not verify the code. */
 export function isDeviceCode(text: string): boolean {
-  return pastedText(text).toLowerCase().includes(scheme)
+  return normalisePastedText(text).toLowerCase().includes(scheme)
 }
 
 const digits = { key: 2 * ownerKeyBytes, check: checkDigits }
-const form = new RegExp(
+const codePattern = new RegExp(
   `${scheme}/*([^@]+)@([0-9a-f]{${digits.key}})\\.([0-9a-f]{${digits.check}})`,
 )
 
@@ -42,9 +42,9 @@ const form = new RegExp(
  * @throws ClientError `invalid-input`, whose message says which part is wrong; `invalid-name`
  */
 export function parseDeviceCode(text: string, federationId: Uint8Array): DeviceCode {
-  const { check, ...said } = partsOfCode(text)
-  const code = { federationId, ...said }
-  if (checkOf(code) === check) return code
+  const { check, ...fields } = splitDeviceCode(text)
+  const code = { federationId, ...fields }
+  if (checksumOf(code) === check) return code
   throw new ClientError('invalid-input', { code: 'device-code-invalid' })
 }
 
@@ -53,24 +53,24 @@ export function parseDeviceCode(text: string, federationId: Uint8Array): DeviceC
  * @throws The same errors as `parseDeviceCode`.
  */
 export function nameInDeviceCode(text: string): string {
-  return partsOfCode(text).name
+  return splitDeviceCode(text).name
 }
 
-function partsOfCode(text: string): Omit<DeviceCode, 'federationId'> & { readonly check: string } {
-  const joined = pastedText(text).toLowerCase().replace(/\s/g, '')
-  const [, name = '', hex = '', check = ''] = form.exec(joined) ?? []
+function splitDeviceCode(text: string): Omit<DeviceCode, 'federationId'> & { readonly check: string } {
+  const joined = normalisePastedText(text).toLowerCase().replace(/\s/g, '')
+  const [, name = '', hex = '', check = ''] = codePattern.exec(joined) ?? []
   if (hex === '') {
-    const begins = joined.includes(scheme)
-    const what = begins ? 'This device code is cut off or damaged' : 'This is not a device code'
+    const hasScheme = joined.includes(scheme)
+    const problem = hasScheme ? 'This device code is cut off or damaged' : 'This is not a device code'
     throw new ClientError(
       'invalid-input',
-      `${what}. Its format is ${scheme}NAME@${digits.key} hex digits.${digits.check} hex digits.`,
+      `${problem}. Its format is ${scheme}NAME@${digits.key} hex digits.${digits.check} hex digits.`,
     )
   }
-  return { name: nameIn(name), key: hexToBytes(hex), check }
+  return { name: parseName(name), key: hexToBytes(hex), check }
 }
 
-function nameIn(text: string): string {
+function parseName(text: string): string {
   try {
     return expectNormalName(text)
   } catch (error) {
@@ -79,7 +79,7 @@ function nameIn(text: string): string {
   }
 }
 
-function checkOf({ federationId, name, key }: DeviceCode): string {
+function checksumOf({ federationId, name, key }: DeviceCode): string {
   const hash = sha256OfParts(asciiBytes(`${scheme}${name}@`), federationId, key)
   return bytesToHex(hash).slice(0, checkDigits)
 }

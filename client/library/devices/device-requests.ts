@@ -6,10 +6,10 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { Keys, Memory } from '../../core/ports.js'
 import type { DeviceRequest } from '../rookery.js'
-import { deviceCode } from './device-code.js'
-import { devicesIn } from './listed-devices.js'
+import { formatDeviceCode } from './device-code.js'
+import { listedDevices } from './listed-devices.js'
 
-export interface RequestingPlace {
+export interface DeviceRequestStorage {
   readonly keys: Pick<Keys, 'list' | 'create'>
   readonly memory: Pick<Memory, 'loadCertificate'>
   /** The id of the federation, 32 bytes. */
@@ -17,22 +17,22 @@ export interface RequestingPlace {
 }
 
 /** Whether this device has an owner key of the name that, as far as it knows, has not been replaced. */
-async function isOwnedHere({ keys, memory }: RequestingPlace, name: string): Promise<boolean> {
+async function hasOwnerKey({ keys, memory }: DeviceRequestStorage, name: string): Promise<boolean> {
   const owners = (await keys.list()).filter((one) => one.name === name && one.purpose === 'owner')
-  const holding = (await memory.loadCertificate(name))?.registration.ownerKey
-  return owners.some(({ publicKey }) => holding === undefined || equalBytes(publicKey, holding))
+  const currentOwnerKey = (await memory.loadCertificate(name))?.registration.ownerKey
+  return owners.some(({ publicKey }) => currentOwnerKey === undefined || equalBytes(publicKey, currentOwnerKey))
 }
 
 /**
  * Returns the device code of the newest device key that this home has created for a name, or undefined if there is
  * none.
  */
-export async function requestedCode(
-  { keys, federationId }: Omit<RequestingPlace, 'memory'>,
+export async function requestedDeviceCode(
+  { keys, federationId }: Omit<DeviceRequestStorage, 'memory'>,
   name: string,
 ): Promise<string | undefined> {
   const entry = (await keys.list()).findLast((one) => one.name === name && one.purpose === 'device')
-  return entry && deviceCode({ federationId, name, key: entry.publicKey })
+  return entry && formatDeviceCode({ federationId, name, key: entry.publicKey })
 }
 
 /**
@@ -40,31 +40,31 @@ export async function requestedCode(
  * @param name The name, in normal form.
  * @throws ClientError `invalid-input` if this device has the owner key
  */
-export async function requestDevice(place: RequestingPlace, name: string): Promise<string> {
-  const { keys, federationId } = place
-  if (await isOwnedHere(place, name)) {
-    const sentence = `This device already has the owner key of '${name}' and needs no request.`
-    throw new ClientError('invalid-input', sentence)
+export async function requestDevice(storage: DeviceRequestStorage, name: string): Promise<string> {
+  const { keys, federationId } = storage
+  if (await hasOwnerKey(storage, name)) {
+    const errorMessage = `This device already has the owner key of '${name}' and needs no request.`
+    throw new ClientError('invalid-input', errorMessage)
   }
-  const known = await requestedCode(place, name)
+  const known = await requestedDeviceCode(storage, name)
   if (known !== undefined) return known
   const { publicKey } = await keys.create({ name, purpose: 'device' })
-  return deviceCode({ federationId, name, key: publicKey })
+  return formatDeviceCode({ federationId, name, key: publicKey })
 }
 
 /**
  * Returns the device requests whose key is not in the locally stored registration of their name. Makes no network
  * request.
  */
-export async function waitingRequests(place: RequestingPlace): Promise<readonly DeviceRequest[]> {
-  const entries = await place.keys.list()
+export async function pendingDeviceRequests(storage: DeviceRequestStorage): Promise<readonly DeviceRequest[]> {
+  const entries = await storage.keys.list()
   const names = [...new Set(entries.map(({ name }) => name))]
   const found = await Promise.all(
     names.map(async (name) => {
-      if (await isOwnedHere(place, name)) return []
-      const known = (await place.memory.loadCertificate(name))?.registration
-      const isListed = known !== undefined && devicesIn(known, entries).some(({ isHere }) => isHere)
-      const code = isListed ? undefined : await requestedCode(place, name)
+      if (await hasOwnerKey(storage, name)) return []
+      const known = (await storage.memory.loadCertificate(name))?.registration
+      const isListed = known !== undefined && listedDevices(known, entries).some(({ isHere }) => isHere)
+      const code = isListed ? undefined : await requestedDeviceCode(storage, name)
       return code === undefined ? [] : [{ name, code }]
     }),
   )

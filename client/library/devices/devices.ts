@@ -4,53 +4,53 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { loginKeys, type Registration } from '../../../proto/names/registration.js'
 import { ClientError } from '../../core/errors.js'
-import { normalName } from '../../core/names/lookup.js'
+import { normaliseName } from '../../core/names/lookup.js'
 import { systemClock } from '../../core/ports.js'
-import { expectGoingOn, pause } from '../../core/waiting.js'
-import { canRepeat } from '../../messaging/runtime/messenger-parts.js'
-import type { Place } from '../homes/storage-location.js'
+import { throwIfAborted, pause } from '../../core/waiting.js'
+import { isRetryable } from '../../messaging/runtime/messenger-parts.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 import type { Listeners } from '../listeners.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import type { ChangeOptions, Device, Devices } from '../rookery.js'
 import { parseDeviceCode } from './device-code.js'
-import { requestDevice, requestedCode, waitingRequests } from './device-requests.js'
-import { devicesIn, devicesWith, devicesWithout } from './listed-devices.js'
-import { dropOtherDevices, takeOwnerKey } from './lost-device.js'
-import { heldNow, ownedNow } from './registrations.js'
+import { requestDevice, requestedDeviceCode, pendingDeviceRequests } from './device-requests.js'
+import { listedDevices, withDeviceAdded, withDeviceRemoved } from './listed-devices.js'
+import { dropOtherDevices, importOwnerKey } from './lost-device.js'
+import { lookUpRegistration, lookUpOwnedRegistration } from './registrations.js'
 
-export interface DevicesParts {
+export interface DevicesDeps {
   readonly activeName: ActiveName
-  readonly place: Place
+  readonly place: HomeStorage
   /** The id of the federation, 32 bytes. */
   readonly federationId: Uint8Array
   readonly tell: Listeners['tell']
 }
 
-export function devicesOf({ activeName, place, federationId, tell }: DevicesParts): Devices {
-  const { keys, memory } = place
-  const requesting = { keys, memory, federationId }
-  const timed = (call: ChangeOptions = {}) => ({ timeoutMs: activeName.timeoutMs, ...call })
+export function createDevicesApi({ activeName, place: storage, federationId, tell }: DevicesDeps): Devices {
+  const { keys, memory } = storage
+  const requestStorage = { keys, memory, federationId }
+  const withDefaultTimeout = (call: ChangeOptions = {}) => ({ timeoutMs: activeName.timeoutMs, ...call })
   /**
    * The most recent `request` call. Calls run one after another, so that a concurrent call finds the key of the first
    * instead of creating another.
    */
   let lastRequest: Promise<unknown> = Promise.resolve()
 
-  async function change(
+  async function updateDevices(
     name: string,
     devices: readonly Uint8Array[],
     { onRegistered, ...call }: ChangeOptions,
   ): Promise<readonly Device[]> {
-    const updated = await activeName.expectClient().update(name, { ...call, devices })
+    const updated = await activeName.requireClient().update(name, { ...call, devices })
     const { registration } = updated.certificate
     onRegistered?.(registration, updated.changed)
-    return follow(registration)
+    return applyRegistration(registration)
   }
 
-  async function follow(registration: Registration): Promise<readonly Device[]> {
+  async function applyRegistration(registration: Registration): Promise<readonly Device[]> {
     // The conversations of another name are updated when that name is active.
     if (activeName.name === registration.name) await syncConversations()
-    return devicesIn(registration, await keys.list())
+    return listedDevices(registration, await keys.list())
   }
 
   /**
@@ -74,90 +74,90 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
    * @throws ClientError `unknown-name`, `aborted`, `closed`
    */
   async function isListed(name: string, signal: AbortSignal | undefined): Promise<boolean> {
-    const client = activeName.expectClient()
-    expectGoingOn(signal)
+    const client = activeName.requireClient()
+    throwIfAborted(signal)
     try {
-      const registration = await heldNow(client, name, timed(signal && { signal }))
-      return devicesIn(registration, await keys.list()).some(({ isHere }) => isHere)
+      const registration = await lookUpRegistration(client, name, withDefaultTimeout(signal && { signal }))
+      return listedDevices(registration, await keys.list()).some(({ isHere }) => isHere)
     } catch (error) {
-      if (canRepeat(error)) return false
+      if (isRetryable(error)) return false
       throw error
     }
   }
 
   return {
     async list(call) {
-      const registration = await heldNow(
-        activeName.expectClient(),
-        activeName.expectName(),
-        timed(call),
+      const registration = await lookUpRegistration(
+        activeName.requireClient(),
+        activeName.requireName(),
+        withDefaultTimeout(call),
       )
-      return devicesIn(registration, await keys.list())
+      return listedDevices(registration, await keys.list())
     },
     async request(text) {
-      activeName.expectOpen()
-      const name = normalName(text)
-      const code = lastRequest.then(() => requestDevice(requesting, name))
+      activeName.assertOpen()
+      const name = normaliseName(text)
+      const code = lastRequest.then(() => requestDevice(requestStorage, name))
       lastRequest = code.catch(() => undefined)
       return code
     },
-    requests: () => waitingRequests(requesting),
+    requests: () => pendingDeviceRequests(requestStorage),
     async joined(text, { signal } = {}) {
-      const name = normalName(text)
-      if ((await requestedCode(requesting, name)) === undefined) {
+      const name = normaliseName(text)
+      if ((await requestedDeviceCode(requestStorage, name)) === undefined) {
         throw new ClientError('invalid-input', `No device was requested here for '${name}'.`)
       }
-      const ended = signal ? AbortSignal.any([signal, activeName.signal]) : activeName.signal
+      const abortSignal = signal ? AbortSignal.any([signal, activeName.signal]) : activeName.signal
       const startedMs = systemClock.elapsedMs()
       while (!(await isListed(name, signal))) {
-        const delayMs = askAgainInMs(systemClock.elapsedMs() - startedMs)
+        const delayMs = nextCheckDelayMs(systemClock.elapsedMs() - startedMs)
         // If the pause is aborted, the next `isListed` call throws the matching error.
-        await pause(delayMs, { clock: systemClock, signal: ended }).catch(() => undefined)
+        await pause(delayMs, { clock: systemClock, signal: abortSignal }).catch(() => undefined)
       }
       activeName.registered(name)
     },
     async add(text, given) {
-      const client = activeName.expectClient()
+      const client = activeName.requireClient()
       const { name, key } = parseDeviceCode(text, federationId)
-      const call = timed(given)
-      const registration = await ownedNow(client, keys, name, call)
-      const devices = devicesWith(name, loginKeys(registration), key)
-      if (devices !== undefined) return change(name, devices, call)
+      const call = withDefaultTimeout(given)
+      const registration = await lookUpOwnedRegistration(client, keys, name, call)
+      const devices = withDeviceAdded(name, loginKeys(registration), key)
+      if (devices !== undefined) return updateDevices(name, devices, call)
       call.onRegistered?.(registration, false)
-      return devicesIn(registration, await keys.list())
+      return listedDevices(registration, await keys.list())
     },
-    async remove(asked, given) {
-      const name = activeName.expectName()
-      const call = timed(given)
-      const registration = await ownedNow(activeName.expectClient(), keys, name, call)
+    async remove(choice, given) {
+      const name = activeName.requireName()
+      const call = withDefaultTimeout(given)
+      const registration = await lookUpOwnedRegistration(activeName.requireClient(), keys, name, call)
       const entries = await keys.list()
-      const key = typeof asked === 'function' ? asked(devicesIn(registration, entries)) : asked
-      return change(name, devicesWithout(registration, key, entries), call)
+      const key = typeof choice === 'function' ? choice(listedDevices(registration, entries)) : choice
+      return updateDevices(name, withDeviceRemoved(registration, key, entries), call)
     },
     async lost({ backup, passphrase = '', onRegistered, ...given } = {}) {
-      const client = activeName.expectClient()
-      const name = activeName.expectName()
-      const call = timed(given)
-      let held: Registration | undefined
+      const client = activeName.requireClient()
+      const name = activeName.requireName()
+      const call = withDefaultTimeout(given)
+      let current: Registration | undefined
       if (backup !== undefined) {
-        const { ownerKeysIn } = await import('../homes/restoring.js')
-        const found = await ownerKeysIn(place.cipher, backup, passphrase, name)
-        held = await heldNow(client, name, call)
-        await takeOwnerKey(place, held, found, 'backup')
+        const { readOwnerKeys: ownerKeysIn } = await import('../homes/restoring.js')
+        const found = await ownerKeysIn(storage.cipher, backup, passphrase, name)
+        current = await lookUpRegistration(client, name, call)
+        await importOwnerKey(storage, current, found, 'backup')
       }
-      const registration = await dropOtherDevices(place, client, name, call, held)
+      const registration = await dropOtherDevices(storage, client, name, call, current)
       activeName.registered(name)
       onRegistered?.(registration, true)
-      return follow(registration)
+      return applyRegistration(registration)
     },
     toBring: async () => (await (await activeName.reading()).history()).size(),
     async bring(device) {
-      const registration = await heldNow(
-        activeName.expectClient(),
-        activeName.expectName(),
-        timed(),
+      const registration = await lookUpRegistration(
+        activeName.requireClient(),
+        activeName.requireName(),
+        withDefaultTimeout(),
       )
-      const listed = devicesIn(registration, await keys.list())
+      const listed = listedDevices(registration, await keys.list())
       if (!listed.some(({ key, isHere }) => !isHere && equalBytes(key, device))) {
         throw new ClientError('invalid-input', 'This is not one of your other devices.')
       }
@@ -170,20 +170,20 @@ export function devicesOf({ activeName, place, federationId, tell }: DevicesPart
       const { messenger, history } = await activeName.messaging()
       if (messenger.transfers.list().length === 0) return []
       const transfers = await history()
-      transfers.goOn()
+      transfers.resume()
       return transfers.list()
     },
     stopBringing: async (device) => (await (await activeName.messaging()).history()).stop(device),
   }
 }
 
-const askingFromMs = 3_000
-const askingMsMax = 300_000
+const checkDelayMsMin = 3_000
+const checkDelayMsMax = 300_000
 
 /**
  * Returns the delay before the next check: a quarter of the time waited so far, within limits. It grows because each
  * check costs a lookup.
  */
-function askAgainInMs(waitedMs: number): number {
-  return Math.min(Math.max(askingFromMs, waitedMs / 4), askingMsMax)
+function nextCheckDelayMs(waitedMs: number): number {
+  return Math.min(Math.max(checkDelayMsMin, waitedMs / 4), checkDelayMsMax)
 }

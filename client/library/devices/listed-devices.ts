@@ -14,7 +14,7 @@ type Listing = Pick<Registration, 'name' | 'ownerKey' | 'devices'>
  * Returns the devices that a registration lists.
  * @param entries The keys stored in this home, which identify the current device.
  */
-export function devicesIn(registration: Listing, entries: readonly KeyEntry[]): readonly Device[] {
+export function listedDevices(registration: Listing, entries: readonly KeyEntry[]): readonly Device[] {
   const own = deviceKeysOf(entries, registration.name)
   const here = new Set(own.map(({ publicKey }) => bytesToHex(publicKey)))
   return loginKeys(registration).map((key) => ({
@@ -29,7 +29,7 @@ export function devicesIn(registration: Listing, entries: readonly KeyEntry[]): 
  * Returns the device keys with `key` added, or undefined if it is already listed.
  * @throws ClientError `invalid-input` if the name has the maximum number of devices
  */
-export function devicesWith(
+export function withDeviceAdded(
   name: string,
   before: readonly Uint8Array[],
   key: Uint8Array,
@@ -47,22 +47,22 @@ export function devicesWith(
  * Returns the device keys without `key`.
  * @throws ClientError `invalid-input` if that device is not listed, is the only one, or is this device
  */
-export function devicesWithout(
+export function withDeviceRemoved(
   registration: Listing,
   key: Uint8Array,
   entries: readonly KeyEntry[],
 ): readonly Uint8Array[] {
   const { name } = registration
-  const before = devicesIn(registration, entries)
-  const gone = before.find((one) => equalBytes(one.key, key))
-  if (gone === undefined) {
+  const before = listedDevices(registration, entries)
+  const removed = before.find((one) => equalBytes(one.key, key))
+  if (removed === undefined) {
     throw new ClientError('invalid-input', `'${name}' has no such device.`)
   }
   if (before.length === 1) {
     throw new ClientError('invalid-input', { code: 'only-device', name })
   }
-  if (gone.isHere) {
+  if (removed.isHere) {
     throw new ClientError('invalid-input', { code: 'device-in-use' })
   }
-  return before.filter((one) => one !== gone).map((one) => one.key)
+  return before.filter((one) => one !== removed).map((one) => one.key)
 }

@@ -7,24 +7,24 @@ import { isRotationBy, type Registration } from '../../../proto/names/registrati
 import { p256Signer, portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { isOurs } from '../../core/names/own-keys.js'
+import { hasPrivateKey } from '../../core/names/own-keys.js'
 import { showTime } from '../../core/show-time.js'
 import { saveFormerDevices } from '../../store/former-devices.js'
-import type { Place } from '../homes/storage-location.js'
-import { devicesIn } from './listed-devices.js'
-import { heldNow } from './registrations.js'
+import type { HomeStorage } from '../homes/storage-location.js'
+import { listedDevices } from './listed-devices.js'
+import { lookUpRegistration } from './registrations.js'
 
-export type LosingPlace = Pick<Place, 'keys' | 'memory' | 'saveSettings'>
+export type KeyReplacementStorage = Pick<HomeStorage, 'keys' | 'memory' | 'saveSettings'>
 
 /**
  * The name of the setting that records the owner key to be replaced. It is saved before anything else changes and
  * cleared at the end, so that an interrupted replacement can resume.
  */
-const noteOf = (name: string) => `owner key to replace of ${name}`
+const keyToReplaceSetting = (name: string) => `owner key to replace of ${name}`
 
 /** Returns the public owner key whose replacement is unfinished, or undefined if no replacement is in progress. */
-export function keyToReplace(place: Pick<Place, 'setting'>, name: string): Uint8Array | undefined {
-  const key = place.setting(noteOf(name)) ?? ''
+export function keyToReplace(storage: Pick<HomeStorage, 'setting'>, name: string): Uint8Array | undefined {
+  const key = storage.setting(keyToReplaceSetting(name)) ?? ''
   return key === '' ? undefined : hexToBytes(key)
 }
 
@@ -32,12 +32,12 @@ export function keyToReplace(place: Pick<Place, 'setting'>, name: string): Uint8
  * Records the owner key that is about to be replaced.
  * @param key The public key. Undefined clears the record, once the key has been replaced or cannot be.
  */
-export async function noteKeyToReplace(
-  place: Pick<Place, 'saveSettings'>,
+export async function saveKeyToReplace(
+  storage: Pick<HomeStorage, 'saveSettings'>,
   name: string,
   key: Uint8Array | undefined,
 ): Promise<void> {
-  await place.saveSettings({ [noteOf(name)]: key === undefined ? '' : bytesToHex(key) })
+  await storage.saveSettings({ [keyToReplaceSetting(name)]: key === undefined ? '' : bytesToHex(key) })
 }
 
 /**
@@ -54,25 +54,25 @@ const attemptsMax = 10
  *   `unknown-name`, `pending`, `timeout`, `unreachable`
  */
 export async function dropOtherDevices(
-  place: LosingPlace,
+  storage: KeyReplacementStorage,
   client: Pick<Client, 'lookup' | 'rotate'>,
   name: string,
   call: CallOptions,
-  held?: Registration,
+  current?: Registration,
 ): Promise<Registration> {
   // If a registration change is already in progress, `rotate` resumes it first, and its outcome shows the state of the
   // name.
-  if ((await place.memory.loadDraft(name)) === undefined) {
-    const registration = held ?? (await heldNow(client, name, call))
-    await expectOwned(place, registration)
-    await noteKeyToReplace(place, name, registration.ownerKey)
+  if ((await storage.memory.loadDraft(name)) === undefined) {
+    const registration = current ?? (await lookUpRegistration(client, name, call))
+    await assertOwner(storage, registration)
+    await saveKeyToReplace(storage, name, registration.ownerKey)
   }
-  const devices = [await deviceToKeep(place, name)]
+  const devices = [await deviceToKeep(storage, name)]
   for (let attempt = 1; ; attempt++) {
     try {
       const { certificate } = await client.rotate(name, { ...call, devices })
-      await saveFormerDevices(place, name, [])
-      await noteKeyToReplace(place, name, undefined)
+      await saveFormerDevices(storage, name, [])
+      await saveKeyToReplace(storage, name, undefined)
       return certificate.registration
     } catch (error) {
       const isOvertaken = error instanceof ClientError && error.code === 'superseded'
@@ -82,30 +82,30 @@ export async function dropOtherDevices(
 }
 
 /** @throws ClientError `not-owner` unless this device has the registration's owner key */
-async function expectOwned({ keys }: LosingPlace, registration: Registration): Promise<void> {
+async function assertOwner({ keys }: KeyReplacementStorage, registration: Registration): Promise<void> {
   const { name, ownerKey } = registration
-  if (await isOurs(keys, ownerKey)) return
-  const hadOne = (await keys.list()).some((one) => one.name === name && one.purpose === 'owner')
-  const sentence = hadOne
+  if (await hasPrivateKey(keys, ownerKey)) return
+  const hadOwnerKey = (await keys.list()).some((one) => one.name === name && one.purpose === 'owner')
+  const errorMessage = hadOwnerKey
     ? `'${name}' has a new owner key, which this device does not have. If you replaced it yourself, use the device with the new key. Otherwise, somebody else took over the name.`
     : `This device does not have the owner key of '${name}'. Use the device that has it, a backup, or your 24 recovery words.`
-  throw new ClientError('not-owner', sentence)
+  throw new ClientError('not-owner', errorMessage)
 }
 
 /**
  * Returns the device key that this home keeps using, and creates one if needed. It is never an owner key, which the
  * lost device may also have.
  */
-async function deviceToKeep({ keys, memory }: LosingPlace, name: string): Promise<Uint8Array> {
+async function deviceToKeep({ keys, memory }: KeyReplacementStorage, name: string): Promise<Uint8Array> {
   const own = (await keys.list()).filter((one) => one.name === name && one.purpose === 'device')
   const registration = (await memory.loadCertificate(name))?.registration
-  const listed = registration && devicesIn(registration, own).find(({ isHere }) => isHere)
+  const listed = registration && listedDevices(registration, own).find(({ isHere }) => isHere)
   const key = listed?.key ?? own.at(-1)?.publicKey
   return key ?? (await keys.create({ name, purpose: 'device' })).publicKey
 }
 
 /** The error messages for an imported key that is not the name's current owner key, by the source of the key. */
-const sentences = {
+const importErrorMessages = {
   backup: {
     other: (name: string) => `This backup does not have the owner key of '${name}'.`,
     replaced: 'The key in this backup',
@@ -124,23 +124,23 @@ const sentences = {
  * @throws ClientError `not-owner` (none of the keys is known to have ever owned the name), `superseded` (the key has
  *   been replaced)
  */
-export async function takeOwnerKey(
-  place: Pick<Place, 'keys' | 'saveSettings'>,
+export async function importOwnerKey(
+  storage: Pick<HomeStorage, 'keys' | 'saveSettings'>,
   registration: Registration,
   keys: readonly Uint8Array[],
-  from: keyof typeof sentences,
+  source: keyof typeof importErrorMessages,
 ): Promise<void> {
   const { name, ownerKey, issuedAtMs } = registration
-  const holding = keys.find((key) => equalBytes(p256Signer(key).publicKey, ownerKey))
-  if (holding !== undefined) {
-    await noteKeyToReplace(place, name, ownerKey)
-    return place.keys.keep({ name, purpose: 'owner' }, holding)
+  const matchingKey = keys.find((key) => equalBytes(p256Signer(key).publicKey, ownerKey))
+  if (matchingKey !== undefined) {
+    await saveKeyToReplace(storage, name, ownerKey)
+    return storage.keys.keep({ name, purpose: 'owner' }, matchingKey)
   }
   const isReplaced = keys.some((key) => {
     return isRotationBy(registration, p256Signer(key).publicKey, portableSignatures)
   })
-  const { other, replaced } = sentences[from]
+  const { other, replaced } = importErrorMessages[source]
   if (!isReplaced) throw new ClientError('not-owner', other(name))
-  const sentence = `${replaced} was replaced on ${showTime(issuedAtMs)}. If that was not you, somebody with a lost device took over the name.`
-  throw new ClientError('superseded', sentence)
+  const errorMessage = `${replaced} was replaced on ${showTime(issuedAtMs)}. If that was not you, somebody with a lost device took over the name.`
+  throw new ClientError('superseded', errorMessage)
 }

@@ -4,23 +4,23 @@ import type { Registration } from '../../../proto/names/registration.js'
 import { p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { isOurs } from '../../core/names/own-keys.js'
-import type { Place } from '../homes/storage-location.js'
+import { hasPrivateKey } from '../../core/names/own-keys.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 import {
   dropOtherDevices,
   keyToReplace,
-  type LosingPlace,
-  noteKeyToReplace,
-  takeOwnerKey,
+  type KeyReplacementStorage,
+  saveKeyToReplace,
+  importOwnerKey,
 } from './lost-device.js'
-import { heldIn } from './registrations.js'
+import { requireRegistration } from './registrations.js'
 
 /**
  * Returns the owner key pair of a name, or undefined if this home knows no registration of the name or lacks the
  * private key.
  */
-export async function ownerKeyHere(
-  { keys, memory }: Pick<Place, 'keys' | 'memory'>,
+export async function localOwnerKey(
+  { keys, memory }: Pick<HomeStorage, 'keys' | 'memory'>,
   name: string,
 ): Promise<{ readonly publicKey: Uint8Array; readonly privateKey: Uint8Array } | undefined> {
   const publicKey = (await memory.loadCertificate(name))?.registration.ownerKey
@@ -34,29 +34,29 @@ export async function ownerKeyHere(
  * @param name The name, in normal form.
  * @throws ClientError `not-owner`, HomeError `passphrase`
  */
-export async function ownerWords(
-  place: Pick<Place, 'keys' | 'memory'>,
+export async function recoveryPhraseOf(
+  storage: Pick<HomeStorage, 'keys' | 'memory'>,
   name: string,
 ): Promise<string> {
-  const key = await ownerKeyHere(place, name)
+  const key = await localOwnerKey(storage, name)
   if (key !== undefined) {
     // Imported lazily, because the word list is large and few calls need it.
-    const { wordsOfKey } = await import('./owner-words.js')
+    const { formatRecoveryPhrase: wordsOfKey } = await import('./owner-words.js')
     return wordsOfKey(key.privateKey)
   }
-  const sentence = `This device does not have the owner key of '${name}'. Show the words on the device that has it.`
-  throw new ClientError('not-owner', sentence)
+  const errorMessage = `This device does not have the owner key of '${name}'. Show the words on the device that has it.`
+  throw new ClientError('not-owner', errorMessage)
 }
 
 /** Returns the name that a key owns or once owned, or undefined if it is none of the names that this home knows. */
 export async function nameOfKey(
-  { keys, memory }: Pick<Place, 'keys' | 'memory'>,
+  { keys, memory }: Pick<HomeStorage, 'keys' | 'memory'>,
   privateKey: Uint8Array,
 ): Promise<string | undefined> {
   const { publicKey } = p256Signer(privateKey)
   const entries = await keys.list()
-  const kept = entries.find((one) => equalBytes(one.publicKey, publicKey))
-  if (kept !== undefined) return kept.name
+  const stored = entries.find((one) => equalBytes(one.publicKey, publicKey))
+  if (stored !== undefined) return stored.name
   const names = new Set(entries.map(({ name }) => name))
   for (const name of names) {
     const known = (await memory.loadCertificate(name))?.registration.ownerKey
@@ -74,23 +74,23 @@ export async function nameOfKey(
  *   was written down), `unknown-name`, `pending`, `timeout`, `unreachable`
  */
 export async function recoverName(
-  place: LosingPlace,
+  storage: KeyReplacementStorage,
   client: Pick<Client, 'lookup' | 'register' | 'rotate'>,
   { name, privateKey }: { readonly name: string; readonly privateKey: Uint8Array },
   call: CallOptions,
 ): Promise<Registration> {
-  let held: Registration | undefined
-  if ((await place.memory.loadDraft(name)) === undefined) {
-    const registration = await registrationFor(place, client, { name, privateKey }, call)
+  let current: Registration | undefined
+  if ((await storage.memory.loadDraft(name)) === undefined) {
+    const registration = await lookUpOrReclaim(storage, client, { name, privateKey }, call)
     const isReplaced = !equalBytes(registration.ownerKey, p256Signer(privateKey).publicKey)
-    if (isReplaced && (await isOurs(place.keys, registration.ownerKey))) {
-      await noteKeyToReplace(place, name, undefined)
+    if (isReplaced && (await hasPrivateKey(storage.keys, registration.ownerKey))) {
+      await saveKeyToReplace(storage, name, undefined)
       return registration
     }
-    await takeOwnerKey(place, registration, [privateKey], 'words')
-    held = registration
+    await importOwnerKey(storage, registration, [privateKey], 'words')
+    current = registration
   }
-  return dropOtherDevices(place, client, name, call, held)
+  return dropOtherDevices(storage, client, name, call, current)
 }
 
 /**
@@ -98,41 +98,41 @@ export async function recoverName(
  * @returns False if there was nothing to resume, or if the name no longer belongs to the user.
  * @throws ClientError `pending`, `refused`, `timeout`, `unreachable`. The next call tries again.
  */
-export async function finishReplacing(
-  place: LosingPlace & Pick<Place, 'setting'>,
+export async function resumeKeyReplacement(
+  storage: KeyReplacementStorage & Pick<HomeStorage, 'setting'>,
   client: Pick<Client, 'lookup' | 'register' | 'rotate'>,
   name: string,
   call: CallOptions,
 ): Promise<boolean> {
-  const key = keyToReplace(place, name)
-  const privateKey = key && (await place.keys.privateKey(key))
+  const key = keyToReplace(storage, name)
+  const privateKey = key && (await storage.keys.privateKey(key))
   if (privateKey === undefined) return false
   try {
-    await recoverName(place, client, { name, privateKey }, call)
+    await recoverName(storage, client, { name, privateKey }, call)
     return true
   } catch (error) {
-    const isOver = error instanceof ClientError && overCodes.has(error.code)
-    if (!isOver) throw error
-    await noteKeyToReplace(place, name, undefined)
+    const isPermanent = error instanceof ClientError && permanentErrorCodes.has(error.code)
+    if (!isPermanent) throw error
+    await saveKeyToReplace(storage, name, undefined)
     return false
   }
 }
 
-const overCodes: ReadonlySet<string> = new Set(['not-owner', 'superseded', 'unknown-name'])
+const permanentErrorCodes: ReadonlySet<string> = new Set(['not-owner', 'superseded', 'unknown-name'])
 
 /** Returns the current registration of a name. If the name was retired with this key, it is registered again first. */
-async function registrationFor(
-  place: LosingPlace,
+async function lookUpOrReclaim(
+  storage: KeyReplacementStorage,
   client: Pick<Client, 'lookup' | 'register'>,
   { name, privateKey }: { readonly name: string; readonly privateKey: Uint8Array },
   call: CallOptions,
 ): Promise<Registration> {
   const found = await client.lookup(name, call)
-  const isGivenUp =
+  const isRetiredWithKey =
     found.status === 'retired' &&
     equalBytes(found.holder.ownerKey, p256Signer(privateKey).publicKey)
-  if (!isGivenUp) return heldIn(found)
-  await noteKeyToReplace(place, name, found.holder.ownerKey)
-  await place.keys.keep({ name, purpose: 'owner' }, privateKey)
+  if (!isRetiredWithKey) return requireRegistration(found)
+  await saveKeyToReplace(storage, name, found.holder.ownerKey)
+  await storage.keys.keep({ name, purpose: 'owner' }, privateKey)
   return (await client.register(name, call)).certificate.registration
 }

@@ -3,7 +3,7 @@ import type { Registration } from '../../../proto/names/registration.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import type { LookupResult } from '../../core/names/lookup.js'
-import { isOurs } from '../../core/names/own-keys.js'
+import { hasPrivateKey } from '../../core/names/own-keys.js'
 import type { Keys } from '../../core/ports.js'
 
 /**
@@ -11,19 +11,19 @@ import type { Keys } from '../../core/ports.js'
  * @param name The name, in normal form.
  * @throws ClientError `unknown-name`, `pending`, and the errors of a lookup
  */
-export async function heldNow(
+export async function lookUpRegistration(
   client: Pick<Client, 'lookup'>,
   name: string,
   call: CallOptions,
 ): Promise<Registration> {
-  return heldIn(await client.lookup(name, call))
+  return requireRegistration(await client.lookup(name, call))
 }
 
 /**
  * Returns the registration in a lookup result.
  * @throws ClientError `unknown-name` or `pending` if the name is not registered
  */
-export function heldIn(found: LookupResult): Registration {
+export function requireRegistration(found: LookupResult): Registration {
   if (found.status === 'held') return found.certificate.registration
   const { name } = found
   if (found.status === 'pending') {
@@ -36,14 +36,14 @@ export function heldIn(found: LookupResult): Registration {
  * Looks up the current registration of a name whose owner key this device has.
  * @throws ClientError `not-owner`, and the errors of `lookUpRegistration`
  */
-export async function ownedNow(
+export async function lookUpOwnedRegistration(
   client: Pick<Client, 'lookup'>,
   keys: Keys,
   name: string,
   call: CallOptions,
 ): Promise<Registration> {
-  const registration = await heldNow(client, name, call)
-  if (await isOurs(keys, registration.ownerKey)) return registration
+  const registration = await lookUpRegistration(client, name, call)
+  if (await hasPrivateKey(keys, registration.ownerKey)) return registration
   throw new ClientError(
     'not-owner',
     `This device does not have the owner key of '${name}'. Run this command on the device that has it.`,

@@ -5,9 +5,9 @@ import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { deviceKeysOf } from '../../core/names/own-keys.js'
 import { formerDevicesOf, saveFormerDevices } from '../../store/former-devices.js'
-import type { Place } from '../homes/storage-location.js'
-import { devicesWith } from './listed-devices.js'
-import { heldNow } from './registrations.js'
+import type { HomeStorage } from '../homes/storage-location.js'
+import { withDeviceAdded } from './listed-devices.js'
+import { lookUpRegistration } from './registrations.js'
 
 /**
  * Changes the registration of a name so that it lists this home's device, and none of the devices on which the backup
@@ -16,23 +16,23 @@ import { heldNow } from './registrations.js'
  *   all), `unknown-name`, `invalid-input` (too many devices), `pending`, `timeout`, `unreachable`
  */
 export async function replaceDevices(
-  place: Pick<Place, 'keys' | 'setting' | 'saveSettings'>,
+  storage: Pick<HomeStorage, 'keys' | 'setting' | 'saveSettings'>,
   client: Pick<Client, 'lookup' | 'update'>,
   name: string,
   call: CallOptions,
 ): Promise<Registration> {
-  const own = deviceKeysOf(await place.keys.list(), name).at(-1)?.publicKey
+  const own = deviceKeysOf(await storage.keys.list(), name).at(-1)?.publicKey
   if (own === undefined)
     throw new ClientError('no-name', `This device does not have a key of '${name}'.`)
-  const registration = await heldNow(client, name, call)
+  const registration = await lookUpRegistration(client, name, call)
   const listed = loginKeys(registration)
-  const former = formerDevicesOf(place, name)
-  const left = listed.filter((key) => !former.some((one) => equalBytes(one, key)))
-  const withOwn = devicesWith(name, left, own)
-  const isDone = withOwn === undefined && left.length === listed.length
+  const former = formerDevicesOf(storage, name)
+  const remaining = listed.filter((key) => !former.some((one) => equalBytes(one, key)))
+  const withOwn = withDeviceAdded(name, remaining, own)
+  const isDone = withOwn === undefined && remaining.length === listed.length
   const result = isDone
     ? registration
-    : (await client.update(name, { ...call, devices: withOwn ?? left })).certificate.registration
-  if (former.length > 0) await saveFormerDevices(place, name, [])
+    : (await client.update(name, { ...call, devices: withOwn ?? remaining })).certificate.registration
+  if (former.length > 0) await saveFormerDevices(storage, name, [])
   return result
 }

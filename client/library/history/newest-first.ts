@@ -2,33 +2,33 @@
  * Merges the messages of all conversations, newest first. A new device that receives them in this order becomes usable
  * early.
  */
-import type { HistoryRow, MessageMemory } from '../../messaging/store/message-store.js'
-import { rowsOf } from '../../messaging/store/row-pages.js'
+import type { HistoryRow, MessageStore } from '../../messaging/store/message-store.js'
+import { readPartition } from '../../messaging/store/row-pages.js'
 
 /** The most rows to hold in memory at a time, except that one row of each conversation is always needed. */
-const rowsAtOnce = 10_000
+const rowsInMemoryMax = 10_000
 const pageRowsMax = 200
 
-interface Head {
+interface ConversationCursor {
   readonly row: HistoryRow
   readonly rest: AsyncGenerator<HistoryRow, void, undefined>
 }
 
-const placeOf = ({ row }: Head) => row.place ?? 0
+const positionOf = ({ row }: ConversationCursor) => row.place ?? 0
 
 /**
  * Yields the messages of the conversations, newest first.
  * @param before Only messages at lower positions are yielded.
  */
 export async function* newestFirst(
-  memory: Pick<MessageMemory, 'page'>,
+  memory: Pick<MessageStore, 'page'>,
   conversations: readonly string[],
   before: number,
 ): AsyncGenerator<HistoryRow, void, undefined> {
-  const pageRows = Math.min(pageRowsMax, Math.ceil(rowsAtOnce / (conversations.length + 1)))
+  const pageRows = Math.min(pageRowsMax, Math.ceil(rowsInMemoryMax / (conversations.length + 1)))
   /** The next message of each conversation, sorted so that the newest is last. */
-  const heads: Head[] = []
-  const add = async (rest: Head['rest']) => {
+  const heads: ConversationCursor[] = []
+  const add = async (rest: ConversationCursor['rest']) => {
     const { value: row } = await rest.next()
     if (row === undefined) return
     const head = { row, rest }
@@ -36,12 +36,12 @@ export async function* newestFirst(
     while (from < to) {
       const middle = (from + to) >> 1
       const one = heads[middle]
-      if (one !== undefined && placeOf(one) < placeOf(head)) from = middle + 1
+      if (one !== undefined && positionOf(one) < positionOf(head)) from = middle + 1
       else to = middle
     }
     heads.splice(from, 0, head)
   }
-  for (const key of conversations) await add(rowsOf(memory, 'history', key, pageRows, before))
+  for (const key of conversations) await add(readPartition(memory, 'history', key, pageRows, before))
   for (let head = heads.pop(); head !== undefined; head = heads.pop()) {
     yield head.row
     await add(head.rest)

@@ -1,17 +1,17 @@
 /** Packs the message history into parts, for a transfer to another device of the same name. */
 
-import type { OldContact, OldConversation } from '../../messaging/conversations/old-messages.js'
-import { standingElsewhere } from '../../messaging/groups/awaited-groups.js'
+import type { TransferredContact, TransferredConversation } from '../../messaging/conversations/old-messages.js'
+import { userMembershipOf } from '../../messaging/groups/awaited-groups.js'
 import type {
   Delivery,
   HistoryRow,
-  MessageMemory,
+  MessageStore,
   TransferRounds,
 } from '../../messaging/store/message-store.js'
 import { newestFirst } from './newest-first.js'
-import { encodePart, messageLine } from './part-content.js'
+import { encodePart, encodeMessageLine } from './part-content.js'
 
-type Reader = Pick<MessageMemory, 'all' | 'get' | 'page'>
+type Reader = Pick<MessageStore, 'all' | 'get' | 'page'>
 
 export interface PackedPart {
   readonly content: Uint8Array
@@ -26,13 +26,13 @@ export interface PackedPart {
  * The target size of the first part. It is small, so that the first messages arrive soon. Later parts double in size up
  * to `bytesMax`, which keeps their number low.
  */
-const firstBytes = 128 * 1_024
+const firstPartBytes = 128 * 1_024
 const bytesMax = 4 * 1_024 * 1_024
 /**
  * How far the second round reaches back, in history positions (microseconds). A late message is inserted at the time
  * when it was written, and nodes keep messages for two weeks. The other device ignores the duplicates.
  */
-const latePlaces = 14 * 86_400_000 * 1_000
+const secondRoundSpan = 14 * 86_400_000 * 1_000
 
 /**
  * Packs the next part of the history.
@@ -44,48 +44,48 @@ export async function packPart(
   number: number,
   { before, until, begunAt }: Pick<TransferRounds, 'before' | 'until' | 'begunAt'>,
 ): Promise<PackedPart> {
-  const conversations = await conversationsOf(memory)
-  const enough = Math.min(bytesMax, firstBytes * 2 ** (number - 1))
+  const conversations = await conversationsToTransfer(memory)
+  const targetBytes = Math.min(bytesMax, firstPartBytes * 2 ** (number - 1))
   const lines: Uint8Array[] = []
-  const met = new Set<string>()
+  const includedConversations = new Set<string>()
   const senders = new Set<string>()
   let [bytes, messages] = [0, 0]
   let last = before
-  let isMore = false
+  let hasMore = false
   const keys = conversations.map(({ key }) => key)
   for await (const row of newestFirst(memory, keys, before)) {
     const { place = 0 } = row
     if (place < until) break
     // Several messages may share a position, and a part must not end between them.
-    if (bytes >= enough && place !== last) {
-      isMore = true
+    if (bytes >= targetBytes && place !== last) {
+      hasMore = true
       break
     }
     last = place
-    const going = await asItGoes(memory, name, row)
-    if (going === undefined) continue
-    const line = messageLine(going)
+    const transferred = await toTransferredRow(memory, name, row)
+    if (transferred === undefined) continue
+    const line = encodeMessageLine(transferred)
     lines.push(line)
     bytes += line.length
     // In the second round, count only the new messages. Nearly all older ones were sent in the first round.
     if (until === 0 || place >= begunAt) messages += 1
-    met.add(row.conversation)
+    includedConversations.add(row.conversation)
     senders.add(row.sender)
   }
-  const isLast = !isMore && until > 0
-  const facts = {
-    conversations: conversations.filter(({ key }) => isLast || met.has(key)),
-    contacts: (await contactsOf(memory)).filter(({ key, isBlocked }) => {
-      return senders.has(key) || met.has(`@${key}`) || (isLast && isBlocked)
+  const isLast = !hasMore && until > 0
+  const header = {
+    conversations: conversations.filter(({ key }) => isLast || includedConversations.has(key)),
+    contacts: (await contactsToTransfer(memory)).filter(({ key, isBlocked }) => {
+      return senders.has(key) || includedConversations.has(`@${key}`) || (isLast && isBlocked)
     }),
   }
-  const secondUntil = Math.max(1, begunAt - latePlaces)
+  const secondUntil = Math.max(1, begunAt - secondRoundSpan)
   const secondRound = { before: Number.MAX_SAFE_INTEGER, until: secondUntil }
   return {
-    content: await encodePart(facts, lines),
+    content: await encodePart(header, lines),
     messages,
     isLast,
-    next: isMore || isLast ? { before: last, until } : secondRound,
+    next: hasMore || isLast ? { before: last, until } : secondRound,
   }
 }
 
@@ -96,13 +96,13 @@ export interface HistorySize {
 }
 
 export async function measureHistory(memory: Reader, name: string): Promise<HistorySize> {
-  const keys = (await conversationsOf(memory)).map(({ key }) => key)
+  const keys = (await conversationsToTransfer(memory)).map(({ key }) => key)
   let [messages, bytes] = [0, 0]
   for await (const row of newestFirst(memory, keys, Number.MAX_SAFE_INTEGER)) {
-    const going = await asItGoes(memory, name, row)
-    if (going === undefined) continue
+    const transferred = await toTransferredRow(memory, name, row)
+    if (transferred === undefined) continue
     messages += 1
-    bytes += messageLine(going).length
+    bytes += encodeMessageLine(transferred).length
   }
   return { messages, bytes }
 }
@@ -111,7 +111,7 @@ export async function measureHistory(memory: Reader, name: string): Promise<Hist
  * Returns the conversations to transfer. It skips message requests, because the other device asks the user about them
  * itself, and deleted conversations, of which only the keys remain.
  */
-async function conversationsOf(memory: Reader): Promise<readonly OldConversation[]> {
+async function conversationsToTransfer(memory: Reader): Promise<readonly TransferredConversation[]> {
   const all = await memory.all('conversations')
   return all
     .filter(({ standing, isDeleted }) => standing !== 'request' && !isDeleted)
@@ -123,7 +123,7 @@ async function conversationsOf(memory: Reader): Promise<readonly OldConversation
         kind,
         title,
         creator,
-        standing: standingElsewhere(row),
+        standing: userMembershipOf(row),
         ...(successor && { successor }),
         ...(lifetime && { lifetime }),
         ...(isAssumed && { isAssumed }),
@@ -132,7 +132,7 @@ async function conversationsOf(memory: Reader): Promise<readonly OldConversation
     })
 }
 
-async function contactsOf(memory: Reader): Promise<readonly OldContact[]> {
+async function contactsToTransfer(memory: Reader): Promise<readonly TransferredContact[]> {
   const all = await memory.all('contacts')
   return all.map(({ key, pinnedKey, ownerKey, firstSeenMs, isBlocked, blockedAtMs }) => {
     const known = { key, pinnedKey, ownerKey, firstSeenMs }
@@ -145,7 +145,7 @@ async function contactsOf(memory: Reader): Promise<readonly OldContact[]> {
  * Returns a message in the form in which it is transferred. Returns undefined if it is meaningless on the other device,
  * or will arrive there anyway.
  */
-async function asItGoes(
+async function toTransferredRow(
   memory: Reader,
   name: string,
   { upload: _, editDeliveries: __, isBrought: ___, ...row }: HistoryRow,
@@ -161,8 +161,8 @@ async function asItGoes(
   if (deliveries === undefined || !isWaiting) return row
   // An unsent message is also encrypted for the other device when it is sent.
   if ((await memory.get('drafts', row.key)) !== undefined) return undefined
-  const told = Object.entries(deliveries).map(([to, delivery]): [string, Delivery] => {
+  const adjusted = Object.entries(deliveries).map(([to, delivery]): [string, Delivery] => {
     return [to, delivery.state === 'waiting' ? { state: 'sent' } : delivery]
   })
-  return { ...row, deliveries: Object.fromEntries(told) }
+  return { ...row, deliveries: Object.fromEntries(adjusted) }
 }

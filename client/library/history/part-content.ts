@@ -6,20 +6,20 @@ import { concatBytes } from '../../../proto/basics/bytes.js'
 import { chunksOf } from '../../../proto/basics/stream-chunks.js'
 import { ClientError } from '../../core/errors.js'
 import type {
-  OldContact,
-  OldConversation,
-  OldMessages,
+  TransferredContact,
+  TransferredConversation,
+  TransferredHistory,
 } from '../../messaging/conversations/old-messages.js'
-import { textKey } from '../../messaging/runtime/messenger-parts.js'
+import { messageKeyOf } from '../../messaging/runtime/messenger-parts.js'
 import type { HistoryRow } from '../../messaging/store/message-store.js'
-import { placeOnShelf } from '../../messaging/store/places.js'
+import { positionInPartition } from '../../messaging/store/places.js'
 import { readConversation, readHistory } from '../../store/backup-content.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { JsonReader } from '../../store/json-reader.js'
 
-export interface PartFacts {
-  readonly conversations: readonly OldConversation[]
-  readonly contacts: readonly OldContact[]
+export interface PartHeader {
+  readonly conversations: readonly TransferredConversation[]
+  readonly contacts: readonly TransferredContact[]
 }
 
 /** The maximum size of a decompressed part. No honest client produces a larger one. */
@@ -27,9 +27,9 @@ const contentBytesMax = 64 * 1_024 * 1_024
 const lineEnd = 0x0a
 
 /** Encodes a message as one line of JSON. It omits the fields that the receiver can derive from the others. */
-export function messageLine(row: HistoryRow): Uint8Array {
-  const { key: _, shelf: __, direction: ___, ...said } = row
-  return encodeBytesJson(said)
+export function encodeMessageLine(row: HistoryRow): Uint8Array {
+  const { key: _, shelf: __, direction: ___, ...fields } = row
+  return encodeBytesJson(fields)
 }
 
 /**
@@ -37,38 +37,38 @@ export function messageLine(row: HistoryRow): Uint8Array {
  * @param messages Lines from `encodeMessageLine`.
  */
 export async function encodePart(
-  facts: PartFacts,
+  header: PartHeader,
   messages: readonly Uint8Array[],
 ): Promise<Uint8Array> {
-  const lines = [encodeBytesJson(facts), ...messages].flatMap((line) => [
+  const lines = [encodeBytesJson(header), ...messages].flatMap((line) => [
     line,
     Uint8Array.of(lineEnd),
   ])
-  return piped(concatBytes(...lines), new CompressionStream('gzip'))
+  return pipeThroughTransform(concatBytes(...lines), new CompressionStream('gzip'))
 }
 
 /**
  * Decodes a part, and skips messages of kinds that only newer clients know.
  * @throws ClientError `misbehaviour` if the part is malformed
  */
-export async function decodePart(part: Uint8Array): Promise<Omit<OldMessages, 'isLast'>> {
+export async function decodePart(part: Uint8Array): Promise<Omit<TransferredHistory, 'isLast'>> {
   try {
-    const content = await piped(part, new DecompressionStream('gzip'))
-    const [first = new Uint8Array(), ...lines] = linesOf(content)
-    const facts = new JsonReader(decodeBytesJson(first), 'facts')
+    const content = await pipeThroughTransform(part, new DecompressionStream('gzip'))
+    const [first = new Uint8Array(), ...lines] = splitLines(content)
+    const header = new JsonReader(decodeBytesJson(first), 'facts')
     return {
-      conversations: facts.list('conversations', readOldConversation),
-      contacts: facts.list('contacts', readContact),
-      messages: lines.flatMap((line) => messageIn(line) ?? []),
+      conversations: header.list('conversations', readOldConversation),
+      contacts: header.list('contacts', readContact),
+      messages: lines.flatMap((line) => decodeMessageLine(line) ?? []),
     }
   } catch (cause) {
-    const sentence =
+    const errorMessage =
       'The other device runs a newer version of Rookery. Update this one to receive earlier messages.'
-    throw new ClientError('misbehaviour', sentence, {}, { cause })
+    throw new ClientError('misbehaviour', errorMessage, {}, { cause })
   }
 }
 
-function linesOf(content: Uint8Array): Uint8Array[] {
+function splitLines(content: Uint8Array): Uint8Array[] {
   const lines: Uint8Array[] = []
   let from = 0
   for (let at = content.indexOf(lineEnd); at !== -1; at = content.indexOf(lineEnd, from)) {
@@ -78,14 +78,14 @@ function linesOf(content: Uint8Array): Uint8Array[] {
   return lines
 }
 
-function messageIn(line: Uint8Array): HistoryRow | undefined {
-  const said = decodeBytesJson(line) as Partial<HistoryRow>
-  const { conversation = '', sender = '', id = new Uint8Array() } = said
-  const derived = { key: textKey(conversation, sender, id), shelf: conversation, direction: 'in' }
+function decodeMessageLine(line: Uint8Array): HistoryRow | undefined {
+  const fields = decodeBytesJson(line) as Partial<HistoryRow>
+  const { conversation = '', sender = '', id = new Uint8Array() } = fields
+  const derived = { key: messageKeyOf(conversation, sender, id), shelf: conversation, direction: 'in' }
   try {
-    const row = readHistory(new JsonReader({ ...said, ...derived }, 'message'))
+    const row = readHistory(new JsonReader({ ...fields, ...derived }, 'message'))
     // Throws for a row with an invalid position, which the message store would refuse.
-    placeOnShelf(row)
+    positionInPartition(row)
     return row
   } catch (error) {
     if (error instanceof RangeError) return undefined
@@ -93,7 +93,7 @@ function messageIn(line: Uint8Array): HistoryRow | undefined {
   }
 }
 
-function readOldConversation(conversation: JsonReader): OldConversation {
+function readOldConversation(conversation: JsonReader): TransferredConversation {
   const isAssumed = conversation.maybe('isAssumed', (one) => one.flag('isAssumed'))
   const formerMembers = conversation.maybe('formerMembers', (one) => one.textList('formerMembers'))
   return {
@@ -103,7 +103,7 @@ function readOldConversation(conversation: JsonReader): OldConversation {
   }
 }
 
-function readContact(contact: JsonReader): OldContact {
+function readContact(contact: JsonReader): TransferredContact {
   const isBlocked = contact.maybe('isBlocked', (one) => one.flag('isBlocked'))
   const blockedAtMs = contact.maybe('blockedAtMs', (one) => one.number('blockedAtMs'))
   return {
@@ -120,7 +120,7 @@ function readContact(contact: JsonReader): OldContact {
  * Passes bytes through a compression or decompression stream.
  * @throws RangeError if the output is too long
  */
-async function piped(
+async function pipeThroughTransform(
   bytes: Uint8Array,
   transform: CompressionStream | DecompressionStream,
 ): Promise<Uint8Array> {

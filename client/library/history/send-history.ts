@@ -8,29 +8,29 @@ import { contactFileId } from '../../../proto/requests/contact-file-id.js'
 import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../../messaging/content/attached-file.js'
 import {
-  countPieces,
+  countChunks,
   fileSizeMax,
-  sealedPieceBytes,
-  sealPiece,
+  encryptedChunkBytes,
+  encryptChunk,
 } from '../../messaging/files/sealed-pieces.js'
-import { upload } from '../../messaging/files/upload.js'
+import { uploadChunks } from '../../messaging/files/upload.js'
 import type { TransferRounds, TransferRow } from '../../messaging/store/message-store.js'
 import { type PackedPart, packPart } from './pack-part.js'
-import { openFresh, type TransferWork, waitAfter } from './transfer-work.js'
-import { troubles } from './troubles.js'
+import { openAnonymousClient, type TransferTask, waitBeforeRetry } from './transfer-work.js'
+import { transferReasons } from './troubles.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 /** How long nodes keep files. */
-const keptMs = 14 * dayMs
+const retentionMs = 14 * dayMs
 /**
  * The most bytes to upload per retention period. It is half of a name's quota at a home node, which leaves space for
  * pictures from contacts.
  */
-const bytesKeptMax = 64 * 2 ** 20
+const storedBytesMax = 64 * 2 ** 20
 /** How long an online device may take to confirm a part before the transfer is shown as waiting. */
-const patienceMs = 90_000
-const reachAgainMs = 30_000
+const confirmTimeoutMs = 90_000
+const reachRetryMs = 30_000
 
 interface ReadyPart extends PackedPart {
   readonly transfer: Uint8Array
@@ -40,9 +40,9 @@ interface ReadyPart extends PackedPart {
   isThere: boolean
 }
 
-export async function sendHistory(work: TransferWork): Promise<void> {
+export async function sendHistory(work: TransferTask): Promise<void> {
   let ready: ReadyPart | undefined
-  let hasTold = false
+  let hasAnnounced = false
   for (let failures = 0; ; ) {
     const row = work.row()
     if (row?.state !== 'going' || row.rounds === undefined) return
@@ -51,37 +51,37 @@ export async function sendHistory(work: TransferWork): Promise<void> {
       if (row.part === undefined) {
         const reached = await work.parts.messenger.transfers.reach(row.device)
         if (reached !== 'told') {
-          work.waitFor(troubles[reached === 'absent' ? 'not-in-chats' : 'earlier-program'])
-          await work.changed(reachAgainMs)
+          work.waitFor(transferReasons[reached === 'absent' ? 'not-in-chats' : 'earlier-program'])
+          await work.changed(reachRetryMs)
           continue
         }
-        ready ??= await pack(work, row, row.rounds)
-        if (await leave(work, ready, row.rounds)) {
-          await tell(work, ready, row.rounds)
+        ready ??= await prepareNextPart(work, row, row.rounds)
+        if (await uploadPart(work, ready, row.rounds)) {
+          await announcePart(work, ready, row.rounds)
           // The other device has confirmed the previous part, so the transfer is no longer waiting.
           work.waitFor(undefined)
           ready = undefined
-          hasTold = true
+          hasAnnounced = true
         }
-      } else if (hasTold && ready === undefined && !row.part.isLast) {
+      } else if (hasAnnounced && ready === undefined && !row.part.isLast) {
         // Upload the next part while the other device downloads the previous one.
-        ready = await pack(work, row, row.rounds)
-        await leave(work, ready, row.rounds)
-      } else await untilTaken(work, row, row.rounds)
+        ready = await prepareNextPart(work, row, row.rounds)
+        await uploadPart(work, ready, row.rounds)
+      } else await waitForConfirmation(work, row, row.rounds)
       failures = 0
     } catch (error) {
       failures += 1
-      await waitAfter(work, error, failures)
+      await waitBeforeRetry(work, error, failures)
     }
   }
 }
 
-async function pack(
-  { parts }: TransferWork,
+async function prepareNextPart(
+  { parts: deps }: TransferTask,
   { transfer, number, part }: TransferRow,
   rounds: TransferRounds,
 ): Promise<ReadyPart> {
-  const { memory, name, random } = parts
+  const { memory, name, random } = deps
   const next = (part?.number ?? number) + 1
   const packed = await packPart(memory, name, next, rounds)
   const size = packed.content.length
@@ -93,7 +93,7 @@ async function pack(
     // A placeholder. The node is chosen when the part is uploaded.
     node: new Uint8Array(32),
     size,
-    pieces: countPieces(size),
+    pieces: countChunks(size),
     type: 'application/gzip',
     name: '',
   }
@@ -104,34 +104,34 @@ async function pack(
  * Uploads a part to a home node, unless it is already there.
  * @returns False if the transfer's quota has no space for it yet.
  */
-async function leave(
-  work: TransferWork,
+async function uploadPart(
+  work: TransferTask,
   ready: ReadyPart,
   { bytes, begunAt }: TransferRounds,
 ): Promise<boolean> {
   if (ready.isThere) return true
-  const { parts, signal } = work
-  const { clock, name } = parts
+  const { parts: deps, signal } = work
+  const { clock, name } = deps
   const { file, content } = ready
-  const spans = 1 + Math.max(0, Math.floor((clock.nowMs() - begunAt / 1_000) / keptMs))
-  if (bytes + bytesOf(file) > spans * bytesKeptMax) {
-    work.waitFor(troubles['half-sent'])
+  const retentionPeriods = 1 + Math.max(0, Math.floor((clock.nowMs() - begunAt / 1_000) / retentionMs))
+  if (bytes + uploadedBytesOf(file) > retentionPeriods * storedBytesMax) {
+    work.waitFor(transferReasons['half-sent'])
     await work.changed(hourMs)
     return false
   }
-  const ending = { clock, signal }
-  const nodes = await parts.homesOf(name, ending)
+  const waitOptions = { clock, signal }
+  const nodes = await deps.homesOf(name, waitOptions)
   // The other device tries this node first, and then the other home nodes.
   ready.file = { ...file, node: nodes[0] ?? file.node }
-  const client = await openFresh(work)
+  const client = await openAnonymousClient(work)
   try {
-    await upload(client, {
-      ...ending,
+    await uploadChunks(client, {
+      ...waitOptions,
       name,
       nodes,
       fileId: file.id,
       pieces: file.pieces,
-      piece: async (number) => sealPiece(file, number, content),
+      piece: async (number) => encryptChunk(file, number, content),
       onPieces: () => work.waitFor(undefined),
     })
   } finally {
@@ -141,22 +141,22 @@ async function leave(
   return true
 }
 
-const bytesOf = ({ pieces }: AttachedFile) => pieces * sealedPieceBytes
+const uploadedBytesOf = ({ pieces }: AttachedFile) => pieces * encryptedChunkBytes
 
-async function tell(
-  { parts, key }: TransferWork,
+async function announcePart(
+  { parts: deps, key }: TransferTask,
   { transfer, number, file, messages, isLast, next }: ReadyPart,
   rounds: TransferRounds,
 ): Promise<void> {
-  const nowMs = parts.clock.nowMs()
-  await parts.messenger.transfers.change(key, (now) => {
-    if (now?.state !== 'going' || !equalBytes(now.transfer, transfer)) return undefined
-    const { allMessages } = now
-    const part = { number, file, messages: now.messages + messages, allMessages, isLast }
-    const bytes = rounds.bytes + bytesOf(file)
-    const told = { bytes, partAtMs: nowMs, toldAtMs: nowMs, toldTimes: 1 }
+  const nowMs = deps.clock.nowMs()
+  await deps.messenger.transfers.change(key, (current) => {
+    if (current?.state !== 'going' || !equalBytes(current.transfer, transfer)) return undefined
+    const { allMessages } = current
+    const part = { number, file, messages: current.messages + messages, allMessages, isLast }
+    const bytes = rounds.bytes + uploadedBytesOf(file)
+    const announcement = { bytes, partAtMs: nowMs, toldAtMs: nowMs, toldTimes: 1 }
     return {
-      row: { ...now, part, rounds: { ...rounds, ...next, ...told } },
+      row: { ...current, part, rounds: { ...rounds, ...next, ...announcement } },
       content: { kind: 'history', step: 'part', transfer, ...part },
       isOnlyIfTold: true,
     }
@@ -167,28 +167,28 @@ async function tell(
  * Waits for the other device to confirm the current part. The announcement may be lost, so it is repeated daily. The
  * device may also stay offline, so the transfer fails shortly before the node drops the part.
  */
-async function untilTaken(
-  work: TransferWork,
+async function waitForConfirmation(
+  work: TransferTask,
   { part, transfer }: TransferRow,
   { toldAtMs, partAtMs }: TransferRounds,
 ): Promise<void> {
   const { clock, messenger } = work.parts
   const nowMs = clock.nowMs()
-  if (nowMs - partAtMs > keptMs - dayMs) {
-    const sentence =
+  if (nowMs - partAtMs > retentionMs - dayMs) {
+    const errorMessage =
       'The other device did not receive the messages within two weeks. Start again when Rookery is open there.'
-    throw new ClientError('refused', sentence)
+    throw new ClientError('refused', errorMessage)
   }
   const sinceMs = Math.abs(nowMs - toldAtMs)
   if (sinceMs < dayMs) {
-    if (sinceMs >= patienceMs) work.waitFor(troubles['not-taken'])
-    return work.changed(sinceMs < patienceMs ? patienceMs - sinceMs : hourMs)
+    if (sinceMs >= confirmTimeoutMs) work.waitFor(transferReasons['not-taken'])
+    return work.changed(sinceMs < confirmTimeoutMs ? confirmTimeoutMs - sinceMs : hourMs)
   }
-  await messenger.transfers.change(work.key, (now) => {
-    if (now?.rounds === undefined || now.part?.number !== part?.number) return undefined
-    const toldTimes = now.rounds.toldTimes + 1
-    const row = { ...now, rounds: { ...now.rounds, toldAtMs: nowMs, toldTimes } }
-    if (now.part === undefined) return { row }
-    return { row, content: { kind: 'history', step: 'part', transfer, ...now.part } }
+  await messenger.transfers.change(work.key, (current) => {
+    if (current?.rounds === undefined || current.part?.number !== part?.number) return undefined
+    const toldTimes = current.rounds.toldTimes + 1
+    const row = { ...current, rounds: { ...current.rounds, toldAtMs: nowMs, toldTimes } }
+    if (current.part === undefined) return { row }
+    return { row, content: { kind: 'history', step: 'part', transfer, ...current.part } }
   })
 }

@@ -5,20 +5,20 @@
 import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { AttachedFile } from '../../messaging/content/attached-file.js'
-import { inOrder } from '../../messaging/files/in-order.js'
+import { runInOrder } from '../../messaging/files/in-order.js'
 import { downloadWindow } from '../../messaging/files/limits.js'
-import { PieceTaker } from '../../messaging/files/piece-taker.js'
-import { countPieces, fileSizeMax } from '../../messaging/files/sealed-pieces.js'
+import { ChunkFetcher } from '../../messaging/files/piece-taker.js'
+import { countChunks, fileSizeMax } from '../../messaging/files/sealed-pieces.js'
 import { decodePart } from './part-content.js'
-import { openFresh, type TransferWork, waitAfter } from './transfer-work.js'
-import { troubles } from './troubles.js'
+import { openAnonymousClient, type TransferTask, waitBeforeRetry } from './transfer-work.js'
+import { transferReasons } from './troubles.js'
 
-const takingMs = 120_000
+const downloadTimeoutMs = 120_000
 /** How long an online sender may take to announce the next part before the transfer is shown as waiting. */
-const patienceMs = 90_000
+const nextPartTimeoutMs = 90_000
 const hourMs = 3_600_000
 
-export async function takeHistory(work: TransferWork): Promise<void> {
+export async function receiveHistory(work: TransferTask): Promise<void> {
   const { transfers } = work.parts.messenger
   let sinceMs = work.parts.clock.elapsedMs()
   for (let failures = 0; ; ) {
@@ -27,20 +27,20 @@ export async function takeHistory(work: TransferWork): Promise<void> {
     const { part, transfer } = row
     if (part === undefined) {
       const waitedMs = work.parts.clock.elapsedMs() - sinceMs
-      if (waitedMs >= patienceMs) work.waitFor(troubles['nothing-sent'])
-      await work.changed(waitedMs < patienceMs ? patienceMs - waitedMs : hourMs)
+      if (waitedMs >= nextPartTimeoutMs) work.waitFor(transferReasons['nothing-sent'])
+      await work.changed(waitedMs < nextPartTimeoutMs ? nextPartTimeoutMs - waitedMs : hourMs)
       continue
     }
     const { number, messages, isLast } = part
     try {
-      const content = await decodePart(await fetchFile(work, part.file))
+      const content = await decodePart(await downloadPart(work, part.file))
       await transfers.add({ ...content, isLast })
-      await transfers.change(work.key, (now) => {
+      await transfers.change(work.key, (current) => {
         // The other device may have restarted the transfer in the meantime.
-        if (now?.part?.number !== number || !equalBytes(now.transfer, transfer)) return undefined
-        const { part: _, ...others } = now
+        if (current?.part?.number !== number || !equalBytes(current.transfer, transfer)) return undefined
+        const { part: _, ...others } = current
         return {
-          row: { ...others, number, messages, state: isLast ? 'done' : now.state },
+          row: { ...others, number, messages, state: isLast ? 'done' : current.state },
           content: { kind: 'history', step: 'taken', transfer, number },
         }
       })
@@ -49,36 +49,36 @@ export async function takeHistory(work: TransferWork): Promise<void> {
       sinceMs = work.parts.clock.elapsedMs()
     } catch (error) {
       failures += 1
-      await waitAfter(work, error, failures)
+      await waitBeforeRetry(work, error, failures)
     }
   }
 }
 
-async function fetchFile(work: TransferWork, file: AttachedFile): Promise<Uint8Array> {
-  const { parts, signal } = work
-  const { clock, name, homesOf } = parts
-  if (file.size > fileSizeMax || file.pieces !== countPieces(file.size)) {
+async function downloadPart(work: TransferTask, file: AttachedFile): Promise<Uint8Array> {
+  const { parts: deps, signal } = work
+  const { clock, name, homesOf } = deps
+  if (file.size > fileSizeMax || file.pieces !== countChunks(file.size)) {
     throw new ClientError('refused', { code: 'other-device-newer' })
   }
-  const taker = new PieceTaker({
+  const downloader = new ChunkFetcher({
     clock,
     signal,
     file,
-    patienceMs: takingMs,
-    open: () => openFresh(work),
+    patienceMs: downloadTimeoutMs,
+    open: () => openAnonymousClient(work),
     others: () => homesOf(name, { clock, signal }),
     onWaiting() {},
   })
   const pieces: Uint8Array[] = []
   try {
-    for await (const { content } of inOrder(file.pieces, downloadWindow, (one) =>
-      taker.take(one),
+    for await (const { content } of runInOrder(file.pieces, downloadWindow, (one) =>
+      downloader.take(one),
     )) {
       work.waitFor(undefined)
       pieces.push(content)
     }
   } finally {
-    taker.close()
+    downloader.close()
   }
   return concatBytes(...pieces)
 }

@@ -4,7 +4,7 @@
  */
 import type { HistoryTrouble } from '../../messaging/events.js'
 
-export const troubles: Readonly<Record<HistoryTrouble, string>> = {
+export const transferReasons: Readonly<Record<HistoryTrouble, string>> = {
   offline: 'Copying continues when this device is online.',
   'not-in-chats':
     'The other device is not in your chats yet. This takes a few minutes after it comes online.',
@@ -21,7 +21,7 @@ export const troubles: Readonly<Record<HistoryTrouble, string>> = {
 }
 
 /** Returns the code of a reason, or undefined for any other text, such as an error message from a node. */
-export function troubleOf(reason: string): HistoryTrouble | undefined {
-  const known = Object.keys(troubles) as HistoryTrouble[]
-  return known.find((trouble) => troubles[trouble] === reason)
+export function transferReasonCode(reason: string): HistoryTrouble | undefined {
+  const known = Object.keys(transferReasons) as HistoryTrouble[]
+  return known.find((trouble) => transferReasons[trouble] === reason)
 }

@@ -5,7 +5,7 @@ import type { Verified } from '../../../proto/signatures/signatures.js'
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { nodeShareMsDefault, timeoutMsDefault } from '../../core/default-timeouts.js'
-import { type Answer, answerTo, memberIndex } from './nodes.js'
+import { type Answer, toPingAnswer, memberIndex } from './nodes.js'
 
 /** What a client knows about a node without asking. */
 export interface KnownNode {
@@ -43,7 +43,7 @@ export async function listNodes(
 ): Promise<ListedNode[]> {
   const timeoutMs = Math.min(options.timeoutMs ?? timeoutMsDefault, nodeShareMsDefault)
   const answerOf = (node: string) =>
-    answerTo(async () => (await client.ping({ ...options, timeoutMs, node })).roundTripMs)
+    toPingAnswer(async () => (await client.ping({ ...options, timeoutMs, node })).roundTripMs)
   const nodes = (await client.nodes(options)).map(async (presence) => ({
     presence,
     member: memberIndex(presence.nodeKey, client.manifests),

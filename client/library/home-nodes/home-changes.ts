@@ -7,26 +7,26 @@ import { homeNodesMax } from '../../../proto/limits.js'
 import { contextOf } from '../../core/client-context.js'
 import type { Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { drawHomes } from '../../core/names/drawing-homes.js'
+import { pickHomeNodes } from '../../core/names/drawing-homes.js'
 import type { Deadline } from '../../core/waiting.js'
-import { withNodeOf } from '../../messaging/mail/home-nodes.js'
+import { withNodeByKey } from '../../messaging/mail/home-nodes.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import { type Answer, answerTo, shortKey } from './nodes.js'
+import { type Answer, toPingAnswer, shortKey } from './nodes.js'
 
 type NodeKeys = readonly Uint8Array[]
 
 /** The dependencies for checking which nodes respond and can become home nodes. */
-export interface Asking {
+export interface PingContext {
   readonly client: Client
   /** Returns a new deadline for one request, starting now. */
   readonly deadline: () => Deadline
 }
 
-export function answerOf({ client, deadline }: Asking, node: Uint8Array): Promise<Answer> {
+export function pingNode({ client, deadline }: PingContext, node: Uint8Array): Promise<Answer> {
   const context = contextOf(client)
-  return answerTo(() =>
-    withNodeOf(context, node, deadline(), 1, async ({ address }, share) => {
+  return toPingAnswer(() =>
+    withNodeByKey(context, node, deadline(), 1, async ({ address }, share) => {
       const startedMs = performance.now()
       await context.federation.ask(address, { kind: 'ping' }, share)
       return performance.now() - startedMs
@@ -39,11 +39,11 @@ export function answerOf({ client, deadline }: Asking, node: Uint8Array): Promis
  * @param wanted The number of nodes to add. 0 means as many as are allowed.
  * @throws ClientError `invalid-input`
  */
-export function expectRoom(before: NodeKeys, wanted: number): void {
-  const room = homeNodesMax - before.length
-  if (room > 0 && wanted <= room) return
-  const sentence = `A name can have at most ${homeNodesMax} home nodes. You already have ${before.length}.`
-  throw new ClientError('invalid-input', sentence)
+export function assertCanAddHomeNodes(before: NodeKeys, wanted: number): void {
+  const freeSlots = homeNodesMax - before.length
+  if (freeSlots > 0 && wanted <= freeSlots) return
+  const errorMessage = `A name can have at most ${homeNodesMax} home nodes. You already have ${before.length}.`
+  throw new ClientError('invalid-input', errorMessage)
 }
 
 /**
@@ -51,15 +51,15 @@ export function expectRoom(before: NodeKeys, wanted: number): void {
  * @param nodes The keys of members. If it is empty, responding members are picked at random until the list is full.
  * @throws ClientError `timeout` if a node does not respond, because senders could not store messages there
  */
-export async function homesWith(
-  asking: Asking,
+export async function withHomeNodesAdded(
+  pingContext: PingContext,
   before: NodeKeys,
   nodes: NodeKeys,
 ): Promise<NodeKeys> {
-  if (nodes.length === 0) return [...before, ...(await drawn(asking, before))]
+  if (nodes.length === 0) return [...before, ...(await pickRandomMembers(pingContext, before))]
   const after = [...before]
   for (const node of nodes) {
-    if (!hasNode(after, node)) after.push(await expectAnswer(asking, node))
+    if (!hasNode(after, node)) after.push(await requireResponding(pingContext, node))
   }
   return after
 }
@@ -68,8 +68,8 @@ export async function homesWith(
  * Returns the list of home nodes without the given one.
  * @throws ClientError `invalid-input` if it is the only one
  */
-export function homesWithout(before: NodeKeys, gone: Uint8Array): NodeKeys {
-  if (before.length > 1) return before.filter((one) => !equalBytes(one, gone))
+export function withHomeNodeRemoved(before: NodeKeys, removed: Uint8Array): NodeKeys {
+  if (before.length > 1) return before.filter((one) => !equalBytes(one, removed))
   throw new ClientError('invalid-input', 'This is your only home node.')
 }
 
@@ -78,18 +78,18 @@ export function homesWithout(before: NodeKeys, gone: Uint8Array): NodeKeys {
  * @param to The member that replaces `from`. If undefined, a responding member is picked at random.
  * @throws ClientError `timeout`, `invalid-input`
  */
-export async function homesMoved(
-  asking: Asking,
+export async function withHomeNodeReplaced(
+  pingContext: PingContext,
   before: NodeKeys,
   from: Uint8Array,
   to: Uint8Array | undefined,
 ): Promise<NodeKeys> {
   if (to !== undefined && hasNode(before, to)) {
-    const sentence = `${shortKey(to)} is already one of your home nodes.`
-    throw new ClientError('invalid-input', sentence)
+    const errorMessage = `${shortKey(to)} is already one of your home nodes.`
+    throw new ClientError('invalid-input', errorMessage)
   }
   const [next] =
-    to === undefined ? await drawn(asking, before, 1) : [await expectAnswer(asking, to)]
+    to === undefined ? await pickRandomMembers(pingContext, before, 1) : [await requireResponding(pingContext, to)]
   return before.map((node) => (next !== undefined && equalBytes(node, from) ? next : node))
 }
 
@@ -101,12 +101,12 @@ export function hasNode(nodes: NodeKeys, node: Uint8Array): boolean {
  * Picks up to `count` responding members at random that are not home nodes yet.
  * @throws ClientError `timeout` if no other member responds
  */
-async function drawn(
-  { client, deadline }: Asking,
+async function pickRandomMembers(
+  { client, deadline }: PingContext,
   before: NodeKeys,
   count = homeNodesMax - before.length,
 ): Promise<NodeKeys> {
-  const nodes = await drawHomes(contextOf(client), before, deadline(), count)
+  const nodes = await pickHomeNodes(contextOf(client), before, deadline(), count)
   if (nodes.length > 0) return nodes
   throw new ClientError('timeout', 'No other member of the federation answers right now.')
 }
@@ -115,13 +115,13 @@ async function drawn(
  * Pings a node, and returns its key.
  * @throws ClientError `timeout` if it does not respond
  */
-async function expectAnswer(asking: Asking, node: Uint8Array): Promise<Uint8Array> {
-  const answer = await answerOf(asking, node)
+async function requireResponding(pingContext: PingContext, node: Uint8Array): Promise<Uint8Array> {
+  const answer = await pingNode(pingContext, node)
   if (answer.answers) return node
   throw new ClientError('timeout', `${shortKey(node)} does not answer: ${answer.reason}`)
 }
 
-export interface HomeChange {
+export interface HomeNodeChange {
   readonly before: NodeKeys
   readonly after: NodeKeys
   /**
@@ -138,7 +138,7 @@ export interface HomeChange {
    * @param loss A description of what would be lost, as a sentence without its full stop.
    * @throws An error if the node must be kept.
    */
-  readonly expectLeavable: (silent: HomeState, loss: string) => Promise<void>
+  readonly confirmRemoval: (silent: HomeState, loss: string) => Promise<void>
 }
 
 /**
@@ -146,14 +146,14 @@ export interface HomeChange {
  * afterwards for messages that arrived in between.
  * @returns Whether the registration had to be changed.
  */
-export async function changeHomes(change: HomeChange): Promise<boolean> {
-  const { before, after, update, withMessenger, fetchAll, expectLeavable } = change
-  const left = before.filter((node) => !hasNode(after, node))
-  if (left.length === 0) return update()
+export async function changeHomeNodes(change: HomeNodeChange): Promise<boolean> {
+  const { before, after, update, withMessenger, fetchAll, confirmRemoval: expectLeavable } = change
+  const removedNodes = before.filter((node) => !hasNode(after, node))
+  if (removedNodes.length === 0) return update()
   return withMessenger(async (messenger) => {
-    await fetchWhatCan(() => fetchAll(messenger))
+    await tryFetch(() => fetchAll(messenger))
     const silent = messenger.homes.find(
-      ({ node, state }) => hasNode(left, node) && state !== 'live',
+      ({ node, state }) => hasNode(removedNodes, node) && state !== 'live',
     )
     if (silent !== undefined) {
       const loss = `${shortKey(silent.node)} does not answer. Messages stored there would be lost`
@@ -161,7 +161,7 @@ export async function changeHomes(change: HomeChange): Promise<boolean> {
     }
     const isChanged = await update()
     // Senders look a name up only every few minutes, so messages may still arrive at the old node.
-    await fetchWhatCan(() => fetchAll(messenger))
+    await tryFetch(() => fetchAll(messenger))
     return isChanged
   })
 }
@@ -169,7 +169,7 @@ export async function changeHomes(change: HomeChange): Promise<boolean> {
 /**
  * Fetches the mailboxes, and ignores failures to reach a home node. The caller sees those in the state of each node.
  */
-async function fetchWhatCan(fetchAll: () => Promise<unknown>): Promise<void> {
+async function tryFetch(fetchAll: () => Promise<unknown>): Promise<void> {
   try {
     await fetchAll()
   } catch (error) {

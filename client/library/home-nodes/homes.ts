@@ -1,26 +1,26 @@
 /** Waits for the login at the home nodes to finish. */
 import { ClientError } from '../../core/errors.js'
-import { expectGoingOn } from '../../core/waiting.js'
+import { throwIfAborted } from '../../core/waiting.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import { type Until, waitingFor } from '../messenger/waiting-for.js'
+import { type WaitLimits, waitForCondition } from '../messenger/waiting-for.js'
 
 /**
  * Waits until each home node has either failed or become ready, or until the timeout. A node is ready when this device
  * is logged in and has uploaded its key packages, so that others can start conversations with it.
  * @throws ClientError `aborted`
  */
-export async function homesSettled(
+export async function waitForHomeNodes(
   messenger: Pick<Messenger, 'homes' | 'onEvent'>,
-  until: Until,
+  limits: WaitLimits,
 ): Promise<readonly HomeState[]> {
-  await waitingFor(messenger, until, () => isSettled(messenger.homes) || undefined)
-  for (const signal of until.signals) expectGoingOn(signal)
+  await waitForCondition(messenger, limits, () => isSettled(messenger.homes) || undefined)
+  for (const signal of limits.signals) throwIfAborted(signal)
   return messenger.homes
 }
 
 /** Whether an error that follows a successful registration is temporary: the registration stands, and the rest is done later. */
-export function isPassing(error: unknown): boolean {
+export function isTemporaryError(error: unknown): boolean {
   return error instanceof ClientError && !['aborted', 'closed', 'memory'].includes(error.code)
 }
 

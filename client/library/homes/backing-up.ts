@@ -2,24 +2,24 @@
 import { NothingSavedError } from '../../messaging/store/message-store.js'
 import { backupOf } from '../../store/backup.js'
 import { type BackupPart, encodeBackup } from '../../store/backup-content.js'
-import { sealBackupBy } from '../../store/backup-format.js'
+import { sealBackupWith } from '../../store/backup-format.js'
 import { HomeError } from '../../store/errors.js'
-import { takeOverMarks } from '../messenger/former-read-marks.js'
-import type { Place } from './storage-location.js'
+import { migrateReadMarks } from '../messenger/former-read-marks.js'
+import type { HomeStorage } from './storage-location.js'
 
 /** Yields the content of a backup, reading each part from storage on demand. */
-export async function* backupParts(place: Place): AsyncGenerator<BackupPart, void, undefined> {
-  for (const { name, publicKey } of await place.keys.list()) {
-    await takeOverMarks(place, name, await place.messages(name, publicKey)).catch(onlyNoRoom)
+export async function* backupParts(storage: HomeStorage): AsyncGenerator<BackupPart, void, undefined> {
+  for (const { name, publicKey } of await storage.keys.list()) {
+    await migrateReadMarks(storage, name, await storage.messages(name, publicKey)).catch(ignoreDiskFull)
   }
-  yield* backupOf(place, Date.now())
+  yield* backupOf(storage, Date.now())
 }
 
 /**
  * Ignores the error of a full disk, which is when a backup is needed most. At worst, some messages count as unread in
  * the restored home.
  */
-function onlyNoRoom(error: unknown): void {
+function ignoreDiskFull(error: unknown): void {
   if (!(error instanceof NothingSavedError)) throw error
 }
 
@@ -28,11 +28,11 @@ function onlyNoRoom(error: unknown): void {
  * @throws HomeError `passphrase` if the passphrase is empty
  */
 export async function* backupFile(
-  place: Place,
+  storage: HomeStorage,
   passphrase: string,
 ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
   if (passphrase === '') throw new HomeError('passphrase', 'The passphrase is empty.')
-  const file = sealBackupBy(place.cipher, encodeBackup(backupParts(place)), passphrase)
+  const file = sealBackupWith(storage.cipher, encodeBackup(backupParts(storage)), passphrase)
   // Copy each chunk, because a Blob accepts only arrays that are backed by a plain ArrayBuffer.
-  for await (const piece of file) yield new Uint8Array(piece)
+  for await (const chunk of file) yield new Uint8Array(chunk)
 }

@@ -8,10 +8,10 @@ import { mixnetKeysOf } from '../../../proto/invites/mixnet-address.js'
  * Nym mixnet address.
  * @throws RefusedError `malformed`
  */
-export function givenInvite(text: string): Invite {
+export function parseEnteredInvite(text: string): Invite {
   const invite = parseInvite(text)
-  const odd = invite.addresses.find((address) => mixnetKeysOf(address) === undefined)
-  if (odd === undefined) return invite
-  const sentence = `This invite is cut off or damaged: ${quoted(odd)} is not a complete mixnet address. Copy the whole invite.`
-  throw new RefusedError('malformed', sentence)
+  const invalidAddress = invite.addresses.find((address) => mixnetKeysOf(address) === undefined)
+  if (invalidAddress === undefined) return invite
+  const errorMessage = `This invite is cut off or damaged: ${quoted(invalidAddress)} is not a complete mixnet address. Copy the whole invite.`
+  throw new RefusedError('malformed', errorMessage)
 }

@@ -1,10 +1,10 @@
 /** Writes and reads the backups of a home folder step by step, for programs that show progress and ask for passphrases. */
 
 import type { CallOptions, Client } from '../../core/connect.js'
-import { expectGoingOn } from '../../core/waiting.js'
-import type { BackupFacts, BackupPart } from '../../store/backup-content.js'
+import { throwIfAborted } from '../../core/waiting.js'
+import type { BackupHeader, BackupPart } from '../../store/backup-content.js'
 import type { Home } from '../../store/home.js'
-import { openedBy, type Passphrase } from '../../store/passphrase.js'
+import { tryPassphrases, type Passphrase } from '../../store/passphrase.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
 import type { RestoredHome } from './restoring.js'
 
@@ -44,7 +44,7 @@ export async function createBackup(
   const { encodeBackup } = await import('../../store/backup-content.js')
   const { sealBackup } = await import('../../store/backup-file.js')
   const { parts, told } = counting(backupParts(home), (messages) => {
-    expectGoingOn(signal)
+    throwIfAborted(signal)
     onProgress?.(messages)
   })
   return {
@@ -66,7 +66,7 @@ export async function createBackup(
 
 /** Passes the parts of a backup through, and records its header and the number of messages for the summary. */
 function counting(all: AsyncIterable<BackupPart>, onMessage: (messages: number) => void) {
-  let facts: BackupFacts | undefined
+  let facts: BackupHeader | undefined
   let messages = 0
   async function* parts(): AsyncGenerator<BackupPart, void, undefined> {
     for await (const part of all) {
@@ -113,7 +113,7 @@ export async function openBackup(
   const backup = await readBackup(abortable(content, signal), description, signal)
   return {
     async unlock(given) {
-      const opened = await openedBy(given, (text) => backup.open(text))
+      const opened = await tryPassphrases(given, (text) => backup.open(text))
       return {
         async restore(folder, passphrase) {
           const parts = decodeBackup(backup.format, opened, description)
@@ -134,7 +134,7 @@ async function* abortable(
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   for await (const bytes of content) {
-    expectGoingOn(signal)
+    throwIfAborted(signal)
     yield bytes
   }
 }

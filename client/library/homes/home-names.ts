@@ -17,7 +17,7 @@ export async function namesIn(home: Home): Promise<readonly string[]> {
 /** Returns the device code of the key that this home created for the name, or undefined if there is no such key. */
 export async function requestedCode(home: Home, name: string): Promise<string | undefined> {
   const federationId = federationOf(home)
-  const { requestedCode: codeOf } = await import('../devices/device-requests.js')
+  const { requestedDeviceCode: codeOf } = await import('../devices/device-requests.js')
   return federationId && codeOf({ keys: home.keys, federationId }, name)
 }
 
@@ -57,14 +57,14 @@ async function stateOf(
   const device = registration && loginKeys(registration).find(isHere)
   return {
     name,
-    status: statusNow(),
+    status: deriveStatus(),
     fingerprint: registration && fingerprintOf(registration.ownerKey),
     sequence: registration?.sequence,
     device: device && registration?.action !== 'retire' ? fingerprintOf(device) : undefined,
     underWay: draft?.action,
   }
 
-  function statusNow(): NameStatus {
+  function deriveStatus(): NameStatus {
     if (registration === undefined) return draft === undefined ? 'unused' : 'under way'
     if (!isHere(registration.ownerKey)) return 'lost'
     return registration.action === 'retire' ? 'retired' : 'held'
@@ -79,7 +79,7 @@ export async function nameStates(home: Home): Promise<NameState[]> {
 
 /** Returns the public key with which this home logs in for the name, or undefined if the name lists no device of this home. */
 export async function loginKeyOf(home: Home, name: string): Promise<Uint8Array | undefined> {
-  const { deviceOf } = await import('../messenger/own-names.js')
+  const { findDeviceKey: deviceOf } = await import('../messenger/own-names.js')
   return deviceOf(home, name, undefined, {})
 }
 
@@ -91,8 +91,8 @@ export async function listedDevices(
   home: Home,
   found: LookupResult,
 ): Promise<{ name: string; sequence: number; devices: readonly Device[] }> {
-  const { heldIn } = await import('../devices/registrations.js')
-  const { devicesIn } = await import('../devices/listed-devices.js')
+  const { requireRegistration: heldIn } = await import('../devices/registrations.js')
+  const { listedDevices: devicesIn } = await import('../devices/listed-devices.js')
   const registration = heldIn(found)
   const { name, sequence } = registration
   return { name, sequence, devices: devicesIn(registration, await home.keys.list()) }

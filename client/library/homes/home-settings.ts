@@ -2,15 +2,15 @@
 
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import type { Home } from '../../store/home.js'
-import { storedMixnet } from './mixnet.js'
+import { parseStoredMixnet } from './mixnet.js'
 
 /** Returns the stored invite and mixnet configuration of a home. */
-export function settingsOf(home: Home) {
+export function homeSettingsOf(home: Home) {
   return { invite: home.setting('invite'), mixnet: home.setting('mixnet') }
 }
 
 /** Returns the mixnet configuration that the home has saved, if any. @throws CarrierError `configuration` */
 export function mixnetFor(home: Home): CarrierConfiguration | undefined {
   const stored = home.setting('mixnet')
-  return stored === undefined ? undefined : storedMixnet(stored)
+  return stored === undefined ? undefined : parseStoredMixnet(stored)
 }

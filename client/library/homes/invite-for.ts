@@ -1,16 +1,16 @@
 /** Chooses between the invite that the user has given and the one that a home has stored. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { formatInvite, type Invite, parseInvite } from '../../../proto/invites/invite.js'
-import type { Place } from './storage-location.js'
+import type { HomeStorage } from './storage-location.js'
 
 /** Returns the id of the home's federation (32 bytes), or undefined if the home has not joined one yet. */
-export function federationOf({ setting }: Pick<Place, 'setting'>): Uint8Array | undefined {
+export function federationOf({ setting }: Pick<HomeStorage, 'setting'>): Uint8Array | undefined {
   const invite = setting('invite')
   return invite === undefined ? undefined : parseInvite(invite).federationId
 }
 
 /** Creates the errors for a home without a usable invite, so that each caller can word them. */
-export interface InviteFaults {
+export interface InviteErrors {
   /** Creates the error for the case that no invite is stored and none was given. */
   readonly missing: () => Error
   /**
@@ -25,16 +25,16 @@ export interface InviteFaults {
  * federation permanently, because its keys and names mean nothing in another.
  * @throws An error from `errors`; RefusedError `malformed` if the stored invite is damaged
  */
-export function inviteFor(
+export function chooseInvite(
   stored: string | undefined,
   given: Invite | undefined,
-  faults: InviteFaults,
+  errors: InviteErrors,
 ): string {
   if (given === undefined) {
     if (stored !== undefined) return stored
-    throw faults.missing()
+    throw errors.missing()
   }
   const known = stored === undefined ? undefined : parseInvite(stored).federationId
   if (known === undefined || equalBytes(known, given.federationId)) return formatInvite(given)
-  throw faults.otherFederation(bytesToHex(known))
+  throw errors.otherFederation(bytesToHex(known))
 }

@@ -4,13 +4,13 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-signatures.js'
-import { hpkeOpener } from '../../core/hpke.js'
+import { createHpkeOpener } from '../../core/hpke.js'
 import { type KeyEntry, type KeyLabel, systemRandom } from '../../core/ports.js'
 import { HomeError } from '../../store/errors.js'
 import type { HomeKeys } from '../../store/portable-home.js'
 import type { Vault } from '../../store/vault.js'
 
-export interface KeptKey extends KeyEntry {
+export interface SealedKeyEntry extends KeyEntry {
   readonly sealed: Uint8Array
 }
 
@@ -19,33 +19,33 @@ export interface KeptKey extends KeyEntry {
  * @param known The stored keys, oldest first.
  * @param save Stores a new key, and resolves when it is durable.
  */
-export function keptKeys(
+export function createKeyStore(
   vault: Vault,
-  known: readonly KeptKey[],
-  save: (key: KeptKey) => Promise<void>,
+  known: readonly SealedKeyEntry[],
+  save: (key: SealedKeyEntry) => Promise<void>,
 ): HomeKeys {
   const keys = [...known]
-  const keptOf = (publicKey: Uint8Array) => keys.find((one) => equalBytes(one.publicKey, publicKey))
+  const findEntry = (publicKey: Uint8Array) => keys.find((one) => equalBytes(one.publicKey, publicKey))
 
   /**
    * Decrypts the private key of a public key. Returns undefined if it is not stored.
    * @throws HomeError `damaged`
    */
   function privateKey(publicKey: Uint8Array): Uint8Array | undefined {
-    const kept = keptOf(publicKey)
-    if (kept === undefined) return undefined
-    const key = vault.unseal(kept.sealed, labelOf(kept))
+    const stored = findEntry(publicKey)
+    if (stored === undefined) return undefined
+    const key = vault.unseal(stored.sealed, labelOf(stored))
     if (key !== undefined) return key
-    throw new HomeError('damaged', `The stored ${kept.purpose} key of '${kept.name}' is damaged.`)
+    throw new HomeError('damaged', `The stored ${stored.purpose} key of '${stored.name}' is damaged.`)
   }
 
   async function keep({ purpose, name }: KeyLabel, key: Uint8Array): Promise<void> {
     const { publicKey } = p256Signer(key)
-    if (keptOf(publicKey) !== undefined) return
+    if (findEntry(publicKey) !== undefined) return
     const entry = { publicKey, purpose, name }
-    const kept = { ...entry, sealed: vault.seal(key, labelOf(entry)) }
-    await save(kept)
-    keys.push(kept)
+    const stored = { ...entry, sealed: vault.seal(key, labelOf(entry)) }
+    await save(stored)
+    keys.push(stored)
   }
 
   return {
@@ -63,7 +63,7 @@ export function keptKeys(
     },
     async opener(publicKey) {
       const key = privateKey(publicKey)
-      return key && hpkeOpener(key)
+      return key && createHpkeOpener(key)
     },
     list: async () => keys.map(({ publicKey, purpose, name }) => ({ publicKey, purpose, name })),
   }

@@ -4,7 +4,7 @@
  */
 import type { ConnectOptions } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
-import type { CarrierEvents } from '../../mixnet/carrier.js'
+import type { TransportEvents } from '../../mixnet/carrier.js'
 import { fileIdentityStore } from '../../mixnet/file-identity-store.js'
 import {
   type CarrierConfiguration,
@@ -17,9 +17,9 @@ import { TrafficControl } from '../../mixnet/traffic-modes.js'
 import type { Home } from '../../store/home.js'
 
 /** Functions that open connections to a mixnet, for a program that provides its own. */
-export type Ways = Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'>
+export type TransportFactories = Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'>
 
-export interface ControlledWays extends Required<Ways> {
+export interface ControlledTransportFactories extends Required<TransportFactories> {
   /** Controls the transport's traffic mode. Undefined for a nym-client, which has no traffic modes. */
   readonly trafficControl: TrafficControl | undefined
 }
@@ -28,19 +28,19 @@ export interface ControlledWays extends Required<Ways> {
  * Returns the functions that open the main transport and the separate, unlinkable ones.
  * @param home Stores the mixnet identity. If undefined, the identity is lost when the program ends.
  */
-export function waysInto(
+export function createTransportFactories(
   mixnet: CarrierConfiguration,
   home: Pick<Home, 'identityFile'> | undefined,
   timeoutMs = timeoutMsDefault,
-): ControlledWays {
-  const opened = forCommand(mixnet, timeoutMs)
+): ControlledTransportFactories {
+  const clientMixnet = forCommand(mixnet, timeoutMs)
   const identity = home && fileIdentityStore(home.identityFile)
   const mode = configuredTrafficMode(mixnet)
   const trafficControl = mode && new TrafficControl(mode)
   return {
     trafficControl,
-    openCarrier: (events: CarrierEvents) => openCarrier(opened, events, identity, trafficControl),
-    openSeparateCarrier: openSeparateCarrier(opened),
+    openCarrier: (events: TransportEvents) => openCarrier(clientMixnet, events, identity, trafficControl),
+    openSeparateCarrier: openSeparateCarrier(clientMixnet),
   }
 }
 
@@ -53,14 +53,14 @@ export function forCommand(
   timeoutMs: number,
 ): CarrierConfiguration {
   // The transport times out before its caller does, because its error gives the more specific reason.
-  const within = { connectTimeoutMs: Math.ceil(0.9 * timeoutMs), waitMsMax: timeoutMs }
+  const timeouts = { connectTimeoutMs: Math.ceil(0.9 * timeoutMs), waitMsMax: timeoutMs }
   return configuration.kind === 'nym-client'
-    ? { ...within, ...configuration }
-    : { ...within, mayMove: true, ...configuration }
+    ? { ...timeouts, ...configuration }
+    : { ...timeouts, mayMove: true, ...configuration }
 }
 
 /** Parses the mixnet setting of a home. @throws CarrierError `configuration` */
-export function storedMixnet(text: string): CarrierConfiguration {
+export function parseStoredMixnet(text: string): CarrierConfiguration {
   const configuration: unknown = JSON.parse(text)
   checkCarrierConfiguration(configuration)
   return configuration

@@ -2,9 +2,9 @@
 import type { Home } from '../../store/home.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
 import {
-  type Connecting,
+  type HomeConnectOptions,
   type HomeConnection,
-  type HomeOpening,
+  type CommandHomeOptions,
   type OpenedHome,
   openHomeForCommand,
 } from './opened-home.js'
@@ -19,29 +19,29 @@ import {
 export type HomeUse = 'messages' | 'names' | 'home'
 
 /** The settings for a command: those that the home has stored, unless the command line overrides them. */
-export interface HomeChoices extends HomeConnection {
+export interface CommandSettings extends HomeConnection {
   /** The name to act as. Undefined if the command needs none. */
   readonly name: string | undefined
 }
 
 /** The options of `openForCommand`. */
-export interface OpeningForCommand
+export interface OpenForCommandOptions
   extends Omit<CommonOptions, 'name' | 'signal'>,
-    Pick<HomeOpening, 'passphrase'>,
-    Pick<HomeOpening['command'], 'isWriting' | 'isStaying' | 'signal' | 'unlisted' | 'onLeaving'>,
-    Pick<Connecting, 'onConnecting' | 'onOffline' | 'ways'> {
+    Pick<CommandHomeOptions, 'passphrase'>,
+    Pick<CommandHomeOptions['command'], 'isWriting' | 'isStaying' | 'signal' | 'unlisted' | 'onLeaving'>,
+    Pick<HomeConnectOptions, 'onConnecting' | 'onOffline' | 'ways'> {
   /** The home folder. Defaults to `defaultHome()`. */
   readonly folder: string | undefined
   /**
    * Determines the settings. It is called before any key is unlocked or any connection is made.
    * @throws An error if the home is not usable for the command.
    */
-  readonly choose: (home: Home) => Promise<HomeChoices>
+  readonly choose: (home: Home) => Promise<CommandSettings>
   readonly uses: HomeUse
 }
 
 /** An open home together with the Rookery of the chosen name. */
-export interface HomeOfActiveName extends OpenedHome {
+export interface HomeWithRookery extends OpenedHome {
   /** The Rookery that acts as the chosen name. */
   readonly rookery: Rookery
 }
@@ -64,23 +64,23 @@ export async function openForCommand({
   signal,
   unlisted,
   ...options
-}: OpeningForCommand): Promise<HomeOfActiveName> {
-  let speaks: string | undefined
-  const chosen = async (opened: Home) => {
+}: OpenForCommandOptions): Promise<HomeWithRookery> {
+  let chosenName: string | undefined
+  const chooseConnection = async (opened: Home) => {
     const { name, ...connection } = await choose(opened)
-    speaks = name
+    chosenName = name
     return connection
   }
-  const isSpeaking = uses === 'messages'
-  const connecting: Connecting = {
-    choose: chosen,
-    usesKeys: isSpeaking,
-    hidesContacts: isSpeaking,
+  const usesMessages = uses === 'messages'
+  const connecting: HomeConnectOptions = {
+    choose: chooseConnection,
+    usesKeys: usesMessages,
+    hidesContacts: usesMessages,
     isKept: false,
     onConnecting() {
       onConnecting()
       // The messenger's code loads while this thread waits for the gateway.
-      if (isSpeaking) setImmediate(() => import('../messenger/messaging.js').catch(() => {}))
+      if (usesMessages) setImmediate(() => import('../messenger/messaging.js').catch(() => {}))
     },
     onOffline,
     ways,
@@ -94,8 +94,8 @@ export async function openForCommand({
     command: { isWriting, isStaying, signal, unlisted, ...(onLeaving && { onLeaving }) },
   })
   try {
-    if (uses === 'home') await chosen(opened.home)
-    return { ...opened, rookery: await opened.activeName(speaks) }
+    if (uses === 'home') await chooseConnection(opened.home)
+    return { ...opened, rookery: await opened.activeName(chosenName) }
   } catch (error) {
     await opened.close()
     throw error

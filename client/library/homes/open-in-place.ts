@@ -8,20 +8,20 @@ import { type Client, type ConnectOptions, connect } from '../../core/connect.js
 import { ClientError } from '../../core/errors.js'
 import { createRookery } from '../create-rookery.js'
 import { createListeners } from '../listeners.js'
-import type { ActiveNameParts } from '../messenger/active-name.js'
-import { noteProblem } from '../report/problems.js'
+import type { ActiveNameDeps } from '../messenger/active-name.js'
+import { recordProblem } from '../report/problems.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
-import { givenInvite } from './given-invite.js'
-import { type InviteFaults, inviteFor } from './invite-for.js'
-import type { Place } from './storage-location.js'
+import { parseEnteredInvite } from './given-invite.js'
+import { type InviteErrors, chooseInvite } from './invite-for.js'
+import type { HomeStorage } from './storage-location.js'
 
-export interface OpeningParts {
-  readonly place: Place
+export interface OpeningDeps {
+  readonly place: HomeStorage
   readonly invite: Invite
   /** The functions that open the mixnet transports. Undefined opens the Rookery offline. */
   readonly ways: Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'> | undefined
   /** Controls the transport that `ways` opens, and backs `Rookery.traffic`. */
-  readonly trafficControl?: ActiveNameParts['trafficControl']
+  readonly trafficControl?: ActiveNameDeps['trafficControl']
   readonly options: CommonOptions
   /** Settings that are saved to the storage once a successful connection has proved the invite valid. */
   readonly settings: Readonly<Record<string, string>>
@@ -29,23 +29,23 @@ export interface OpeningParts {
    * Whether the storage will be opened again soon, as by the chat page. If so, `close` does not wait for unsent
    * messages, which the next Rookery sends.
    */
-  readonly goesOn?: boolean
-  readonly countChecks?: ActiveNameParts['countChecks']
-  readonly signatures?: ActiveNameParts['signatures']
+  readonly reopensSoon?: boolean
+  readonly countChecks?: ActiveNameDeps['countChecks']
+  readonly signatures?: ActiveNameDeps['signatures']
 }
 
 /** Connects, and creates the Rookery. If this throws, the caller must close the storage. */
 export async function openInPlace({
-  place,
+  place: storage,
   invite,
   ways,
   trafficControl,
   options,
   settings,
-  goesOn,
+  reopensSoon: goesOn,
   countChecks,
   signatures,
-}: OpeningParts): Promise<Rookery> {
+}: OpeningDeps): Promise<Rookery> {
   const { timeoutMs, assurance, signal, onEvent } = options
   const listeners = createListeners(onEvent)
   const connecting =
@@ -53,27 +53,27 @@ export async function openInPlace({
     connect({
       ...ways,
       invite,
-      keys: place.keys,
-      memory: place.memory,
+      keys: storage.keys,
+      memory: storage.memory,
       onEvent: listeners.tell,
       ...(signatures && { signatures }),
       ...(timeoutMs !== undefined && { timeoutMs }),
       ...(assurance !== undefined && { assurance }),
       ...(signal !== undefined && { signal }),
     })
-  connecting?.catch((error: unknown) => noteProblem('connect', error))
+  connecting?.catch((error: unknown) => recordProblem('connect', error))
   const client: Client | undefined = await connecting
   try {
-    if (client !== undefined) await place.saveSettings(settings)
+    if (client !== undefined) await storage.saveSettings(settings)
     const { federationId } = invite
     return await createRookery({
-      place,
+      place: storage,
       client,
       trafficControl,
       federationId,
       options,
       listeners,
-      goesOn,
+      reopensSoon: goesOn,
       countChecks,
       signatures,
     })
@@ -88,34 +88,34 @@ export async function openInPlace({
  * @param parse The parser. Pass `parseEnteredInvite` for an invite that the user has just entered.
  * @throws ClientError `invalid-input`
  */
-export function readInvite(text: string, read: (text: string) => Invite = parseInvite): Invite {
-  return asInvalidInput(() => read(text))
+export function readInvite(text: string, parse: (text: string) => Invite = parseInvite): Invite {
+  return asInvalidInput(() => parse(text))
 }
 
 /**
  * Returns the given invite, or else the stored one.
  * @throws ClientError `invalid-input` (there is neither), `memory` (they belong to different federations)
  */
-export function inviteOf(place: Pick<Place, 'setting'>, given: string | undefined): string {
-  const invite = given === undefined ? undefined : readInvite(given, givenInvite)
-  return asInvalidInput(() => inviteFor(place.setting('invite'), invite, inviteFaults))
+export function resolveInvite(storage: Pick<HomeStorage, 'setting'>, given: string | undefined): string {
+  const invite = given === undefined ? undefined : readInvite(given, parseEnteredInvite)
+  return asInvalidInput(() => chooseInvite(storage.setting('invite'), invite, inviteErrors))
 }
 
-const inviteFaults: InviteFaults = {
+const inviteErrors: InviteErrors = {
   missing: () =>
     new ClientError(
       'invalid-input',
       'This home has not joined a federation yet. It needs an invite.',
     ),
   otherFederation(known) {
-    const sentence = `This home belongs to federation ${known}. The invite is for another one.`
-    return new ClientError('memory', sentence)
+    const errorMessage = `This home belongs to federation ${known}. The invite is for another one.`
+    return new ClientError('memory', errorMessage)
   },
 }
 
-function asInvalidInput<T>(read: () => T): T {
+function asInvalidInput<T>(parse: () => T): T {
   try {
-    return read()
+    return parse()
   } catch (error) {
     if (error instanceof RefusedError) throw new ClientError('invalid-input', error.message)
     throw error

@@ -5,20 +5,20 @@
 import { parseInvite } from '../../../proto/invites/invite.js'
 import type { Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import { isOutOfReach } from '../../core/requests/failures.js'
+import { isUnreachableError } from '../../core/requests/failures.js'
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import type { TrafficControl } from '../../mixnet/traffic-modes.js'
 import { type Home, openHome } from '../../store/home.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
 import { createListeners } from '../listeners.js'
-import type { CommandNeeds } from '../messenger/active-name.js'
+import type { CommandOptions } from '../messenger/active-name.js'
 import type { ActiveNames } from '../messenger/active-names.js'
-import { nativeChecks } from '../polls/count-natively.js'
-import { keepProblems, loadProblems } from '../report/kept-problems.js'
-import { noteProblem } from '../report/problems.js'
+import { loadNativeChecks } from '../polls/count-natively.js'
+import { saveProblems, loadProblems } from '../report/kept-problems.js'
+import { recordProblem } from '../report/problems.js'
 import type { CommonOptions } from '../rookery.js'
 import { federationOf } from './invite-for.js'
-import { type Ways, waysInto } from './mixnet.js'
+import { type TransportFactories, createTransportFactories } from './mixnet.js'
 
 /** The federation and the mixnet to which a home connects. */
 export interface HomeConnection {
@@ -30,7 +30,7 @@ export interface HomeConnection {
 }
 
 /** How `openHomeForCommand` connects to the federation. */
-export interface Connecting {
+export interface HomeConnectOptions {
   /**
    * Determines the federation and the mixnet. It is called before any key is unlocked or any connection is made.
    * @throws An error if the home is not usable for the command.
@@ -49,11 +49,11 @@ export interface Connecting {
    */
   readonly onOffline?: ((reason: ClientError) => void) | undefined
   /** Transports to use instead of the chosen mixnet, for a mixnet that runs in this process. */
-  readonly ways?: Ways | undefined
+  readonly ways?: TransportFactories | undefined
 }
 
 /** The options of `openHomeForCommand`. */
-export interface HomeOpening {
+export interface CommandHomeOptions {
   /**
    * A folder, which defaults to `defaultHome()`, or a home that is already open. An open home is left open afterwards.
    */
@@ -62,10 +62,10 @@ export interface HomeOpening {
   readonly create: boolean
   readonly passphrase: PassphraseSource
   /** How to connect. Undefined opens the home offline. */
-  readonly connecting?: Connecting | undefined
+  readonly connecting?: HomeConnectOptions | undefined
   /** The options for the Rookery of each active name. */
   readonly options: Omit<CommonOptions, 'name' | 'signal'>
-  readonly command: Omit<CommandNeeds, 'unlisted'> & {
+  readonly command: Omit<CommandOptions, 'unlisted'> & {
     readonly unlisted: (home: Home, name: string) => Promise<ClientError>
   }
 }
@@ -87,25 +87,25 @@ export interface OpenedHome extends ActiveNames {
  * Opens or creates a home without choosing a name, and connects if `connecting` is given.
  * @throws HomeError, ClientError, and what `choose` throws
  */
-export async function openHomeForCommand(opening: HomeOpening): Promise<OpenedHome> {
-  const { home: asked, create, passphrase, connecting, command } = opening
-  const isOpen = typeof asked === 'object'
+export async function openHomeForCommand(opening: CommandHomeOptions): Promise<OpenedHome> {
+  const { home: homeOrFolder, create, passphrase, connecting, command } = opening
+  const isOpen = typeof homeOrFolder === 'object'
   const { signal } = command
-  const home = isOpen ? asked : openHome({ folder: asked, create, passphrase, signal })
+  const home = isOpen ? homeOrFolder : openHome({ folder: homeOrFolder, create, passphrase, signal })
   if (!isOpen) loadProblems(home)
   const closeHome = async () => {
     if (isOpen) return
     try {
-      await keepProblems(home)
+      await saveProblems(home)
     } finally {
       home.close()
     }
   }
   try {
     const connection = connecting && (await connectHome(home, connecting, opening))
-    return openedHome(home, connection, opening, closeHome)
+    return createOpenedHome(home, connection, opening, closeHome)
   } catch (error) {
-    noteProblem('open', error)
+    recordProblem('open', error)
     await closeHome()
     throw error
   }
@@ -120,13 +120,13 @@ interface Connection {
 /** Connects to the federation. Returns undefined if no node can be reached and the command may continue offline. */
 async function connectHome(
   home: Home,
-  { choose, usesKeys, hidesContacts, isKept, onConnecting, onOffline, ways }: Connecting,
-  { options, command: { signal } }: HomeOpening,
+  { choose, usesKeys, hidesContacts, isKept, onConnecting, onOffline, ways }: HomeConnectOptions,
+  { options, command: { signal } }: CommandHomeOptions,
 ): Promise<Connection | undefined> {
   const { invite, mixnet, invitation } = await choose(home)
   if (usesKeys) await home.keys.unlock()
   const { timeoutMs, assurance, onEvent } = options
-  const { openCarrier, openSeparateCarrier, trafficControl } = waysInto(mixnet, home, timeoutMs)
+  const { openCarrier, openSeparateCarrier, trafficControl } = createTransportFactories(mixnet, home, timeoutMs)
   const startedMs = performance.now()
   onConnecting()
   try {
@@ -152,17 +152,17 @@ async function connectHome(
     }
     return { client, trafficControl, connectMs }
   } catch (error) {
-    noteProblem('connect', error)
-    if (onOffline === undefined || !isOutOfReach(error)) throw error
+    recordProblem('connect', error)
+    if (onOffline === undefined || !isUnreachableError(error)) throw error
     onOffline(error)
     return undefined
   }
 }
 
-function openedHome(
+function createOpenedHome(
   home: Home,
   { client, trafficControl, connectMs }: Partial<Connection> = {},
-  { options, command }: HomeOpening,
+  { options, command }: CommandHomeOptions,
   closeHome: () => Promise<void>,
 ): OpenedHome {
   let activeNames: Promise<ActiveNames> | undefined
@@ -174,14 +174,14 @@ function openedHome(
     if (federationId === undefined) {
       throw new ClientError('invalid-input', 'This home has not joined a federation yet.')
     }
-    const { activeNamesIn } = await import('../messenger/active-names.js')
+    const { createActiveNames: activeNamesIn } = await import('../messenger/active-names.js')
     return activeNamesIn({
       place: home,
       client,
       trafficControl,
       federationId,
       options,
-      countChecks: nativeChecks,
+      countChecks: loadNativeChecks,
       command: { ...command, unlisted },
     })
   }

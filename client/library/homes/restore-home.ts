@@ -3,13 +3,13 @@ import { resolve } from 'node:path'
 import { text, textOrCallback } from '../../../proto/basics/input-kinds.js'
 import type { BackupPart } from '../../store/backup-content.js'
 import type { ScryptCost } from '../../store/cipher.js'
-import { expectNoHome, makeHomeWhole, openHome } from '../../store/home.js'
+import { assertNoHome, createHomeAtomically, openHome } from '../../store/home.js'
 import { type Restored, restore } from '../../store/restoring.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
 import { nativeCipher } from '../../store/sealing.js'
-import { takeInput, takeOptions } from '../checked-calls.js'
-import { restoringOptions } from '../option-kinds.js'
-import { type BackupFile, type RestoredHome, restoredFrom } from './restoring.js'
+import { validateInput, validateOptions } from '../checked-calls.js'
+import { restoreOptionsSchema } from '../option-kinds.js'
+import { type BackupFile, type RestoredHome, restoreFromBackup } from './restoring.js'
 
 /** Options of `restoreHome`, which describe the new home. */
 export interface RestoreOptions {
@@ -24,7 +24,7 @@ export interface RestoreOptions {
   readonly scryptCost?: ScryptCost | undefined
 }
 
-const optionKinds = restoringOptions(textOrCallback)
+const optionKinds = restoreOptionsSchema(textOrCallback)
 
 /**
  * Creates a home from a backup. If it fails, it leaves no partial home behind. `openRookery` can then open the home
@@ -37,20 +37,20 @@ export async function restoreHome(
   file: BackupFile,
   backupPassphrase: string,
 ): Promise<RestoredHome> {
-  const { home, passphrase, scryptCost } = takeOptions(optionKinds, options, 'restoreHome()')
-  takeInput(text, home, 'The home that restoreHome() makes')
-  takeInput(textOrCallback, passphrase, 'The passphrase of the new home')
-  takeInput(text, backupPassphrase, 'The passphrase of the backup')
+  const { home, passphrase, scryptCost } = validateOptions(optionKinds, options, 'restoreHome()')
+  validateInput(text, home, 'The home that restoreHome() makes')
+  validateInput(textOrCallback, passphrase, 'The passphrase of the new home')
+  validateInput(text, backupPassphrase, 'The passphrase of the backup')
   const folder = resolve(home)
-  expectNoHome(folder)
-  return restoredFrom(nativeCipher, file, backupPassphrase, (parts) => {
-    const given = async (isNew: boolean) =>
+  assertNoHome(folder)
+  return restoreFromBackup(nativeCipher, file, backupPassphrase, (parts) => {
+    const getPassphrase = async (isNew: boolean) =>
       typeof passphrase === 'function' ? passphrase(isNew) : passphrase
-    return makeRestoredHome({ folder, passphrase: given, scryptCost }, parts)
+    return makeRestoredHome({ folder, passphrase: getPassphrase, scryptCost }, parts)
   })
 }
 
-export interface NewHome {
+export interface NewHomeOptions {
   readonly folder: string
   readonly passphrase: PassphraseSource
   /** The scrypt parameters of the new home, as in `RestoreOptions`. */
@@ -63,22 +63,22 @@ export interface NewHome {
  * @throws The same HomeErrors as `restoreHome`.
  */
 export function makeRestoredHome(
-  { folder, passphrase, scryptCost, signal }: NewHome,
+  { folder, passphrase, scryptCost, signal }: NewHomeOptions,
   parts: AsyncIterable<BackupPart>,
 ): Promise<Restored> {
-  return makeHomeWhole(folder, async (inside) => {
-    const made = openHome({
-      folder: inside,
+  return createHomeAtomically(folder, async (temporaryFolder) => {
+    const home = openHome({
+      folder: temporaryFolder,
       create: true,
       passphrase,
       signal,
       ...(scryptCost && { scryptCost }),
     })
     try {
-      await made.keys.unlock()
-      return await restore(made, parts)
+      await home.keys.unlock()
+      return await restore(home, parts)
     } finally {
-      made.close()
+      home.close()
     }
   })
 }

@@ -2,10 +2,10 @@
 
 import { chunksOf } from '../../../proto/basics/stream-chunks.js'
 import { type BackupPart, decodeBackup } from '../../store/backup-content.js'
-import { readBackupBy } from '../../store/backup-format.js'
+import { readBackupWith } from '../../store/backup-format.js'
 import type { Cipher } from '../../store/cipher.js'
 import { HomeError } from '../../store/errors.js'
-import { openedBy, type Passphrase } from '../../store/passphrase.js'
+import { tryPassphrases, type Passphrase } from '../../store/passphrase.js'
 import type { NewDevice, Restored } from '../../store/restoring.js'
 
 /**
@@ -32,7 +32,7 @@ export interface RestoredHome {
   readonly nymchatNames: readonly { readonly name: string; readonly server: string }[]
 }
 
-const what = 'This file'
+const fileLabel = 'This file'
 
 /**
  * Decrypts a backup, and passes its parts to `createHome`.
@@ -40,17 +40,17 @@ const what = 'This file'
  * @throws HomeError `passphrase` (the passphrase is wrong), `backup` (the file is not a backup, or is damaged or
  *   truncated)
  */
-export async function restoredFrom(
+export async function restoreFromBackup(
   cipher: Cipher,
   file: BackupFile,
   passphrase: string,
-  make: (parts: AsyncIterable<BackupPart>) => Promise<Restored>,
+  createHome: (parts: AsyncIterable<BackupPart>) => Promise<Restored>,
 ): Promise<RestoredHome> {
-  const bytes = bytesOf(file)
+  const bytes = readBytes(file)
   try {
-    const backup = await readBackupBy(cipher, bytes, what)
+    const backup = await readBackupWith(cipher, bytes, fileLabel)
     const content = await backup.open(passphrase)
-    const { facts, devices, messages } = await make(decodeBackup(backup.format, content, what))
+    const { facts, devices, messages } = await createHome(decodeBackup(backup.format, content, fileLabel))
     const nymchatNames = facts.nymchat.map(({ name, server }) => ({ name, server }))
     return { madeAtMs: facts.madeAtMs, devices, messages, nymchatNames }
   } finally {
@@ -62,21 +62,21 @@ export async function restoredFrom(
  * Returns the private owner keys that a backup has for a name.
  * @throws The same HomeErrors as `restoreFromBackup`.
  */
-export async function ownerKeysIn(
+export async function readOwnerKeys(
   cipher: Cipher,
   file: BackupFile,
   passphrase: string | Passphrase,
   name: string,
 ): Promise<readonly Uint8Array[]> {
-  const bytes = bytesOf(file)
+  const bytes = readBytes(file)
   try {
-    const backup = await readBackupBy(cipher, bytes, what)
-    const content = await openedBy(passphrase, (text) => backup.open(text))
-    const parts = decodeBackup(backup.format, content, what)
+    const backup = await readBackupWith(cipher, bytes, fileLabel)
+    const content = await tryPassphrases(passphrase, (text) => backup.open(text))
+    const parts = decodeBackup(backup.format, content, fileLabel)
     for await (const part of parts) {
       if (!('facts' in part)) break
-      const ofName = part.facts.ownerKeys.filter((one) => one.name === name)
-      return ofName.map(({ privateKey }) => privateKey)
+      const keysOfName = part.facts.ownerKeys.filter((one) => one.name === name)
+      return keysOfName.map(({ privateKey }) => privateKey)
     }
     return []
   } finally {
@@ -88,7 +88,7 @@ export async function ownerKeysIn(
  * Yields the bytes of a backup file, and closes the file at the end or when the caller stops early.
  * @throws HomeError `backup`
  */
-async function* bytesOf(file: BackupFile): AsyncGenerator<Uint8Array, void, undefined> {
+async function* readBytes(file: BackupFile): AsyncGenerator<Uint8Array, void, undefined> {
   try {
     if (file instanceof Uint8Array) yield file
     else if (file instanceof Blob) yield* chunksOf(file.stream())

@@ -2,19 +2,19 @@
  * The storage in which a Rookery keeps its keys, settings and messages: a home on disk, a home in a browser, or memory.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { forgetfulMemory } from '../../core/store-in-memory.js'
-import type { MessageMemory } from '../../messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../messaging/store/store-in-memory.js'
+import { createInMemoryStore } from '../../core/store-in-memory.js'
+import type { MessageStore } from '../../messaging/store/message-store.js'
+import { createInMemoryMessageStore } from '../../messaging/store/store-in-memory.js'
 import type { NymchatBackup } from '../../store/backup-content.js'
 import type { Cipher } from '../../store/cipher.js'
 import type { NymchatText } from '../../store/nymchat-memory.js'
 import type { NymchatArchive, PortableHome } from '../../store/portable-home.js'
 import { portableCipher } from '../../store/portable-sealing.js'
 import type { Vault } from '../../store/vault.js'
-import { keptKeys } from './kept-keys.js'
+import { createKeyStore } from './kept-keys.js'
 
 /** The part of a `Home` that a Rookery uses. Properties that hold one are named `place`. */
-export interface Place extends PortableHome {
+export interface HomeStorage extends PortableHome {
   /** Closes the storage. Another process or page can open it once this has returned or resolved. */
   close(): void | Promise<void>
 }
@@ -23,18 +23,18 @@ export interface Place extends PortableHome {
  * Creates a storage that keeps everything in memory, and loses it when the program ends.
  * @param cipher Encrypts backups of the storage.
  */
-export function forgetfulPlace(cipher: Cipher = portableCipher): Place {
-  const memories = new Map<string, MessageMemory>()
+export function createInMemoryStorage(cipher: Cipher = portableCipher): HomeStorage {
+  const messageStores = new Map<string, MessageStore>()
   const settings = new Map<string, string>()
   return {
     cipher,
-    keys: keptKeys(openVault, [], async () => {}),
-    memory: forgetfulMemory(),
-    nymchatArchive: forgetfulArchive(),
+    keys: createKeyStore(plaintextVault, [], async () => {}),
+    memory: createInMemoryStore(),
+    nymchatArchive: createInMemoryNymchatArchive(),
     async messages(name, deviceKey) {
       const account = `${name} ${bytesToHex(deviceKey)}`
-      const memory = memories.get(account) ?? forgetfulMessageMemory()
-      memories.set(account, memory)
+      const memory = messageStores.get(account) ?? createInMemoryMessageStore()
+      messageStores.set(account, memory)
       return memory
     },
     setting: (key) => settings.get(key),
@@ -45,7 +45,7 @@ export function forgetfulPlace(cipher: Cipher = portableCipher): Place {
   }
 }
 
-function forgetfulArchive(): NymchatArchive {
+function createInMemoryNymchatArchive(): NymchatArchive {
   const accounts: NymchatBackup[] = []
   const texts = new Map<string, NymchatText[]>()
   return {
@@ -64,7 +64,7 @@ function forgetfulArchive(): NymchatArchive {
 }
 
 /** A vault that does not encrypt, for data that never leaves the memory of the process. */
-const openVault: Vault = {
+const plaintextVault: Vault = {
   seal: (content) => content,
   unseal: (content) => content,
   blind: (text) => new TextEncoder().encode(text),

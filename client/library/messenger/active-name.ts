@@ -6,22 +6,22 @@ import type { Signatures } from '../../../proto/signatures/signatures.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
 import { ClientError } from '../../core/errors.js'
-import { normalName } from '../../core/names/lookup.js'
+import { normaliseName } from '../../core/names/lookup.js'
 import { deviceKeysOf } from '../../core/names/own-keys.js'
 import type { CountChecks } from '../../core/polls/count-result.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import { paceOf } from '../../messaging/runtime/timings.js'
+import { timingsForReceiptDelay } from '../../messaging/runtime/timings.js'
 import type { TrafficControl } from '../../mixnet/traffic-modes.js'
-import type { Place } from '../homes/storage-location.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 import type { Listeners } from '../listeners.js'
 import type { CommonOptions } from '../rookery.js'
-import { Incoming } from './incoming.js'
-import type { Messaging, MessagingParts } from './messaging.js'
-import { deviceOf } from './own-names.js'
-import type { Until } from './waiting-for.js'
+import { IncomingQueue } from './incoming.js'
+import type { Messaging, MessagingDeps } from './messaging.js'
+import { findDeviceKey } from './own-names.js'
+import type { WaitLimits } from './waiting-for.js'
 
 /** The options that only a command of `rookery` sets. A program that uses the library has none. */
-export interface CommandNeeds {
+export interface CommandOptions {
   /** Aborts the wait for unsent messages during `close`. */
   readonly signal: AbortSignal
   /**
@@ -38,9 +38,9 @@ export interface CommandNeeds {
 }
 
 /** A task that runs in the background beside the messenger of an active name. Its one use is to send ballots. */
-export interface Companion {
+export interface BackgroundTask {
   /** Resumes the work that an earlier run has left unfinished. */
-  goOn(): void
+  resume(): void
   /** Waits up to `timeoutMs` for the work that is due to be sent. */
   settle(timeoutMs: number, signal: AbortSignal): Promise<void>
   /** Stops the task, and resolves when nothing is in progress any more. */
@@ -55,8 +55,8 @@ export interface OtherActiveNames {
   readonly onClosed: () => void
 }
 
-export interface ActiveNameParts {
-  readonly place: Place
+export interface ActiveNameDeps {
+  readonly place: HomeStorage
   /** Undefined when offline. */
   readonly client: Client | undefined
   /** Controls the client's transport. Undefined if the transport has no traffic modes. */
@@ -72,21 +72,21 @@ export interface ActiveNameParts {
   /** Undefined if this is the only active name, which then also closes the client and the storage. */
   readonly others?: OtherActiveNames
   /** Whether the storage will be opened again soon. If so, `close` does not wait for unsent messages. */
-  readonly goesOn?: boolean | undefined
+  readonly reopensSoon?: boolean | undefined
   /** Set for a command of `rookery`. Undefined for a program that uses the library. */
-  readonly command?: CommandNeeds | undefined
+  readonly command?: CommandOptions | undefined
 }
 
 /** The longest time that `close` waits for unsent messages, and likewise for ballots. */
-const leavingMsMax = 20_000
+const flushMsMax = 20_000
 
 export interface OpenMessaging extends Messaging {
-  readonly incoming: Incoming
+  readonly incoming: IncomingQueue
 }
 
 export class ActiveName {
   readonly timeoutMs: number
-  readonly #parts: ActiveNameParts
+  readonly #deps: ActiveNameDeps
   /** The user's names that the storage had when it was opened. */
   readonly #names: readonly string[]
   readonly #closing = new AbortController()
@@ -98,14 +98,14 @@ export class ActiveName {
   #closed: Promise<void> | undefined
   /** An offline messenger for reading the stored messages of a name that does not list this device. */
   #reader: Promise<Messaging> | undefined
-  #companion: Companion | undefined
+  #backgroundTask: BackgroundTask | undefined
 
-  constructor(parts: ActiveNameParts, names: readonly string[]) {
-    const { name, timeoutMs } = parts.options
+  constructor(deps: ActiveNameDeps, names: readonly string[]) {
+    const { name, timeoutMs } = deps.options
     this.timeoutMs = timeoutMs ?? timeoutMsDefault
-    this.#parts = parts
+    this.#deps = deps
     this.#names = names
-    this.#name = name === undefined ? undefined : normalName(name)
+    this.#name = name === undefined ? undefined : normaliseName(name)
   }
 
   /**
@@ -117,8 +117,8 @@ export class ActiveName {
   }
 
   /** Sets the background task, which resumes when the messenger opens and is closed with it. */
-  accompany(companion: Companion): void {
-    this.#companion = companion
+  setBackgroundTask(task: BackgroundTask): void {
+    this.#backgroundTask = task
   }
 
   /** A signal that is aborted during `close`, to end all remaining waits. */
@@ -132,21 +132,21 @@ export class ActiveName {
   }
 
   get isWriting(): boolean {
-    return this.#parts.command?.isWriting ?? false
+    return this.#deps.command?.isWriting ?? false
   }
 
   /** Whether the process keeps running until it is stopped, unlike a short-lived command. */
   get isStaying(): boolean {
-    const { command } = this.#parts
+    const { command } = this.#deps
     return command === undefined || (command.isStaying ?? false)
   }
 
-  untilOf(call: CallOptions = {}): Until {
+  untilOf(call: CallOptions = {}): WaitLimits {
     return { timeoutMs: call.timeoutMs ?? this.timeoutMs, signals: [call.signal, this.signal] }
   }
 
   /** @throws ClientError `closed` if `close` has been called */
-  expectOpen(): void {
+  assertOpen(): void {
     if (this.#closed !== undefined) throw new ClientError('closed', 'This Rookery is closed.')
   }
 
@@ -154,9 +154,9 @@ export class ActiveName {
    * Returns the client.
    * @throws ClientError `closed`, or `unreachable` when offline
    */
-  expectClient(): Client {
-    this.expectOpen()
-    const { client } = this.#parts
+  requireClient(): Client {
+    this.assertOpen()
+    const { client } = this.#deps
     if (client !== undefined) return client
     throw new ClientError('unreachable', 'This Rookery was opened offline.')
   }
@@ -167,7 +167,7 @@ export class ActiveName {
    */
   registered(name: string): boolean {
     this.#mayBeListed = true
-    const isFree = this.#parts.others?.isFree(name) ?? true
+    const isFree = this.#deps.others?.isFree(name) ?? true
     if (isFree && this.#opening === undefined) this.#name ??= name
     return this.name === name
   }
@@ -177,7 +177,7 @@ export class ActiveName {
    * @throws ClientError `closed`, `no-name`, `not-owner`, and the errors of opening a messenger
    */
   async messenger(): Promise<Messenger> {
-    this.expectOpen()
+    this.assertOpen()
     return (await this.messaging()).messenger
   }
 
@@ -187,15 +187,15 @@ export class ActiveName {
    * @throws The same errors as `messenger`, except that an unlisted device is no error.
    */
   async reading(): Promise<Messaging> {
-    this.expectOpen()
-    if (!this.#mayBeListed && this.#opening === undefined) return this.#readAlone()
+    this.assertOpen()
+    if (!this.#mayBeListed && this.#opening === undefined) return this.#openReader()
     try {
       return await this.messaging()
     } catch (error) {
       if (this.#mayBeListed || !(error instanceof ClientError)) throw error
       const sentence = `${error.message} Until then, you can read the messages on this device.`
-      this.#parts.listeners.tell({ kind: 'warning', code: 'not-listed', sentence })
-      return this.#readAlone()
+      this.#deps.listeners.tell({ kind: 'warning', code: 'not-listed', sentence })
+      return this.#openReader()
     }
   }
 
@@ -203,13 +203,13 @@ export class ActiveName {
    * Opens the offline messenger that only reads stored messages.
    * @throws ClientError `not-owner` if this home has no key of the name
    */
-  #readAlone(): Promise<Messaging> {
+  #openReader(): Promise<Messaging> {
     const open = async () => {
-      const { place } = this.#parts
-      const name = this.expectName()
-      const device = deviceKeysOf(await place.keys.list(), name).at(-1)?.publicKey
-      if (device === undefined) throw await this.#unlisted(name)
-      return openMessaging({ ...this.#common(name, device), client: undefined, onEvent: () => {} })
+      const { place: storage } = this.#deps
+      const name = this.requireName()
+      const device = deviceKeysOf(await storage.keys.list(), name).at(-1)?.publicKey
+      if (device === undefined) throw await this.#unlistedError(name)
+      return openMessaging({ ...this.#commonMessagingOptions(name, device), client: undefined, onEvent: () => {} })
     }
     this.#reader ??= open().catch((error: unknown) => {
       this.#reader = undefined
@@ -232,7 +232,7 @@ export class ActiveName {
     this.#opening ??= this.#openNow().catch((error: unknown) => {
       this.#opening = undefined
       // If the Rookery was closed during the opening, throw `closed` instead.
-      this.expectOpen()
+      this.assertOpen()
       // Remember the outcome, so that read-only calls need not look the name up again.
       if (error instanceof ClientError && error.code === 'not-owner') this.#mayBeListed = false
       throw error
@@ -241,10 +241,10 @@ export class ActiveName {
   }
 
   async #openNow(): Promise<OpenMessaging> {
-    const name = this.expectName()
+    const name = this.requireName()
     const messaging = await this.#openMessaging(name)
     this.#name = name
-    this.#open = { ...messaging, incoming: new Incoming(messaging.messenger, messaging.marks) }
+    this.#open = { ...messaging, incoming: new IncomingQueue(messaging.messenger, messaging.marks) }
     return this.#open
   }
 
@@ -252,7 +252,7 @@ export class ActiveName {
    * Returns the active name.
    * @throws ClientError `no-name`
    */
-  expectName(): string {
+  requireName(): string {
     if (this.name !== undefined) return this.name
     const sentence =
       this.#names.length === 0
@@ -262,24 +262,24 @@ export class ActiveName {
   }
 
   async #openMessaging(name: string): Promise<Messaging> {
-    const { place, client, listeners } = this.#parts
-    if (!(await place.keys.list()).some((key) => key.name === name)) {
+    const { place: storage, client, listeners } = this.#deps
+    if (!(await storage.keys.list()).some((key) => key.name === name)) {
       throw new ClientError(
         'no-name',
         `This home does not have the name '${name}'. Register it with register().`,
       )
     }
     const call = { timeoutMs: this.timeoutMs, signal: this.signal }
-    const device = await deviceOf(place, name, client, call)
-    if (device === undefined) throw await this.#unlisted(name)
+    const device = await findDeviceKey(storage, name, client, call)
+    if (device === undefined) throw await this.#unlistedError(name)
     // Only one messenger at a time may use the message store.
     await this.#closeReader()
     const messaging = await openMessaging({
-      ...this.#common(name, device),
+      ...this.#commonMessagingOptions(name, device),
       client,
       onEvent: listeners.tell,
     })
-    this.#goOn(messaging)
+    this.#resumeWork(messaging)
     return messaging
   }
 
@@ -287,33 +287,33 @@ export class ActiveName {
    * Resumes the work of an earlier run. A process that logs in resumes file transfers and ballots, and one that keeps
    * running also resumes history transfers.
    */
-  #goOn({ files, messenger, history }: Messaging): void {
-    const { listeners } = this.#parts
+  #resumeWork({ files, messenger, history }: Messaging): void {
+    const { listeners } = this.#deps
     files.onProgress(listeners.tell)
-    if (!this.isWriting) files.goOn()
+    if (!this.isWriting) files.resumeUploads()
     // A send-only command sends nothing else at the same time, not even ballots.
-    if (!this.isWriting) this.#companion?.goOn()
+    if (!this.isWriting) this.#backgroundTask?.resume()
     if (!this.isStaying) return
-    const begin = async () => (await history()).goOn()
-    if (messenger.transfers.list().some(({ state }) => state === 'going')) void begin()
+    const resumeHistory = async () => (await history()).resume()
+    if (messenger.transfers.list().some(({ state }) => state === 'going')) void resumeHistory()
     else {
-      const stop = messenger.onEvent(({ kind }) => {
+      const unsubscribe = messenger.onEvent(({ kind }) => {
         if (kind !== 'history-progress') return
-        stop()
-        void begin()
+        unsubscribe()
+        void resumeHistory()
       })
     }
   }
 
-  async #unlisted(name: string): Promise<ClientError> {
-    return (await this.#parts.command?.unlisted(name)) ?? notListed(name)
+  async #unlistedError(name: string): Promise<ClientError> {
+    return (await this.#deps.command?.unlisted(name)) ?? notListedError(name)
   }
 
-  #common(name: string, device: Uint8Array) {
-    const { place, federationId, options, command, signatures } = this.#parts
+  #commonMessagingOptions(name: string, device: Uint8Array) {
+    const { place: storage, federationId, options, command, signatures } = this.#deps
     const { receiptDelayMs, isDirect = false, fetchesPictures = false } = options
     return {
-      place,
+      place: storage,
       federationId,
       signatures,
       name,
@@ -323,7 +323,7 @@ export class ActiveName {
       fetchesPictures,
       signal: this.signal,
       isWriting: this.isWriting,
-      timings: paceOf(receiptDelayMs, command && !command.isStaying && !command.isWriting),
+      timings: timingsForReceiptDelay(receiptDelayMs, command && !command.isStaying && !command.isWriting),
     }
   }
 
@@ -337,16 +337,16 @@ export class ActiveName {
   }
 
   async #close(): Promise<void> {
-    const { place, client, others } = this.#parts
+    const { place: storage, client, others } = this.#deps
     const closeClient = async () => (others === undefined ? client?.close() : undefined)
     try {
       if (this.#open !== undefined) {
         this.#open.incoming.end()
-        await this.#letLeave(this.#open)
+        await this.#flushMessages(this.#open)
       }
-      await this.#letBallotsLeave()
+      await this.#flushBallots()
       this.#closing.abort()
-      await this.#companion?.close()
+      await this.#backgroundTask?.close()
       // Closing the client makes an opening that is still in progress fail.
       if (this.#open === undefined) await closeClient()
       const last = this.#open ?? (await this.#opening?.catch(() => undefined))
@@ -355,35 +355,35 @@ export class ActiveName {
       await closeClient()
       await last?.incoming.settled()
     } finally {
-      if (others === undefined) await place.close()
+      if (others === undefined) await storage.close()
       else others.onClosed()
     }
   }
 
-  async #letBallotsLeave(): Promise<void> {
-    const { client, goesOn = false, command } = this.#parts
+  async #flushBallots(): Promise<void> {
+    const { client, reopensSoon: goesOn = false, command } = this.#deps
     if (client === undefined || goesOn) return
-    const patienceMs = Math.min(leavingMsMax, this.timeoutMs)
-    await this.#companion?.settle(patienceMs, command?.signal ?? this.signal)
+    const flushMs = Math.min(flushMsMax, this.timeoutMs)
+    await this.#backgroundTask?.settle(flushMs, command?.signal ?? this.signal)
   }
 
-  async #letLeave({ messenger, pending }: Messaging): Promise<void> {
-    const { client, goesOn = false, command } = this.#parts
+  async #flushMessages({ messenger, pending }: Messaging): Promise<void> {
+    const { client, reopensSoon: goesOn = false, command } = this.#deps
     const { signal = this.signal } = command ?? {}
     if (client === undefined || goesOn || signal.aborted) return
     // If the disk is full, the delayed messages cannot be rescheduled, and are sent in the next run.
     await messenger.hurry().catch(() => {})
     if (pending.untried > 0) command?.onLeaving?.()
-    await pending.settle(Math.min(leavingMsMax, this.timeoutMs), signal)
+    await pending.settle(Math.min(flushMsMax, this.timeoutMs), signal)
   }
 }
 
-function notListed(name: string): ClientError {
+function notListedError(name: string): ClientError {
   const sentence = `This device has not been added to '${name}'. After a restore, call replaceDevices(); otherwise call devices.add() on the device with the owner key.`
   return new ClientError('not-owner', sentence)
 }
 
 /** MLS and the messenger are needed only once there is a name, so the chat page fetches them then. */
-async function openMessaging(parts: MessagingParts): Promise<Messaging> {
-  return (await import('./messaging.js')).openMessaging(parts)
+async function openMessaging(deps: MessagingDeps): Promise<Messaging> {
+  return (await import('./messaging.js')).openMessaging(deps)
 }

@@ -1,9 +1,9 @@
 /** Manages several active names that share one storage and one client. Each has its own Rookery. */
-import { normalName } from '../../core/names/lookup.js'
-import { rookeryOf } from '../create-rookery.js'
+import { normaliseName } from '../../core/names/lookup.js'
+import { buildRookery } from '../create-rookery.js'
 import { createListeners } from '../listeners.js'
 import type { Rookery } from '../rookery.js'
-import type { ActiveNameParts } from './active-name.js'
+import type { ActiveNameDeps } from './active-name.js'
 import { ownNames } from './own-names.js'
 
 export interface ActiveNames {
@@ -24,36 +24,36 @@ interface OpenActiveName {
   readonly names: string
 }
 
-export function activeNamesIn(parts: Omit<ActiveNameParts, 'listeners' | 'others'>): ActiveNames {
-  const { place, options } = parts
+export function createActiveNames(deps: Omit<ActiveNameDeps, 'listeners' | 'others'>): ActiveNames {
+  const { place: storage, options } = deps
   const opened = new Set<OpenActiveName>()
   const isFree = (name: string) => [...opened].every(({ rookery }) => rookery.name !== name)
 
   function openActiveName(name: string | undefined, names: readonly string[]): OpenActiveName {
-    const one: OpenActiveName = {
+    const entry: OpenActiveName = {
       names: names.join(),
-      rookery: rookeryOf(
+      rookery: buildRookery(
         {
-          ...parts,
+          ...deps,
           options: { ...options, name },
           listeners: createListeners(options.onEvent),
-          others: { isFree, onClosed: () => opened.delete(one) },
+          others: { isFree, onClosed: () => opened.delete(entry) },
         },
         names,
       ),
     }
-    opened.add(one)
-    return one
+    opened.add(entry)
+    return entry
   }
 
   return {
-    async activeName(asked) {
-      const names = await ownNames(place)
+    async activeName(requestedName) {
+      const names = await ownNames(storage)
       const only = names.length === 1 ? names[0] : undefined
-      const name = asked === undefined ? only : normalName(asked)
+      const name = requestedName === undefined ? only : normaliseName(requestedName)
       // There must be no `await` from here on, because a concurrent call may ask for the same name.
       const known = [...opened].find(
-        (one) => one.rookery.name === name && (name !== undefined || one.names === names.join()),
+        (entry) => entry.rookery.name === name && (name !== undefined || entry.names === names.join()),
       )
       return (known ?? openActiveName(name, names)).rookery
     },

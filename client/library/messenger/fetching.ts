@@ -1,15 +1,15 @@
 /** Fetches everything that waits at the home nodes, however long that takes. */
 import { ClientError } from '../../core/errors.js'
-import { expectGoingOn } from '../../core/waiting.js'
+import { throwIfAborted } from '../../core/waiting.js'
 import type { Messenger } from '../../messaging/messenger.js'
 
 /**
  * The upper limit on the number of envelopes that home nodes claim to have. A dishonest node could otherwise keep the
  * fetch going for ever.
  */
-const lettersMax = 100_000
+const envelopesMax = 100_000
 
-export interface Fetching {
+export interface FetchAllOptions {
   readonly signal: AbortSignal
   /** Called for each new message, with the number received so far. */
   readonly onProgress: (messages: number) => void
@@ -21,31 +21,31 @@ export interface Fetching {
  * @returns The number of envelopes that still wait at the home nodes, including new ones.
  * @throws ClientError if no home node answers and no more messages arrive; `aborted`
  */
-export async function fetchWaiting(
+export async function fetchAllWaiting(
   messenger: Pick<Messenger, 'fetch' | 'homes' | 'onEvent'>,
-  { signal, onProgress }: Fetching,
+  { signal, onProgress }: FetchAllOptions,
 ): Promise<number> {
   let messages = 0
-  const stop = messenger.onEvent((event) => {
+  const unsubscribe = messenger.onEvent((event) => {
     if (event.kind !== 'message') return
     messages += 1
     onProgress(messages)
   })
   /** The number of envelopes still to fetch. Undefined until the home nodes have reported how many they have. */
-  let toCome: number | undefined
+  let remaining: number | undefined
   try {
     for (;;) {
       const before = messages
-      const taken = await fetchOnce(messenger, () => messages > before)
-      expectGoingOn(signal)
-      if (taken === undefined) continue
-      const left = messenger.homes.reduce((sum, { waiting = 0 }) => sum + waiting, 0)
-      toCome = toCome === undefined ? Math.min(left, lettersMax) : toCome - taken
-      const isAtRest = taken === 0 && messages === before
-      if (left === 0 || toCome <= 0 || isAtRest) return left
+      const fetched = await fetchOnce(messenger, () => messages > before)
+      throwIfAborted(signal)
+      if (fetched === undefined) continue
+      const stillWaiting = messenger.homes.reduce((sum, { waiting = 0 }) => sum + waiting, 0)
+      remaining = remaining === undefined ? Math.min(stillWaiting, envelopesMax) : remaining - fetched
+      const isIdle = fetched === 0 && messages === before
+      if (stillWaiting === 0 || remaining <= 0 || isIdle) return stillWaiting
     }
   } finally {
-    stop()
+    unsubscribe()
   }
 }
 
@@ -55,12 +55,12 @@ export async function fetchWaiting(
  */
 async function fetchOnce(
   messenger: Pick<Messenger, 'fetch'>,
-  isComing: () => boolean,
+  isMakingProgress: () => boolean,
 ): Promise<number | undefined> {
   try {
     return await messenger.fetch()
   } catch (error) {
-    const isSlow = error instanceof ClientError && error.code === 'timeout' && isComing()
+    const isSlow = error instanceof ClientError && error.code === 'timeout' && isMakingProgress()
     if (isSlow) return undefined
     throw error
   }

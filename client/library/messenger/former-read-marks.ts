@@ -5,15 +5,15 @@
 import { base64url } from '@scure/base'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import {
-  areNewsComplete,
-  completeNews,
-  newsRowOf,
+  isUnreadIndexComplete,
+  unreadIndexCompleteMarker,
+  unreadRowOf,
 } from '../../messaging/conversations/unread-messages.js'
-import type { Change, MessageMemory } from '../../messaging/store/message-store.js'
-import { rowsOf } from '../../messaging/store/row-pages.js'
-import type { Place } from '../homes/storage-location.js'
+import type { RowChange, MessageStore } from '../../messaging/store/message-store.js'
+import { readPartition } from '../../messaging/store/row-pages.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 
-interface FormerMark {
+interface LegacyReadMark {
   readonly floor: number
   readonly shown: ReadonlySet<string>
 }
@@ -23,30 +23,30 @@ interface FormerMark {
  * and does nothing once the migration is complete.
  * @param name The name whose messages the store holds.
  */
-export async function takeOverMarks(
-  place: Pick<Place, 'keys' | 'setting'>,
+export async function migrateReadMarks(
+  storage: Pick<HomeStorage, 'keys' | 'setting'>,
   name: string,
-  memory: MessageMemory,
+  memory: MessageStore,
 ): Promise<void> {
-  if (await areNewsComplete(memory)) return
+  if (await isUnreadIndexComplete(memory)) return
   for (const { key } of await memory.all('conversations')) {
-    const mark = await formerMark(place, name, key)
-    const news: Change[] = []
-    for await (const row of rowsOf(memory, 'history', key)) {
+    const mark = await loadLegacyMark(storage, name, key)
+    const unreadChanges: RowChange[] = []
+    for await (const row of readPartition(memory, 'history', key)) {
       if ((row.place ?? 0) < mark.floor) break
-      const isNew = row.direction === 'in' && !mark.shown.has(shortOf(row.key))
-      if (isNew) news.push({ table: 'news', put: newsRowOf(row) })
+      const isUnread = row.direction === 'in' && !mark.shown.has(shortHashOf(row.key))
+      if (isUnread) unreadChanges.push({ table: 'news', put: unreadRowOf(row) })
     }
-    await memory.commit(news)
+    await memory.commit(unreadChanges)
   }
-  await memory.commit([completeNews])
+  await memory.commit([unreadIndexCompleteMarker])
 }
 
-async function formerMark(
-  { keys, setting }: Pick<Place, 'keys' | 'setting'>,
+async function loadLegacyMark(
+  { keys, setting }: Pick<HomeStorage, 'keys' | 'setting'>,
   name: string,
   conversation: string,
-): Promise<FormerMark> {
+): Promise<LegacyReadMark> {
   const vault = await keys.vault()
   const label = `shown ${name} ${conversation}`
   const sealed = setting(`shown ${base64url.encode(vault.blind(label))}`)
@@ -61,6 +61,6 @@ async function formerMark(
  * Returns the short hash by which old marks identify a message. Its 96 bits are enough that no other message with the
  * same hash can be found.
  */
-function shortOf(key: string): string {
+function shortHashOf(key: string): string {
   return base64url.encode(sha256(new TextEncoder().encode(key))).slice(0, 16)
 }

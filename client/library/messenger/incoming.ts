@@ -5,32 +5,32 @@
 import { ClientError } from '../../core/errors.js'
 import type { Message } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
-import type { ShownMarks } from './read-marks.js'
+import type { ReadMarks } from './read-marks.js'
 
 /** The most messages that wait in memory. Further ones are read from the history when it is their turn. */
 const queueMax = 1_000
 
 /** A message that a loop is currently handling. */
-export interface InHand {
+export interface YieldedMessage {
   readonly message: Message
   /** Marks the message as handled. It is safe to call more than once. */
   done(): Promise<void>
 }
 
-export class Incoming {
+export class IncomingQueue {
   readonly #messenger: Pick<Messenger, 'conversations' | 'onEvent'>
-  readonly #marks: ShownMarks
+  readonly #marks: ReadMarks
   readonly #queue: Message[] = []
   /** The keys of the messages that loops are currently handling. */
-  readonly #inHand = new Set<string>()
+  readonly #beingHandled = new Set<string>()
   /**
    * The keys of the messages that were being handled at any time during the current read of the history. That read may
    * find them again, and must skip them.
    */
-  #handedOut = new Set<string>()
-  readonly #waiting = new Set<() => void>()
+  #yieldedDuringRead = new Set<string>()
+  readonly #wakeCallbacks = new Set<() => void>()
   #loops = 0
-  #isBehind = false
+  #hasBacklog = false
   #reading: Promise<void> | undefined
   #stopListening = () => {}
   #isEnded = false
@@ -39,7 +39,7 @@ export class Incoming {
   #isSettled = false
   #marking: Promise<unknown> = Promise.resolve()
 
-  constructor(messenger: Pick<Messenger, 'conversations' | 'onEvent'>, marks: ShownMarks) {
+  constructor(messenger: Pick<Messenger, 'conversations' | 'onEvent'>, marks: ReadMarks) {
     this.#messenger = messenger
     this.#marks = marks
   }
@@ -49,16 +49,16 @@ export class Incoming {
    * next message marks the previous one as handled.
    * @throws ClientError `memory`
    */
-  async *each(signal: AbortSignal | undefined): AsyncGenerator<InHand, void, undefined> {
-    this.#enter()
+  async *each(signal: AbortSignal | undefined): AsyncGenerator<YieldedMessage, void, undefined> {
+    this.#addLoop()
     try {
       for (;;) {
         const message = await this.#next(signal)
         if (message === undefined) return
-        yield* this.#hand(message)
+        yield* this.#yieldMessage(message)
       }
     } finally {
-      this.#leave()
+      this.#removeLoop()
     }
   }
 
@@ -77,10 +77,10 @@ export class Incoming {
     await this.#marking.catch(() => undefined)
   }
 
-  async *#hand(message: Message): AsyncGenerator<InHand, void, undefined> {
+  async *#yieldMessage(message: Message): AsyncGenerator<YieldedMessage, void, undefined> {
     const { key } = message
-    this.#inHand.add(key)
-    if (this.#reading !== undefined) this.#handedOut.add(key)
+    this.#beingHandled.add(key)
+    if (this.#reading !== undefined) this.#yieldedDuringRead.add(key)
     let marked: Promise<void> | undefined
     const done = async () => {
       if (this.#isSettled) return
@@ -92,7 +92,7 @@ export class Incoming {
       yield { message, done }
       await done()
     } finally {
-      this.#inHand.delete(key)
+      this.#beingHandled.delete(key)
       // The loop ended without handling the message, so the next loop gets it.
       if (marked === undefined) {
         this.#queue.unshift(message)
@@ -106,33 +106,33 @@ export class Incoming {
       if (this.#failure !== undefined) throw this.#failure
       const message = this.#queue.shift()
       if (message !== undefined) return message
-      if (this.#isBehind) await this.#read()
-      else await this.#news(signal)
+      if (this.#hasBacklog) await this.#read()
+      else await this.#waitForWake(signal)
     }
     return undefined
   }
 
   /** Resolves when a message may be available, or the loop may have to end. */
-  #news(signal: AbortSignal | undefined): Promise<void> {
+  #waitForWake(signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve) => {
       const wake = () => {
-        this.#waiting.delete(wake)
+        this.#wakeCallbacks.delete(wake)
         signal?.removeEventListener('abort', wake)
         resolve()
       }
-      this.#waiting.add(wake)
+      this.#wakeCallbacks.add(wake)
       signal?.addEventListener('abort', wake)
     })
   }
 
   #wake(): void {
-    for (const wake of [...this.#waiting]) wake()
+    for (const wake of [...this.#wakeCallbacks]) wake()
   }
 
-  #enter(): void {
+  #addLoop(): void {
     this.#loops += 1
     if (this.#loops > 1) return
-    this.#isBehind = true
+    this.#hasBacklog = true
     this.#stopListening = this.#messenger.onEvent((event) => {
       if (event.kind === 'warning' && event.code === 'memory') {
         this.#failure = new ClientError('memory', event.sentence)
@@ -141,14 +141,14 @@ export class Incoming {
       if (event.kind !== 'message' || event.message.direction !== 'in') return
       // While older messages are still to be read from the history, the new one is not queued. It is read from there in
       // its turn.
-      this.#isBehind ||= this.#queue.length >= queueMax
-      if (!this.#isBehind) this.#queue.push(event.message)
+      this.#hasBacklog ||= this.#queue.length >= queueMax
+      if (!this.#hasBacklog) this.#queue.push(event.message)
       this.#wake()
     })
   }
 
   /** Unregisters a loop. After the last one, new messages are no longer queued, and stay unread in the history. */
-  #leave(): void {
+  #removeLoop(): void {
     this.#loops -= 1
     if (this.#loops > 0) return
     this.#stopListening()
@@ -158,28 +158,28 @@ export class Incoming {
   #read(): Promise<void> {
     this.#reading ??= this.#readHistory().finally(() => {
       this.#reading = undefined
-      this.#handedOut.clear()
+      this.#yieldedDuringRead.clear()
       this.#wake()
     })
     return this.#reading
   }
 
   async #readHistory(): Promise<void> {
-    this.#isBehind = false
-    this.#handedOut = new Set(this.#inHand)
+    this.#hasBacklog = false
+    this.#yieldedDuringRead = new Set(this.#beingHandled)
     const found: Message[] = []
     // Messages that are queued or being handled are not marked yet and are found again, so the limit allows for them.
-    const limit = queueMax + this.#queue.length + this.#handedOut.size + 1
+    const limit = queueMax + this.#queue.length + this.#yieldedDuringRead.size + 1
     for (const { key } of this.#messenger.conversations()) {
-      const unshown = await this.#marks.unshown(key, limit)
-      this.#isBehind ||= unshown.length === limit
-      found.push(...unshown)
+      const unread = await this.#marks.listUnread(key, limit)
+      this.#hasBacklog ||= unread.length === limit
+      found.push(...unread)
     }
-    const known = new Set([...this.#queue.map(({ key }) => key), ...this.#handedOut])
+    const known = new Set([...this.#queue.map(({ key }) => key), ...this.#yieldedDuringRead])
     const all = [...this.#queue, ...found.filter(({ key }) => !known.has(key))].sort(
       (a, b) => a.arrivedAtMs - b.arrivedAtMs || a.place - b.place,
     )
-    this.#isBehind ||= all.length > queueMax
+    this.#hasBacklog ||= all.length > queueMax
     this.#queue.splice(0, this.#queue.length, ...all.slice(0, queueMax))
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { Mailbox } from '../../messaging/mail/mail.js'
 
-export function lateMailbox(open: () => Promise<Mailbox>): Mailbox {
+export function createLazyMailbox(open: () => Promise<Mailbox>): Mailbox {
   const listeners = new Set<() => void>()
   let opening: Promise<Mailbox> | undefined
   let opened: Mailbox | undefined
@@ -30,9 +30,9 @@ export function lateMailbox(open: () => Promise<Mailbox>): Mailbox {
     },
     fetch: async (deadline) => (await openOnce()).fetch(deadline),
     follow: async (deadline) => (await openOnce()).follow(deadline),
-    ringAt(place) {
+    ringAt(target) {
       // A send-only command does not log in just to set up push notifications.
-      opened?.ringAt(place)
+      opened?.ringAt(target)
     },
     onChange(listener) {
       const entry = () => listener()

@@ -8,29 +8,29 @@ import { contextOf } from '../../core/client-context.js'
 import type { Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { systemClock, systemRandom } from '../../core/ports.js'
-import { isOutOfReach } from '../../core/requests/failures.js'
+import { isUnreachableError } from '../../core/requests/failures.js'
 import { deadlineIn } from '../../core/waiting.js'
 import type { MessengerEvent } from '../../messaging/events.js'
-import { FileTransfers, type FileTransfersParts } from '../../messaging/files/file-transfers.js'
-import { orMemoryError, textsFirst } from '../../messaging/files/kept-files.js'
-import { anyHome } from '../../messaging/groups/resync/absence.js'
-import { type Addressees, createAddressees } from '../../messaging/mail/addressees.js'
+import { FileTransfers, type FileTransfersDeps } from '../../messaging/files/file-transfers.js'
+import { withStoreErrors, withCacheEviction } from '../../messaging/files/kept-files.js'
+import { anyHomeNodeKey } from '../../messaging/groups/resync/absence.js'
+import { type RecipientDirectory, createRecipientDirectory } from '../../messaging/mail/addressees.js'
 import { createMail } from '../../messaging/mail/create-mail.js'
 import { openMailbox } from '../../messaging/mail/mailbox.js'
 import { type Messenger, type MessengerOptions, openMessenger } from '../../messaging/messenger.js'
 import type { Timings } from '../../messaging/runtime/timings.js'
-import type { MessageMemory } from '../../messaging/store/message-store.js'
+import type { MessageStore } from '../../messaging/store/message-store.js'
 import { removeOrphanedRows } from '../../messaging/store/orphaned-rows.js'
 import type { HistoryTransfers } from '../history/history-transfers.js'
-import type { Place } from '../homes/storage-location.js'
-import { takeOverMarks } from './former-read-marks.js'
-import { lateMailbox } from './late-mailbox.js'
+import type { HomeStorage } from '../homes/storage-location.js'
+import { migrateReadMarks } from './former-read-marks.js'
+import { createLazyMailbox } from './late-mailbox.js'
 import { offlineMail, offlineMailbox } from './offline.js'
 import { type PendingWork, watchPendingWork } from './pending-work.js'
-import { type ShownMarks, shownMarks } from './read-marks.js'
+import { type ReadMarks, createReadMarks } from './read-marks.js'
 
-export interface MessagingParts {
-  readonly place: Place
+export interface MessagingDeps {
+  readonly place: HomeStorage
   /** Undefined when offline. */
   readonly client: Client | undefined
   /** The id of the federation, 32 bytes. */
@@ -63,7 +63,7 @@ export interface Messaging {
    * the messenger.
    */
   readonly history: () => Promise<HistoryTransfers>
-  readonly marks: ShownMarks
+  readonly marks: ReadMarks
   /** The last time before this run at which a mailbox was fetched completely. 0 if that has never happened. */
   readonly readAtMs: number
 }
@@ -72,70 +72,70 @@ export interface Messaging {
  * Opens the messenger and its services. The caller must close the messenger.
  * @throws ClientError `not-owner`, and the errors of `openMessenger`
  */
-export async function openMessaging(parts: MessagingParts): Promise<Messaging> {
-  const { place, name, device, federationId, timeoutMs, timings, isDirect, onEvent } = parts
-  const [signer, opener] = [await place.keys.signer(device), await place.keys.opener(device)]
+export async function openMessaging(deps: MessagingDeps): Promise<Messaging> {
+  const { place: storage, name, device, federationId, timeoutMs, timings, isDirect, onEvent } = deps
+  const [signer, opener] = [await storage.keys.signer(device), await storage.keys.opener(device)]
   if (signer === undefined || opener === undefined) {
     throw new ClientError('not-owner', `This device does not have a device key of '${name}'.`)
   }
-  const memory = await place.messages(name, device)
-  await takeOverMarks(place, name, memory)
+  const memory = await storage.messages(name, device)
+  await migrateReadMarks(storage, name, memory)
   await removeOrphanedRows(memory)
-  const homes = (await memory.all('homes')).filter(({ key }) => key !== anyHome)
+  const homes = (await memory.all('homes')).filter(({ key }) => key !== anyHomeNodeKey)
   const readAtMs = Math.max(0, ...homes.map((home) => home.readAtMs))
   const pending = await watchPendingWork(memory, timings.loginPatienceMs)
-  const addressees = parts.client && createAddressees(contextOf(parts.client))
+  const recipients = deps.client && createRecipientDirectory(contextOf(deps.client))
   let files: FileTransfers | undefined
   const messenger = await openMessenger({
-    ...waysOf(parts, addressees),
+    ...messengerTransportOf(deps, recipients),
     name,
     device: { signer, opener },
-    memory: textsFirst(pending.memory, async () => (await files?.makeRoom()) ?? false),
+    memory: withCacheEviction(pending.memory, async () => (await files?.clearCache()) ?? false),
     federationId,
     onEvent,
-    signatures: parts.signatures ?? portableSignatures,
+    signatures: deps.signatures ?? portableSignatures,
     pace: { callTimeoutMs: timeoutMs, ...timings },
     ...(isDirect !== undefined && { isDirect }),
   })
-  const homesOf = homesAsked(parts, addressees)
-  files = await openFiles(parts, messenger, memory, homesOf)
-  const history = historyOf(parts, messenger, memory, homesOf)
-  const marks = shownMarks(memory, (keys) => noteShown(messenger, keys))
+  const homesOf = createHomeNodeResolver(deps, recipients)
+  files = await openFiles(deps, messenger, memory, homesOf)
+  const history = lazyHistoryTransfers(deps, messenger, memory, homesOf)
+  const marks = createReadMarks(memory, (keys) => reportRead(messenger, keys))
   return { messenger, device, pending, files, history, marks, readAtMs }
 }
 
-type HomesOf = FileTransfersParts['homesOf']
+type HomeNodeResolver = FileTransfersDeps['homesOf']
 
 /**
  * Returns a function that looks up the home nodes of a name. If no node can be reached, it falls back to the locally
  * stored registration.
  */
-function homesAsked(
-  { place, timeoutMs }: MessagingParts,
-  addressees: Addressees | undefined,
-): HomesOf {
-  const remembered = async (owner: string) =>
-    (await place.memory.loadCertificate(owner))?.registration.homeNodes ?? []
+function createHomeNodeResolver(
+  { place: storage, timeoutMs }: MessagingDeps,
+  recipients: RecipientDirectory | undefined,
+): HomeNodeResolver {
+  const storedHomeNodes = async (owner: string) =>
+    (await storage.memory.loadCertificate(owner))?.registration.homeNodes ?? []
   return async (owner, { clock, signal }) => {
     try {
       const deadline = deadlineIn(clock, timeoutMs, signal)
-      const found = await addressees?.find(owner, deadline)
+      const found = await recipients?.find(owner, deadline)
       if (found !== undefined) return found.homeNodes
     } catch (error) {
-      if (!isOutOfReach(error)) throw error
-      const known = await remembered(owner)
+      if (!isUnreachableError(error)) throw error
+      const known = await storedHomeNodes(owner)
       if (known.length > 0) return known
       throw error
     }
-    return remembered(owner)
+    return storedHomeNodes(owner)
   }
 }
 
-function historyOf(
-  { client, name, onEvent }: MessagingParts,
+function lazyHistoryTransfers(
+  { client, name, onEvent }: MessagingDeps,
   messenger: Messenger,
-  memory: MessageMemory,
-  homesOf: HomesOf,
+  memory: MessageStore,
+  homesOf: HomeNodeResolver,
 ): Messaging['history'] {
   let opening: Promise<HistoryTransfers> | undefined
   const open = async () => {
@@ -143,7 +143,7 @@ function historyOf(
     return new HistoryTransfers({
       name,
       messenger,
-      memory: orMemoryError(memory),
+      memory: withStoreErrors(memory),
       homesOf,
       context: client && contextOf(client),
       clock: systemClock,
@@ -151,7 +151,7 @@ function historyOf(
       tell: onEvent,
     })
   }
-  closeFirst(messenger, async () => (await opening?.catch(() => undefined))?.close())
+  closeBeforeMessenger(messenger, async () => (await opening?.catch(() => undefined))?.close())
   return () => {
     // Do not cache a failure: a web page may be unable to load its scripts at the moment.
     opening ??= open().catch((error: unknown) => {
@@ -163,7 +163,7 @@ function historyOf(
 }
 
 /** Makes the messenger's `close` first close a service that uses the messenger. */
-function closeFirst(messenger: Messenger, closeOther: () => Promise<unknown>): void {
+function closeBeforeMessenger(messenger: Messenger, closeOther: () => Promise<unknown>): void {
   const { close } = messenger
   Object.assign(messenger, {
     async close() {
@@ -177,7 +177,7 @@ function closeFirst(messenger: Messenger, closeOther: () => Promise<unknown>): v
  * Reports read messages to the messenger, which starts their expiry timers. A message that is read while the messenger
  * closes expires like an unread one.
  */
-async function noteShown(messenger: Messenger, keys: readonly string[]): Promise<void> {
+async function reportRead(messenger: Messenger, keys: readonly string[]): Promise<void> {
   try {
     await messenger.noteShown(keys)
   } catch (error) {
@@ -186,10 +186,10 @@ async function noteShown(messenger: Messenger, keys: readonly string[]): Promise
 }
 
 async function openFiles(
-  { client, name, fetchesPictures = false }: MessagingParts,
+  { client, name, fetchesPictures = false }: MessagingDeps,
   messenger: Messenger,
-  memory: MessageMemory,
-  homesOf: HomesOf,
+  memory: MessageStore,
+  homesOf: HomeNodeResolver,
 ): Promise<FileTransfers> {
   const files = await FileTransfers.open({
     name,
@@ -202,13 +202,13 @@ async function openFiles(
     homesOf,
   })
   // File transfers record their outcome in their messages, so they must be closed before the messenger.
-  closeFirst(messenger, () => files.close())
+  closeBeforeMessenger(messenger, () => files.close())
   return files
 }
 
-function waysOf(
-  { client, timeoutMs, signal, isWriting }: MessagingParts,
-  addressees: Addressees | undefined,
+function messengerTransportOf(
+  { client, timeoutMs, signal, isWriting }: MessagingDeps,
+  recipients: RecipientDirectory | undefined,
 ): Pick<
   MessengerOptions,
   'mail' | 'openMailbox' | 'clock' | 'timeMs' | 'earliestTimeMs' | 'random'
@@ -220,15 +220,15 @@ function waysOf(
   const context = contextOf(client)
   const { clock, random } = context
   return {
-    mail: createMail(context, addressees),
+    mail: createMail(context, recipients),
     clock,
     random,
     timeMs: () => context.federation.timeMs,
     earliestTimeMs: () => context.federation.earliestTimeMs,
     async openMailbox(options) {
       const open = () =>
-        openMailbox(context, { ...options, addressees }, deadlineIn(clock, timeoutMs, signal))
-      return isWriting ? lateMailbox(open) : open()
+        openMailbox(context, { ...options, addressees: recipients }, deadlineIn(clock, timeoutMs, signal))
+      return isWriting ? createLazyMailbox(open) : open()
     },
   }
 }

@@ -5,25 +5,25 @@
 import { ClientError } from '../../core/errors.js'
 import type { Mail, Mailbox } from '../../messaging/mail/mail.js'
 
-async function outOfReach(): Promise<never> {
+async function throwUnreachable(): Promise<never> {
   throw new ClientError('unreachable', 'No node can be reached right now.')
 }
 
 export const offlineMail: Mail = {
-  addressee: outOfReach,
+  addressee: throwUnreachable,
   remembered: () => undefined,
-  post: outOfReach,
-  postInOrder: outOfReach,
-  stateOf: outOfReach,
-  takeKeyPackages: outOfReach,
-  sendDirect: outOfReach,
+  post: throwUnreachable,
+  postInOrder: throwUnreachable,
+  stateOf: throwUnreachable,
+  takeKeyPackages: throwUnreachable,
+  sendDirect: throwUnreachable,
   address: '',
 }
 
 export const offlineMailbox: Mailbox = {
   homes: [],
-  fetch: outOfReach,
-  follow: outOfReach,
+  fetch: throwUnreachable,
+  follow: throwUnreachable,
   ringAt: () => {},
   onChange: () => () => {},
   close: async () => {},

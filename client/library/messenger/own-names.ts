@@ -5,13 +5,13 @@ import type { CallOptions, Client } from '../../core/connect.js'
 import { deviceKeysOf, isOwnName } from '../../core/names/own-keys.js'
 import type { Keys, Memory } from '../../core/ports.js'
 
-interface Kept {
+interface KeysAndMemory {
   readonly keys: Pick<Keys, 'list'>
   readonly memory: Memory
 }
 
 /** Returns the names as which this home has a key to act, now or once a pending change completes. */
-export async function ownNames({ keys, memory }: Kept): Promise<readonly string[]> {
+export async function ownNames({ keys, memory }: KeysAndMemory): Promise<readonly string[]> {
   const names = [...new Set((await keys.list()).map(({ name }) => name))].sort()
   const areOwn = await Promise.all(names.map((name) => isOwnName({ keys, memory }, name)))
   return names.filter((_, i) => areOwn[i])
@@ -23,25 +23,25 @@ export async function ownNames({ keys, memory }: Kept): Promise<readonly string[
  * @param client Undefined when offline.
  * @returns Undefined if the name lists no key of this home.
  */
-export async function deviceOf(
-  kept: Kept,
+export async function findDeviceKey(
+  storage: KeysAndMemory,
   name: string,
   client: Pick<Client, 'lookup'> | undefined,
   call: CallOptions,
 ): Promise<Uint8Array | undefined> {
-  const remembered = (await kept.memory.loadCertificate(name))?.registration
-  const known = await listedHere(kept, remembered)
+  const stored = (await storage.memory.loadCertificate(name))?.registration
+  const known = await findListedKey(storage, stored)
   if (known !== undefined) return known
   const found = await client?.lookup(name, call)
-  return listedHere(kept, found?.status === 'held' ? found.certificate.registration : undefined)
+  return findListedKey(storage, found?.status === 'held' ? found.certificate.registration : undefined)
 }
 
-async function listedHere(
-  { keys }: Kept,
+async function findListedKey(
+  { keys }: KeysAndMemory,
   registration: Registration | undefined,
 ): Promise<Uint8Array | undefined> {
   if (registration === undefined || registration.action === 'retire') return undefined
   const own = deviceKeysOf(await keys.list(), registration.name)
-  const here = new Set(own.map(({ publicKey }) => bytesToHex(publicKey)))
-  return loginKeys(registration).find((key) => here.has(bytesToHex(key)))
+  const localKeys = new Set(own.map(({ publicKey }) => bytesToHex(publicKey)))
+  return loginKeys(registration).find((key) => localKeys.has(bytesToHex(key)))
 }

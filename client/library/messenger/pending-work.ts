@@ -2,19 +2,19 @@
  * Tracks what a messenger still has to send. Before a command exits, it waits until each item has been tried once, so
  * that its receipts are sent, along with anything that an earlier command could not send.
  */
-import type { Change, MessageMemory, Row, Table } from '../../messaging/store/message-store.js'
+import type { RowChange, MessageStore, Row, Table } from '../../messaging/store/message-store.js'
 
 /**
  * The tables whose rows have to be sent: messages and commits in flight, messages that are not encrypted yet
  * (`drafts`), pending group changes (`wishes`), receipts (`owed`), and checks whether a group has moved on without this
  * device (`doubts`).
  */
-const tables = ['outbox', 'drafts', 'pendings', 'unproven', 'wishes', 'owed', 'doubts'] as const
-type SentTable = (typeof tables)[number]
+const outgoingTables = ['outbox', 'drafts', 'pendings', 'unproven', 'wishes', 'owed', 'doubts'] as const
+type OutgoingTable = (typeof outgoingTables)[number]
 
 export interface PendingWork {
   /** A wrapper of the message store that observes its changes. The messenger must use it instead of the original. */
-  readonly memory: MessageMemory
+  readonly memory: MessageStore
   /** The number of rows that are due and have not been tried since the tracking began. */
   readonly untried: number
   /** Resolves when every due row has been tried, or after `timeoutMs`. */
@@ -26,27 +26,27 @@ export interface PendingWork {
  * @param extraReceiptDelayMs How long receipts wait beyond their due time: the messenger's `loginPatienceMs`.
  */
 export async function watchPendingWork(
-  memory: MessageMemory,
-  receiptsPatienceMs = 0,
+  memory: MessageStore,
+  extraReceiptDelayMs = 0,
 ): Promise<PendingWork> {
   const attempts = new Map<string, number>()
   const untried = new Set<string>()
   const listeners = new Set<() => void>()
   const idOf = (table: Table, key: string) => `${table} ${key}`
-  const note = (table: Table, row: Row) => {
+  const trackRow = (table: Table, row: Row) => {
     const id = idOf(table, row.key)
-    const now = attemptsOf(row)
+    const attemptsNow = attemptsOf(row)
     const before = attempts.get(id)
     // The messenger resets the count of attempts when it retries postponed work.
-    if (before === undefined || now < before) attempts.set(id, now)
-    const patienceMs = table === 'owed' ? receiptsPatienceMs : 0
-    if (isWaiting(row, patienceMs) && now === attempts.get(id)) untried.add(id)
+    if (before === undefined || attemptsNow < before) attempts.set(id, attemptsNow)
+    const extraDelayMs = table === 'owed' ? extraReceiptDelayMs : 0
+    if (isDueSoon(row, extraDelayMs) && attemptsNow === attempts.get(id)) untried.add(id)
     else untried.delete(id)
   }
-  for (const table of tables) for (const row of await memory.all(table)) note(table, row)
-  const follow = (change: Change) => {
-    if (!isSent(change.table)) return
-    if ('put' in change) note(change.table, change.put)
+  for (const table of outgoingTables) for (const row of await memory.all(table)) trackRow(table, row)
+  const trackChange = (change: RowChange) => {
+    if (!isOutgoingTable(change.table)) return
+    if ('put' in change) trackRow(change.table, change.put)
     else if ('remove' in change) untried.delete(idOf(change.table, change.remove))
   }
   return {
@@ -54,7 +54,7 @@ export async function watchPendingWork(
       ...memory,
       async commit(changes) {
         await memory.commit(changes)
-        for (const change of changes) follow(change)
+        for (const change of changes) trackChange(change)
         if (untried.size === 0) for (const listener of listeners) listener()
       },
     },
@@ -78,8 +78,8 @@ export async function watchPendingWork(
   }
 }
 
-function isSent(table: Table): table is SentTable {
-  return tables.some((one) => one === table)
+function isOutgoingTable(table: Table): table is OutgoingTable {
+  return outgoingTables.some((one) => one === table)
 }
 
 function attemptsOf(row: Row): number {
@@ -98,11 +98,11 @@ const spreadMsMax = 11_000
  * Whether a row is about to be sent, and so is worth waiting for. An envelope that a node has stored is not, because
  * only status checks remain.
  */
-function isWaiting(row: Row, patienceMs: number): boolean {
+function isDueSoon(row: Row, extraDelayMs: number): boolean {
   if ('stage' in row && row.stage === 'taken') return false
   // These receipts are sent only once the user accepts their sender, so they are not waited for.
   if ('about' in row && (row.about === 'wanted-later' || row.about === 'deleted')) return false
   const dueAtMs = 'dueAtMs' in row && typeof row.dueAtMs === 'number' ? row.dueAtMs : 0
   const isSpread = 'lane' in row && attemptsOf(row) === 0
-  return dueAtMs + patienceMs <= Date.now() + (isSpread ? spreadMsMax : dueMsMax)
+  return dueAtMs + extraDelayMs <= Date.now() + (isSpread ? spreadMsMax : dueMsMax)
 }

@@ -1,20 +1,20 @@
 /** Tracks which incoming messages are unread. The table `news` has one row for each unread message. */
 
 import { messageOf } from '../../messaging/conversations/history.js'
-import { newsPlaceAfter } from '../../messaging/conversations/unread-messages.js'
+import { unreadPositionAfter } from '../../messaging/conversations/unread-messages.js'
 import type { Message } from '../../messaging/events.js'
-import type { MessageMemory, NewsRow } from '../../messaging/store/message-store.js'
-import { rowsOf } from '../../messaging/store/row-pages.js'
+import type { MessageStore, UnreadRow } from '../../messaging/store/message-store.js'
+import { readPartition } from '../../messaging/store/row-pages.js'
 
 const pageRowsMax = 200
 
-export interface ShownMarks {
+export interface ReadMarks {
   /**
    * Returns the unread incoming messages of a conversation, oldest first.
    * @param limit The maximum number to return.
    * @param after Only messages after this position are returned.
    */
-  unshown(conversation: string, limit?: number, after?: number): Promise<readonly Message[]>
+  listUnread(conversation: string, limit?: number, after?: number): Promise<readonly Message[]>
   /** Returns the number of unread messages in a conversation. */
   count(conversation: string): Promise<number>
   /** Marks messages as read. */
@@ -26,19 +26,19 @@ export interface ShownMarks {
  * the length of the history.
  * @param onRead Called with the keys of messages before they are marked as read.
  */
-export function shownMarks(
-  memory: MessageMemory,
-  onShown: (keys: readonly string[]) => Promise<void> = async () => {},
-): ShownMarks {
-  async function newsOf(
+export function createReadMarks(
+  memory: MessageStore,
+  onRead: (keys: readonly string[]) => Promise<void> = async () => {},
+): ReadMarks {
+  async function unreadRowsOf(
     conversation: string,
     limit: number,
     after?: number,
-  ): Promise<readonly NewsRow[]> {
-    const found: NewsRow[] = []
-    const start = after === undefined ? undefined : newsPlaceAfter(after)
+  ): Promise<readonly UnreadRow[]> {
+    const found: UnreadRow[] = []
+    const start = after === undefined ? undefined : unreadPositionAfter(after)
     const pageRows = Math.min(limit, pageRowsMax)
-    for await (const row of rowsOf(memory, 'news', conversation, pageRows, start)) {
+    for await (const row of readPartition(memory, 'news', conversation, pageRows, start)) {
       found.push(row)
       if (found.length >= limit) break
     }
@@ -46,17 +46,17 @@ export function shownMarks(
   }
 
   return {
-    async unshown(conversation, limit = Number.POSITIVE_INFINITY, after) {
-      const rows = await newsOf(conversation, limit, after)
+    async listUnread(conversation, limit = Number.POSITIVE_INFINITY, after) {
+      const rows = await unreadRowsOf(conversation, limit, after)
       const found = await Promise.all(rows.map(({ key }) => memory.get('history', key)))
       return found.flatMap((row) => (row === undefined ? [] : [messageOf(row)]))
     },
-    count: async (conversation) => (await newsOf(conversation, Number.POSITIVE_INFINITY)).length,
+    count: async (conversation) => (await unreadRowsOf(conversation, Number.POSITIVE_INFINITY)).length,
     async add(messages) {
-      const news = messages.filter(({ direction }) => direction === 'in')
-      if (news.length === 0) return
-      await onShown(news.map(({ key }) => key))
-      await memory.commit(news.map(({ key }) => ({ table: 'news', remove: key })))
+      const incoming = messages.filter(({ direction }) => direction === 'in')
+      if (incoming.length === 0) return
+      await onRead(incoming.map(({ key }) => key))
+      await memory.commit(incoming.map(({ key }) => ({ table: 'news', remove: key })))
     },
   }
 }

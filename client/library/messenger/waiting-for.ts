@@ -3,7 +3,7 @@
 import type { MessengerEvent } from '../../messaging/events.js'
 import type { Messenger } from '../../messaging/messenger.js'
 
-export interface Until {
+export interface WaitLimits {
   readonly timeoutMs: number
   /** The wait ends when any of these signals is aborted. */
   readonly signals: readonly (AbortSignal | undefined)[]
@@ -13,36 +13,36 @@ export interface Until {
  * Calls `check` at once and after every event of the messenger, until it returns a value.
  * @returns That value, or undefined if the timeout passes or a signal is aborted first.
  */
-export function waitingFor<Found>(
+export function waitForCondition<Found>(
   messenger: Pick<Messenger, 'onEvent'>,
-  { timeoutMs, signals }: Until,
-  look: (event: MessengerEvent | undefined) => Found | undefined,
+  { timeoutMs, signals }: WaitLimits,
+  check: (event: MessengerEvent | undefined) => Found | undefined,
 ): Promise<Found | undefined> {
   return new Promise((resolve, reject) => {
-    const end = () => {
+    const cleanUp = () => {
       clearTimeout(timer)
-      stop()
-      for (const signal of signals) signal?.removeEventListener('abort', over)
+      unsubscribe()
+      for (const signal of signals) signal?.removeEventListener('abort', giveUp)
     }
-    const over = () => {
-      end()
+    const giveUp = () => {
+      cleanUp()
       resolve(undefined)
     }
-    const lookNow = (event: MessengerEvent | undefined) => {
+    const runCheck = (event: MessengerEvent | undefined) => {
       try {
-        const found = look(event)
+        const found = check(event)
         if (found === undefined) return
-        end()
+        cleanUp()
         resolve(found)
       } catch (error) {
-        end()
+        cleanUp()
         reject(error)
       }
     }
-    const timer = setTimeout(over, timeoutMs)
-    const stop = messenger.onEvent(lookNow)
-    for (const signal of signals) signal?.addEventListener('abort', over)
-    if (signals.some((signal) => signal?.aborted)) over()
-    else lookNow(undefined)
+    const timer = setTimeout(giveUp, timeoutMs)
+    const unsubscribe = messenger.onEvent(runCheck)
+    for (const signal of signals) signal?.addEventListener('abort', giveUp)
+    if (signals.some((signal) => signal?.aborted)) giveUp()
+    else runCheck(undefined)
   })
 }

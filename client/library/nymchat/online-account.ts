@@ -2,7 +2,7 @@
 import { p256Signer, portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { ClientError } from '../../core/errors.js'
 import { systemClock, systemRandom } from '../../core/ports.js'
-import { showable } from '../../messaging/content/showable.js'
+import { toShowable } from '../../messaging/content/showable.js'
 import type { Frame } from '../../mixnet/carrier.js'
 import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import { createNymchatClient, freshSecrets, type NymchatClient } from '../../nymchat/client.js'
@@ -14,7 +14,7 @@ import type {
   NymchatMemory,
   NymchatText,
 } from '../../store/nymchat-memory.js'
-import { waysInto } from '../homes/mixnet.js'
+import { createTransportFactories } from '../homes/mixnet.js'
 
 /** An account that is connected to its nymCHAT server. */
 export interface OnlineAccount {
@@ -37,7 +37,7 @@ export interface OnlineAccount {
 }
 
 /** A nymCHAT account and its stores in a home. */
-export interface AccountAtHome {
+export interface StoredNymchatAccount {
   readonly home: Home
   readonly accounts: NymchatAccounts
   readonly account: NymchatAccount
@@ -69,16 +69,16 @@ export interface NymchatConnection {
  */
 export async function withOnlineAccount<T>(
   server: NymchatServer,
-  found: AccountAtHome,
+  stored: StoredNymchatAccount,
   { mixnet, signal, warn }: NymchatConnection,
   work: (account: OnlineAccount) => Promise<T>,
 ): Promise<T> {
-  let hear = (_frame: Frame) => {}
-  const { openCarrier, trafficControl } = waysInto(mixnet, found.home, server.timeoutMs)
-  const carrier = await openCarrier({ onFrame: (frame) => hear(frame) })
+  let handleFrame = (_frame: Frame) => {}
+  const { openCarrier, trafficControl } = createTransportFactories(mixnet, stored.home, server.timeoutMs)
+  const carrier = await openCarrier({ onFrame: (frame) => handleFrame(frame) })
   try {
-    const account = await openAccount(server, found, carrier, warn)
-    hear = (frame) => account.client.hear(frame)
+    const account = await openAccount(server, stored, carrier, warn)
+    handleFrame = (frame) => account.client.hear(frame)
     const stop = () => account.client.close()
     signal.addEventListener('abort', stop)
     try {
@@ -99,8 +99,8 @@ export async function withOnlineAccount<T>(
  */
 export async function openAccount(
   server: NymchatServer,
-  { home, accounts, account: opened, memory }: AccountAtHome,
-  asker: Parameters<typeof createNymchatClient>[0]['asker'],
+  { home, accounts, account: opened, memory }: StoredNymchatAccount,
+  transport: Parameters<typeof createNymchatClient>[0]['asker'],
   warn: (sentence: string) => void,
 ): Promise<OnlineAccount> {
   let account = opened
@@ -121,7 +121,7 @@ export async function openAccount(
   }
   const client = createNymchatClient({
     server: server.address,
-    asker,
+    asker: transport,
     name,
     signer,
     privateKey,
@@ -135,10 +135,10 @@ export async function openAccount(
     firstContact: 'look-up',
     onServerKeys: (keys) => save({ serverKeys: keys }),
     onMessage: (message) => {
-      const text = memory.add(memorisedText(message))
+      const text = memory.add(toStoredMessage(message))
       for (const listener of listeners) listener(text)
     },
-    onProblem: (problem) => tellProblem(problem, warn),
+    onProblem: (problem) => warnAboutProblem(problem, warn),
     onFault: (fault) => {
       throw fault
     },
@@ -147,7 +147,7 @@ export async function openAccount(
     account: opened,
     memory,
     client,
-    address: asker.address,
+    address: transport.address,
     serverKeys: () => account.serverKeys,
     noteActivity: () => {},
     registered: () => save({ isRegistered: true }),
@@ -159,7 +159,7 @@ export async function openAccount(
 }
 
 /** Converts an incoming message to the form in which it is stored. */
-export function memorisedText({
+export function toStoredMessage({
   sender,
   text,
   isDirect,
@@ -168,7 +168,7 @@ export function memorisedText({
   return {
     peer: sender,
     direction: 'in',
-    text: showable(text, 'paragraphs'),
+    text: toShowable(text, 'paragraphs'),
     atMs: Date.now(),
     isDirect,
     isVerified,
@@ -180,14 +180,14 @@ export function memorisedText({
  * Warns the user about a problem. Duplicates are not reported: they are normal, because a server cannot know which
  * messages have arrived.
  */
-function tellProblem({ code, sender }: NymchatProblem, warn: (sentence: string) => void): void {
+function warnAboutProblem({ code, sender }: NymchatProblem, warn: (sentence: string) => void): void {
   if (code === 'repeated') return
-  const who = sender === undefined ? 'somebody' : `'${showable(sender, 'line')}'`
-  const sentences: Readonly<Record<Exclude<NymchatProblem['code'], 'repeated'>, string>> = {
-    'unknown-sender': `a message from ${who} is hidden: the server does not know this name.`,
-    'key-changed': `a message from ${who} is hidden: it is signed with a different key than before.`,
-    'bad-message': `a message from ${who} is hidden: its signature is not valid.`,
+  const senderLabel = sender === undefined ? 'somebody' : `'${toShowable(sender, 'line')}'`
+  const warnings: Readonly<Record<Exclude<NymchatProblem['code'], 'repeated'>, string>> = {
+    'unknown-sender': `a message from ${senderLabel} is hidden: the server does not know this name.`,
+    'key-changed': `a message from ${senderLabel} is hidden: it is signed with a different key than before.`,
+    'bad-message': `a message from ${senderLabel} is hidden: its signature is not valid.`,
     'foreign-reply': 'ignored an answer that was not requested or is not from the server.',
   }
-  warn(sentences[code])
+  warn(warnings[code])
 }

@@ -4,22 +4,22 @@ import { formatInvite, type Invite } from '../../../proto/invites/invite.js'
 import type { CallOptions } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { deviceKeysOf } from '../../core/names/own-keys.js'
-import type { CarrierState } from '../../mixnet/carrier.js'
+import type { TransportState } from '../../mixnet/carrier.js'
 import type { TrafficControl } from '../../mixnet/traffic-modes.js'
 import type { ScryptCost } from '../../store/cipher.js'
 import { formerDevicesOf } from '../../store/former-devices.js'
 import type { Vault } from '../../store/vault.js'
-import { takeInput, takeOptions } from '../checked-calls.js'
-import { waitingRequests } from '../devices/device-requests.js'
-import { finishReplacing, ownerKeyHere } from '../devices/recovery.js'
+import { validateInput, validateOptions } from '../checked-calls.js'
+import { pendingDeviceRequests } from '../devices/device-requests.js'
+import { resumeKeyReplacement, localOwnerKey } from '../devices/recovery.js'
 import { openInPlace } from '../homes/open-in-place.js'
-import type { Place } from '../homes/storage-location.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 import { createListeners } from '../listeners.js'
 import { ownNames } from '../messenger/own-names.js'
-import { restoringOptions } from '../option-kinds.js'
+import { restoreOptionsSchema } from '../option-kinds.js'
 import type { CommonOptions, Rookery, RookeryEvent } from '../rookery.js'
-import { openPageHome, pageHomeDatabase } from './home.js'
-import { mixnetSetting, type PageMixnet, pageWays } from './ways.js'
+import { openPageHome, homeDatabaseName } from './home.js'
+import { mixnetSetting, type PageMixnet, browserTransports } from './ways.js'
 
 /** Identifies a home in this browser, and unlocks it. */
 export interface BrowserHomeOptions {
@@ -44,7 +44,7 @@ export interface ConnectionOptions {
   /** Sets the cover traffic. The Rookery has no `traffic` of its own, and its calls do not count as activity of the user. */
   readonly trafficControl: TrafficControl
   /** Reports the state of the connection. After `failed` or `closed`, only a new Rookery can connect again. */
-  readonly onState?: (state: CarrierState, reason?: string) => void
+  readonly onState?: (state: TransportState, reason?: string) => void
 }
 
 /** The options of `BrowserHome.resume`. */
@@ -88,16 +88,16 @@ export interface BrowserHome {
   close(): Promise<void>
 }
 
-const optionKinds = restoringOptions(text)
+const optionKinds = restoreOptionsSchema(text)
 
 /**
  * Opens a home of this browser without connecting, and creates it if it does not exist.
  * @throws HomeError `locked` (another tab has it open), `passphrase`, `damaged`
  */
 export async function openBrowserHome(options: BrowserHomeOptions): Promise<BrowserHome> {
-  const { home, passphrase, scryptCost } = takeOptions(optionKinds, options, 'openBrowserHome()')
-  takeInput(text, home, "'home' of openBrowserHome()")
-  takeInput(text, passphrase, "'passphrase' of openBrowserHome()")
+  const { home, passphrase, scryptCost } = validateOptions(optionKinds, options, 'openBrowserHome()')
+  validateInput(text, home, "'home' of openBrowserHome()")
+  validateInput(text, passphrase, "'passphrase' of openBrowserHome()")
   const place = await openPageHome({ name: home, passphrase, scryptCost })
   const listeners = createListeners(undefined)
   return {
@@ -109,8 +109,8 @@ export async function openBrowserHome(options: BrowserHomeOptions): Promise<Brow
       return openInPlace({
         place: { ...place, close: () => {} },
         invite,
-        ways: connection && pageWays(mixnet, home, { ...connection, timeoutMs, goesOn: true }),
-        goesOn: true,
+        ways: connection && browserTransports(mixnet, home, { ...connection, timeoutMs, reopensSoon: true }),
+        reopensSoon: true,
         settings: { invite: formatInvite(invite), mixnet: mixnetSetting(mixnet) },
         options: { ...common, onEvent: listeners.tell },
       })
@@ -120,7 +120,7 @@ export async function openBrowserHome(options: BrowserHomeOptions): Promise<Brow
     names: () => ownNames(place),
     droppedName: (federationId) => droppedName(place, federationId),
     isRestored: (name) => isRestored(place, name),
-    ownerKey: async (name) => (await ownerKeyHere(place, name))?.publicKey,
+    ownerKey: async (name) => (await localOwnerKey(place, name))?.publicKey,
     vault: async () => place.keys.vault(),
     close: async () => place.close(),
   }
@@ -128,18 +128,18 @@ export async function openBrowserHome(options: BrowserHomeOptions): Promise<Brow
 
 /** Returns the names of the homes in this browser. */
 export async function listHomes(): Promise<readonly string[]> {
-  const prefix = pageHomeDatabase('')
+  const prefix = homeDatabaseName('')
   const names = (await indexedDB.databases()).map(({ name = '' }) => name)
   return names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length))
 }
 
 /** Returns the name of the Web Lock that a tab holds while it has a home open. Request the lock to wait until the home is closed. */
 export function homeLockName(home: string): string {
-  return pageHomeDatabase(home)
+  return homeDatabaseName(home)
 }
 
 async function resume(
-  place: Place,
+  place: HomeStorage,
   rookery: Rookery,
   { onKeyReplaced, ...call }: ResumeOptions,
 ): Promise<void> {
@@ -149,7 +149,7 @@ async function resume(
   // If the nodes refuse it, everything else goes on, and the next connection tries again.
   const isKeyReplaced =
     client !== undefined &&
-    (await finishReplacing(place, client, name, call).catch(ignoring('refused')))
+    (await resumeKeyReplacement(place, client, name, call).catch(ignoring('refused')))
   if (isKeyReplaced) onKeyReplaced?.()
   // The holder of the owner key may have added this device already, and kept the old one.
   if (isRestored(place, name)) await rookery.replaceDevices().catch(ignoring('not-owner'))
@@ -164,15 +164,15 @@ function ignoring(code: ClientError['code']): (error: unknown) => void {
   }
 }
 
-function isRestored(place: Place, name: string): boolean {
+function isRestored(place: HomeStorage, name: string): boolean {
   return formerDevicesOf(place, name).length > 0
 }
 
-async function droppedName(place: Place, federationId: Uint8Array): Promise<string | undefined> {
+async function droppedName(place: HomeStorage, federationId: Uint8Array): Promise<string | undefined> {
   if ((await ownNames(place)).length > 0) return undefined
   const { keys, memory } = place
   const entries = await keys.list()
-  for (const { name } of await waitingRequests({ keys, memory, federationId })) {
+  for (const { name } of await pendingDeviceRequests({ keys, memory, federationId })) {
     for (const { publicKey } of deviceKeysOf(entries, name)) {
       const rows = await place.messages(name, publicKey)
       if ((await rows.all('conversations')).length > 0) return name

@@ -1,6 +1,6 @@
 /** The public call that copies a home. It loads home-copy.ts on first use, because few visits need that code. */
 import type { Vault } from '../../store/vault.js'
-import type { Place } from '../homes/storage-location.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 import type { BrowserHomeOptions } from './browser-home.js'
 
 /** The options of `copyHome`. */
@@ -42,7 +42,7 @@ export async function copyHome({ from, to, onProgress, onCopied }: CopyHomeOptio
   })
 }
 
-async function conversationsIn(place: Place): Promise<readonly string[]> {
+async function conversationsIn(place: HomeStorage): Promise<readonly string[]> {
   const keys: string[] = []
   for (const { name, publicKey } of await place.keys.list()) {
     const rows = await (await place.messages(name, publicKey)).all('conversations')

@@ -1,11 +1,11 @@
 /** The IndexedDB database of a home in a browser. Writes are durable when they resolve. */
-import { noteSaving } from './disk-room.js'
+import { recordWriteOutcome } from './disk-room.js'
 
 /**
  * A row of the key-value store `facts`, which holds settings, manifests, nodes, pending registrations and the data for
  * checking the passphrase.
  */
-export interface FactRow {
+export interface KeyValueRow {
   readonly name: string
   readonly content: unknown
 }
@@ -43,19 +43,19 @@ const version = 3
 export async function openPageDatabase(
   factory: IDBFactory,
   name: string,
-  facts: readonly FactRow[] = [],
+  facts: readonly KeyValueRow[] = [],
 ): Promise<PageDatabase> {
-  return new PageDatabase(factory, await connected(factory, name, facts))
+  return new PageDatabase(factory, await openConnection(factory, name, facts))
 }
 
 /**
  * Opens a connection, and upgrades the schema if needed.
  * @param facts The initial rows of a new database. If undefined, the call fails instead of creating one.
  */
-async function connected(
+async function openConnection(
   factory: IDBFactory,
   name: string,
-  facts: readonly FactRow[] | undefined,
+  facts: readonly KeyValueRow[] | undefined,
 ): Promise<IDBDatabase> {
   const request = factory.open(name, version)
   let problem: unknown
@@ -77,20 +77,20 @@ async function connected(
     }
   }
   try {
-    return await settled(request)
+    return await requestResult(request)
   } catch (error) {
     // The request's own error says only that it was aborted, so prefer the recorded cause.
     throw problem ?? error
   }
 }
 
-function makeStores(database: IDBDatabase, facts: readonly FactRow[]): void {
+function makeStores(database: IDBDatabase, facts: readonly KeyValueRow[]): void {
   const first = database.createObjectStore('facts', { keyPath: 'name' })
   database.createObjectStore('certificates', { keyPath: 'name' })
   database.createObjectStore('keys', { autoIncrement: true })
   const messages = database.createObjectStore('messages', { keyPath: ['space', 'key'] })
   messages.createIndex('places', ['space', 'shelf', 'place'])
-  for (const fact of facts) first.put(alone(fact))
+  for (const fact of facts) first.put(copySharedBuffers(fact))
 }
 
 /**
@@ -119,7 +119,7 @@ export class PageDatabase {
     try {
       return await work(used)
     } catch (error) {
-      if (this.#isClosed || !isLost(error)) throw error
+      if (this.#isClosed || !isConnectionLost(error)) throw error
     }
     // A concurrent call may already have reconnected.
     if (used === this.#connection) {
@@ -141,7 +141,7 @@ export class PageDatabase {
     // removal of the database.
     this.#connection.close()
     // A database that the browser has removed is not created again, because it would have different keys.
-    this.#connection = await connected(this.#factory, this.name, undefined)
+    this.#connection = await openConnection(this.#factory, this.name, undefined)
     if (this.#isClosed) this.#connection.close()
   }
 }
@@ -150,7 +150,7 @@ export class PageDatabase {
  * Whether an error shows that the connection was lost. A transaction that was running has then changed nothing. WebKit
  * reports this as `UnknownError`.
  */
-function isLost(error: unknown): boolean {
+function isConnectionLost(error: unknown): boolean {
   const names = ['InvalidStateError', 'AbortError', 'UnknownError']
   return error instanceof Error && names.includes(error.name)
 }
@@ -168,15 +168,15 @@ export async function write(
 ): Promise<void> {
   const store = typeof names === 'string' ? names : names[0]
   let hasAdded = false
-  const added = () => {
+  const onAdd = () => {
     hasAdded = true
   }
   const writing = database.use<void>((connection) => {
     const transaction = connection.transaction(names, 'readwrite', { durability: 'strict' })
     return new Promise((resolve, reject) => {
-      completed(transaction).then(resolve, reject)
+      transactionDone(transaction).then(resolve, reject)
       try {
-        change(savingAlone(transaction.objectStore(store), added), transaction)
+        change(withOwnBuffers(transaction.objectStore(store), onAdd), transaction)
       } catch (error) {
         transaction.abort()
         reject(error)
@@ -185,23 +185,23 @@ export async function write(
   })
   await writing.then(
     // A write that only deletes does not show that the disk has free space.
-    () => hasAdded && noteSaving(),
+    () => hasAdded && recordWriteOutcome(),
     (error: unknown) => {
-      noteSaving(error)
+      recordWriteOutcome(error)
       throw error
     },
   )
 }
 
-function savingAlone(store: IDBObjectStore, added: () => void): WritableStore {
+function withOwnBuffers(store: IDBObjectStore, onAdd: () => void): WritableStore {
   return {
     add(row) {
-      added()
-      return store.add(alone(row))
+      onAdd()
+      return store.add(copySharedBuffers(row))
     },
     put(row) {
-      added()
-      return store.put(alone(row))
+      onAdd()
+      return store.put(copySharedBuffers(row))
     },
     delete: (key) => store.delete(key),
     get: (key) => store.get(key),
@@ -214,39 +214,39 @@ function savingAlone(store: IDBObjectStore, added: () => void): WritableStore {
  * the message encoder shares its buffer between messages, so a plaintext could otherwise end up on disk beside a
  * certificate.
  */
-function alone<Value>(value: Value): Value
-function alone(value: unknown): unknown {
+function copySharedBuffers<Value>(value: Value): Value
+function copySharedBuffers(value: unknown): unknown {
   if (value instanceof Uint8Array) {
     return value.byteLength === value.buffer.byteLength ? value : new Uint8Array(value)
   }
-  if (Array.isArray(value)) return value.map(alone)
+  if (Array.isArray(value)) return value.map(copySharedBuffers)
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, alone(part)]))
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copySharedBuffers(part)]))
 }
 
-export function completed(transaction: IDBTransaction): Promise<void> {
+export function transactionDone(transaction: IDBTransaction): Promise<void> {
   return new Promise((resolve, reject) => {
     transaction.oncomplete = () => resolve()
-    transaction.onabort = () => reject(transaction.error ?? cutOff())
+    transaction.onabort = () => reject(transaction.error ?? abortError())
   })
 }
 
 /** Creates the error for a transaction that the browser has aborted without giving a reason. */
-function cutOff(): DOMException {
+function abortError(): DOMException {
   return new DOMException('The browser has ended the transaction.', 'AbortError')
 }
 
 export function read<Row>(
   database: PageDatabase,
   store: Store,
-  ask: (store: IDBObjectStore) => IDBRequest<Row>,
+  query: (store: IDBObjectStore) => IDBRequest<Row>,
 ): Promise<Row> {
   return database.use((connection) =>
-    settled(ask(connection.transaction(store).objectStore(store))),
+    requestResult(query(connection.transaction(store).objectStore(store))),
   )
 }
 
-function settled<Result>(request: IDBRequest<Result>): Promise<Result> {
+function requestResult<Result>(request: IDBRequest<Result>): Promise<Result> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result)
     request.onerror = () => reject(request.error)

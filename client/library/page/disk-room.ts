@@ -4,13 +4,13 @@ const listeners = new Set<(isFull: boolean) => void>()
 let isFull = false
 
 /** Whether an error, or one of its causes, reports that the quota is exceeded. */
-export function isNoRoom(error: unknown): boolean {
+export function isQuotaExceeded(error: unknown): boolean {
   if (!(error instanceof Error)) return false
-  return error.name === 'QuotaExceededError' || isNoRoom(error.cause)
+  return error.name === 'QuotaExceededError' || isQuotaExceeded(error.cause)
 }
 
 /** Adds a listener that is called whenever the storage becomes full, or has free space again. */
-export function onRoom(listener: (isFull: boolean) => void): void {
+export function onStorageFullChange(listener: (isFull: boolean) => void): void {
   listeners.add(listener)
 }
 
@@ -18,9 +18,9 @@ export function onRoom(listener: (isFull: boolean) => void): void {
  * Records the outcome of a write.
  * @param error The error of the write. Undefined if it succeeded.
  */
-export function noteSaving(error?: unknown): void {
+export function recordWriteOutcome(error?: unknown): void {
   const wasFull = isFull
   if (error === undefined) isFull = false
-  else if (isNoRoom(error)) isFull = true
+  else if (isQuotaExceeded(error)) isFull = true
   if (isFull !== wasFull) for (const listener of listeners) listener(isFull)
 }

@@ -5,23 +5,23 @@
 import { databaseName } from '../../mixnet/browser-messages.js'
 import { readDatabase, writeDatabase } from '../../mixnet/indexed-db-content.js'
 import { HomeError } from '../../store/errors.js'
-import type { Place } from '../homes/storage-location.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 import {
   type CertificateRow,
-  type FactRow,
+  type KeyValueRow,
   type MessageRow,
   type PageDatabase,
   read,
   write,
 } from './database.js'
-import { placeIn } from './home.js'
+import { createPageStorage } from './home.js'
 import {
-  factsOfDatabase,
+  databaseOwnRowKeys,
   type HomeDatabase,
   makeHomeDatabase,
   openHomeDatabase,
   type PageHomeOptions,
-  takeHome,
+  lockHome,
 } from './home-database.js'
 import { accountOf, messageCopier, type RowCopier } from './messages.js'
 import { nymchatCopier } from './nymchat-archive.js'
@@ -30,7 +30,7 @@ import { clientIdOf } from './ways.js'
 /** The number of rows that are written in one transaction. */
 const pageRows = 200
 
-export interface HomeCopying {
+export interface CopyHomeOptions {
   readonly from: PageHomeOptions
   /** The new home, which must not exist yet. */
   readonly to: PageHomeOptions
@@ -40,7 +40,7 @@ export interface HomeCopying {
    * Called with both homes while no other page can open either. It decides which of them is used from then on.
    * @param names The names whose certificates the home has stored.
    */
-  readonly adopt: (former: Place, copy: Place, names: readonly string[]) => Promise<void>
+  readonly adopt: (former: HomeStorage, copy: HomeStorage, names: readonly string[]) => Promise<void>
 }
 
 /**
@@ -53,10 +53,10 @@ export async function copyPageHome({
   to,
   onProgress = () => {},
   adopt,
-}: HomeCopying): Promise<void> {
-  const releases = [await takeHome(from.name)]
+}: CopyHomeOptions): Promise<void> {
+  const releases = [await lockHome(from.name)]
   try {
-    releases.push(await takeHome(to.name))
+    releases.push(await lockHome(to.name))
     const former = await openHomeDatabase(from)
     try {
       await makeHomeDatabase(to, (copy) => copyRows(former, copy, onProgress))
@@ -64,7 +64,7 @@ export async function copyPageHome({
       const copy = await openHomeDatabase(to)
       try {
         const names = await read(former.database, 'certificates', (store) => store.getAllKeys())
-        await adopt(await placeIn(former), await wholePlace(former, copy), names as string[])
+        await adopt(await createPageStorage(former), await openVerifiedCopy(former, copy), names as string[])
       } finally {
         copy.database.close()
       }
@@ -80,16 +80,16 @@ export async function copyPageHome({
  * Opens the copy as a storage, after checking that it has all rows and keys of the original.
  * @throws HomeError `damaged` if anything is missing
  */
-async function wholePlace(former: HomeDatabase, copy: HomeDatabase): Promise<Place> {
-  const place = await placeIn(copy)
+async function openVerifiedCopy(former: HomeDatabase, copy: HomeDatabase): Promise<HomeStorage> {
+  const storage = await createPageStorage(copy)
   const countIn = ({ database }: HomeDatabase) =>
     read(database, 'messages', (store) => store.count())
-  if ((await countIn(former)) !== (await countIn(copy))) throw incomplete()
-  const formerKeys = await (await placeIn(former)).keys.list()
+  if ((await countIn(former)) !== (await countIn(copy))) throw incompleteCopyError()
+  const formerKeys = await (await createPageStorage(former)).keys.list()
   for (const { publicKey } of formerKeys) {
-    if ((await place.keys.privateKey(publicKey)) === undefined) throw incomplete()
+    if ((await storage.keys.privateKey(publicKey)) === undefined) throw incompleteCopyError()
   }
-  return place
+  return storage
 }
 
 async function copyRows(
@@ -97,18 +97,18 @@ async function copyRows(
   copy: HomeDatabase,
   onProgress: (share: number) => void,
 ): Promise<void> {
-  const facts = await read<FactRow[]>(former.database, 'facts', (store) => store.getAll())
-  const kept = facts.filter(({ name }) => !factsOfDatabase.includes(name))
+  const facts = await read<KeyValueRow[]>(former.database, 'facts', (store) => store.getAll())
+  const copiedFacts = facts.filter(({ name }) => !databaseOwnRowKeys.includes(name))
   await write(copy.database, 'facts', (store) => {
-    for (const fact of kept) store.put(fact)
+    for (const fact of copiedFacts) store.put(fact)
   })
-  for await (const rows of certificatesOf(former.database)) {
+  for await (const rows of certificatePages(former.database)) {
     await write(copy.database, 'certificates', (store) => {
       for (const row of rows) store.put(row)
     })
   }
-  const { keys } = await placeIn(former)
-  const { keys: copiedKeys } = await placeIn(copy)
+  const { keys } = await createPageStorage(former)
+  const { keys: copiedKeys } = await createPageStorage(copy)
   const all = await keys.list()
   for (const { name, purpose, publicKey } of all) {
     const key = await keys.privateKey(publicKey)
@@ -121,8 +121,8 @@ async function copyRows(
   ]
   const count = await read(former.database, 'messages', (store) => store.count())
   let copied = 0
-  for await (const rows of messagesOf(former.database)) {
-    const sealed = rows.map((row) => copiedRow(row, copiers))
+  for await (const rows of messagePages(former.database)) {
+    const sealed = rows.map((row) => reencryptRow(row, copiers))
     await write(copy.database, 'messages', (store) => {
       for (const row of sealed) store.put(row)
     })
@@ -131,23 +131,23 @@ async function copyRows(
   }
 }
 
-function copiedRow(row: MessageRow, copiers: readonly RowCopier[]): MessageRow {
+function reencryptRow(row: MessageRow, copiers: readonly RowCopier[]): MessageRow {
   for (const copier of copiers) {
     const copy = copier(row)
     if (copy !== undefined) return copy
   }
-  throw incomplete()
+  throw incompleteCopyError()
 }
 
-function incomplete(): HomeError {
+function incompleteCopyError(): HomeError {
   return new HomeError('damaged', 'Something in this home cannot be copied. It stays as it is.')
 }
 
-function messagesOf(database: PageDatabase): AsyncGenerator<readonly MessageRow[]> {
+function messagePages(database: PageDatabase): AsyncGenerator<readonly MessageRow[]> {
   return pagesOf<MessageRow>(database, 'messages', ({ space, key }) => [space, key])
 }
 
-function certificatesOf(database: PageDatabase): AsyncGenerator<readonly CertificateRow[]> {
+function certificatePages(database: PageDatabase): AsyncGenerator<readonly CertificateRow[]> {
   return pagesOf<CertificateRow>(database, 'certificates', ({ name }) => name)
 }
 

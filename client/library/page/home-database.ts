@@ -7,8 +7,8 @@ import { removeDatabase } from '../../mixnet/indexed-db-content.js'
 import { type ScryptCost, saltBytes, scryptCostDefault } from '../../store/cipher.js'
 import { HomeError } from '../../store/errors.js'
 import { portableCipher } from '../../store/portable-sealing.js'
-import { type FactRow, openPageDatabase, type PageDatabase, read, write } from './database.js'
-import { type PageVault, pageVault } from './sealing.js'
+import { type KeyValueRow, openPageDatabase, type PageDatabase, read, write } from './database.js'
+import { type PageVault, createPageVault } from './sealing.js'
 
 export interface PageHomeOptions {
   readonly name: string
@@ -26,7 +26,7 @@ export interface HomeDatabase {
   readonly vault: PageVault
 }
 
-interface VaultFact {
+interface VaultParameters {
   readonly salt: Uint8Array
   readonly cost: ScryptCost
   readonly probe: Uint8Array
@@ -34,15 +34,15 @@ interface VaultFact {
 
 const probeLabel = 'rookery passphrase probe'
 /** The key of the row with the salt, the scrypt cost and the probe by which the passphrase is checked. */
-const vaultFact = 'vault'
+const vaultRowKey = 'vault'
 /** The key of the row that marks a home whose creation has not finished. */
-const unfinished = 'unfinished'
+const unfinishedRowKey = 'unfinished'
 export const settingPrefix = 'setting '
 
 /** The keys of the rows that describe the database itself, not its content. They are not copied to another home. */
-export const factsOfDatabase: readonly string[] = [vaultFact, unfinished]
+export const databaseOwnRowKeys: readonly string[] = [vaultRowKey, unfinishedRowKey]
 
-export function pageHomeDatabase(name: string): string {
+export function homeDatabaseName(name: string): string {
   return `rookery-home-${name}`
 }
 
@@ -52,7 +52,7 @@ export function pageHomeDatabase(name: string): string {
  */
 export async function openHomeDatabase(options: PageHomeOptions): Promise<HomeDatabase> {
   const { name, factory = indexedDB } = options
-  const database = await openFinished(factory, name)
+  const database = await openDiscardingUnfinished(factory, name)
   try {
     return { database, vault: await unlock(database, options) }
   } catch (error) {
@@ -74,23 +74,23 @@ export async function makeHomeDatabase<Made>(
   const { name, factory = indexedDB } = options
   const database = await openEmpty(factory, name)
   try {
-    await write(database, 'facts', (store) => store.put({ name: unfinished, content: true }))
-    const made = await fill({ database, vault: await unlock(database, options) })
-    await write(database, 'facts', (store) => store.delete(unfinished))
+    await write(database, 'facts', (store) => store.put({ name: unfinishedRowKey, content: true }))
+    const result = await fill({ database, vault: await unlock(database, options) })
+    await write(database, 'facts', (store) => store.delete(unfinishedRowKey))
     database.close()
-    return made
+    return result
   } catch (error) {
     database.close()
-    await removeDatabase(factory, pageHomeDatabase(name))
+    await removeDatabase(factory, homeDatabaseName(name))
     throw error
   }
 }
 
 /** Opens a home's database, and empties it first if its creation was interrupted. */
-async function openFinished(factory: IDBFactory, home: string): Promise<PageDatabase> {
-  const database = await openPageDatabase(factory, pageHomeDatabase(home))
-  if ((await factIn(database, unfinished)) === undefined) return database
-  return emptied(factory, database)
+async function openDiscardingUnfinished(factory: IDBFactory, home: string): Promise<PageDatabase> {
+  const database = await openPageDatabase(factory, homeDatabaseName(home))
+  if ((await readValue(database, unfinishedRowKey)) === undefined) return database
+  return recreateDatabase(factory, database)
 }
 
 /**
@@ -99,22 +99,22 @@ async function openFinished(factory: IDBFactory, home: string): Promise<PageData
  * @throws HomeError `exists`
  */
 async function openEmpty(factory: IDBFactory, home: string): Promise<PageDatabase> {
-  const database = await openFinished(factory, home)
-  const invite = await factIn(database, `${settingPrefix}invite`)
+  const database = await openDiscardingUnfinished(factory, home)
+  const invite = await readValue(database, `${settingPrefix}invite`)
   const keys = await read(database, 'keys', (store) => store.count())
-  if (invite === undefined && keys === 0) return emptied(factory, database)
+  if (invite === undefined && keys === 0) return recreateDatabase(factory, database)
   database.close()
   throw new HomeError('exists', `The home '${home}' already exists in this browser.`)
 }
 
-async function emptied(factory: IDBFactory, database: PageDatabase): Promise<PageDatabase> {
+async function recreateDatabase(factory: IDBFactory, database: PageDatabase): Promise<PageDatabase> {
   database.close()
   await removeDatabase(factory, database.name)
   return openPageDatabase(factory, database.name)
 }
 
-export async function factIn(database: PageDatabase, name: string): Promise<unknown> {
-  const row = await read<FactRow | undefined>(database, 'facts', (store) => store.get(name))
+export async function readValue(database: PageDatabase, name: string): Promise<unknown> {
+  const row = await read<KeyValueRow | undefined>(database, 'facts', (store) => store.get(name))
   return row?.content
 }
 
@@ -128,17 +128,17 @@ async function unlock(
   { passphrase, scryptCost = scryptCostDefault }: PageHomeOptions,
 ): Promise<PageVault> {
   if (passphrase === '') throw new HomeError('passphrase', 'The passphrase is empty.')
-  const known = (await factIn(database, vaultFact)) as VaultFact | undefined
+  const known = (await readValue(database, vaultRowKey)) as VaultParameters | undefined
   if (known === undefined) {
     const salt = systemRandom(saltBytes)
-    const vault = pageVault(await portableCipher.deriveKey(passphrase, salt, scryptCost))
+    const vault = createPageVault(await portableCipher.deriveKey(passphrase, salt, scryptCost))
     const probe = vault.seal(new Uint8Array(32), probeLabel)
-    const content: VaultFact = { salt, cost: scryptCost, probe }
-    await write(database, 'facts', (store) => store.put({ name: vaultFact, content }))
+    const content: VaultParameters = { salt, cost: scryptCost, probe }
+    await write(database, 'facts', (store) => store.put({ name: vaultRowKey, content }))
     return vault
   }
   const { salt, cost, probe } = known
-  const vault = pageVault(await portableCipher.deriveKey(passphrase, salt, cost))
+  const vault = createPageVault(await portableCipher.deriveKey(passphrase, salt, cost))
   if (vault.unseal(probe, probeLabel) !== undefined) return vault
   throw new HomeError('passphrase', 'Wrong passphrase.')
 }
@@ -148,14 +148,14 @@ async function unlock(
  * @returns A function that releases the lock. Other pages can open the home once it has resolved.
  * @throws HomeError `locked`
  */
-export async function takeHome(name: string): Promise<() => Promise<void>> {
+export async function lockHome(name: string): Promise<() => Promise<void>> {
   if (navigator.locks === undefined) {
-    const sentence = 'Rookery only works on pages loaded over https or from this computer.'
-    throw new HomeError('locked', sentence)
+    const errorMessage = 'Rookery only works on pages loaded over https or from this computer.'
+    throw new HomeError('locked', errorMessage)
   }
   return new Promise((resolve, reject) => {
-    const held = navigator.locks.request(
-      pageHomeDatabase(name),
+    const lockReleased = navigator.locks.request(
+      homeDatabaseName(name),
       { ifAvailable: true },
       async (lock): Promise<void> => {
         if (lock === null) {
@@ -164,11 +164,11 @@ export async function takeHome(name: string): Promise<() => Promise<void>> {
         await new Promise<void>((release) => {
           resolve(async () => {
             release()
-            await held
+            await lockReleased
           })
         })
       },
     )
-    held.catch(reject)
+    lockReleased.catch(reject)
   })
 }

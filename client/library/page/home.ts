@@ -15,33 +15,33 @@ import {
 } from '../../../proto/names/registration.js'
 import type { Memory } from '../../core/ports.js'
 import { portableCipher } from '../../store/portable-sealing.js'
-import { type KeptKey, keptKeys } from '../homes/kept-keys.js'
-import type { Place } from '../homes/storage-location.js'
-import { type CertificateRow, type FactRow, type PageDatabase, read, write } from './database.js'
+import { type SealedKeyEntry, createKeyStore } from '../homes/kept-keys.js'
+import type { HomeStorage } from '../homes/storage-location.js'
+import { type CertificateRow, type KeyValueRow, type PageDatabase, read, write } from './database.js'
 import {
-  factIn,
+  readValue,
   type HomeDatabase,
   makeHomeDatabase,
   openHomeDatabase,
   type PageHomeOptions,
   settingPrefix,
-  takeHome,
+  lockHome,
 } from './home-database.js'
-import { accountOf, pageMessages } from './messages.js'
+import { accountOf, createPageMessageStore } from './messages.js'
 import { pageNymchatArchive } from './nymchat-archive.js'
 
-export { type PageHomeOptions, pageHomeDatabase } from './home-database.js'
+export { type PageHomeOptions, homeDatabaseName } from './home-database.js'
 
 /**
  * Locks and opens a home, and creates it if it does not exist.
  * @throws HomeError `locked` (another page has it open), `passphrase`, `damaged`
  */
-export async function openPageHome(options: PageHomeOptions): Promise<Place> {
-  const release = await takeHome(options.name)
+export async function openPageHome(options: PageHomeOptions): Promise<HomeStorage> {
+  const release = await lockHome(options.name)
   let home: HomeDatabase | undefined
   try {
     home = await openHomeDatabase(options)
-    return await placeIn(home, release)
+    return await createPageStorage(home, release)
   } catch (error) {
     home?.database.close()
     await release()
@@ -54,13 +54,13 @@ export async function openPageHome(options: PageHomeOptions): Promise<Place> {
  * @param fill Writes the content of the new home, which is closed afterwards.
  * @throws HomeError `exists`, `locked`, `passphrase`
  */
-export async function makePageHomeWhole<Made>(
+export async function createPageHomeAtomically<Made>(
   options: PageHomeOptions,
-  fill: (place: Place) => Promise<Made>,
+  fill: (storage: HomeStorage) => Promise<Made>,
 ): Promise<Made> {
-  const release = await takeHome(options.name)
+  const release = await lockHome(options.name)
   try {
-    return await makeHomeDatabase(options, async (home) => fill(await placeIn(home)))
+    return await makeHomeDatabase(options, async (home) => fill(await createPageStorage(home)))
   } finally {
     await release()
   }
@@ -70,12 +70,12 @@ export async function makePageHomeWhole<Made>(
  * Builds the storage interface on an open database.
  * @param release Releases the home's lock when the storage is closed.
  */
-export async function placeIn(
+export async function createPageStorage(
   { database, vault }: HomeDatabase,
   release: () => Promise<void> = async () => {},
-): Promise<Place> {
-  const keys = await read<KeptKey[]>(database, 'keys', (store) => store.getAll())
-  const facts = await read<FactRow[]>(database, 'facts', (store) => store.getAll())
+): Promise<HomeStorage> {
+  const keys = await read<SealedKeyEntry[]>(database, 'keys', (store) => store.getAll())
+  const facts = await read<KeyValueRow[]>(database, 'facts', (store) => store.getAll())
   const settings = new Map(
     facts.flatMap(({ name, content }) => {
       return name.startsWith(settingPrefix) ? [[name.slice(settingPrefix.length), content]] : []
@@ -83,11 +83,11 @@ export async function placeIn(
   )
   return {
     cipher: portableCipher,
-    keys: keptKeys(vault, keys, (key) => write(database, 'keys', (store) => store.add(key))),
-    memory: pageMemory(database),
+    keys: createKeyStore(vault, keys, (key) => write(database, 'keys', (store) => store.add(key))),
+    memory: createDirectoryStore(database),
     nymchatArchive: pageNymchatArchive(database, vault),
     async messages(name, deviceKey) {
-      return pageMessages(database, vault, accountOf(name, deviceKey))
+      return createPageMessageStore(database, vault, accountOf(name, deviceKey))
     },
     setting: (key) => settings.get(key),
     async saveSettings(given) {
@@ -112,14 +112,14 @@ export async function placeIn(
   }
 }
 
-interface InvitationFact {
+interface StoredInvitation {
   readonly code: string
   readonly shown: readonly Uint8Array[]
 }
 
-function pageMemory(database: PageDatabase): Memory {
+function createDirectoryStore(database: PageDatabase): Memory {
   const load = async <Content>(name: string) =>
-    (await factIn(database, name)) as Content | undefined
+    (await readValue(database, name)) as Content | undefined
   const save = (name: string, content: unknown) =>
     write(database, 'facts', (store) => store.put({ name, content }))
   return {
@@ -151,17 +151,17 @@ function pageMemory(database: PageDatabase): Memory {
     saveDraft: (draft) => save(`draft ${draft.name}`, encodeSignedRegistration(draft)),
     dropDraft: (name) => write(database, 'facts', (store) => store.delete(`draft ${name}`)),
     async loadInvitation() {
-      const kept = await load<InvitationFact>('invitation')
-      return kept && { code: kept.code, shown: kept.shown.map(decodeSignedRegistration) }
+      const invitation = await load<StoredInvitation>('invitation')
+      return invitation && { code: invitation.code, shown: invitation.shown.map(decodeSignedRegistration) }
     },
-    async saveInvitation(kept) {
-      if (kept === undefined) {
+    async saveInvitation(invitation) {
+      if (invitation === undefined) {
         await write(database, 'facts', (store) => store.delete('invitation'))
         return
       }
-      const fact: InvitationFact = {
-        code: kept.code,
-        shown: kept.shown.map(encodeSignedRegistration),
+      const fact: StoredInvitation = {
+        code: invitation.code,
+        shown: invitation.shown.map(encodeSignedRegistration),
       }
       await save('invitation', fact)
     },

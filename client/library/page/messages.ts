@@ -4,24 +4,24 @@
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import {
-  type Change,
-  type MessageMemory,
+  type RowChange,
+  type MessageStore,
   NothingSavedError,
   type Row,
   type Table,
   type Tables,
 } from '../../messaging/store/message-store.js'
-import { placeOnShelf, rowCount } from '../../messaging/store/places.js'
+import { positionInPartition, normaliseLimit } from '../../messaging/store/places.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { HomeError } from '../../store/errors.js'
 import type { Vault } from '../../store/vault.js'
 import { type MessageRow, type PageDatabase, read, type WritableStore, write } from './database.js'
-import { isNoRoom } from './disk-room.js'
+import { isQuotaExceeded } from './disk-room.js'
 import type { PageVault } from './sealing.js'
-import { lastRows, placesOf, type Shelf } from './shelves.js'
-import { type ChangedRows, clearIndex, forgetTexts, indexedTexts } from './text-index.js'
+import { readLastRows, positionRange, type Partition } from './shelves.js'
+import { type ChangedRows, clearIndex, invalidateTextBlocks, readIndexedTexts } from './text-index.js'
 
-interface Prepared {
+interface PreparedChange {
   readonly table: Table
   readonly changed: readonly ChangedRows[]
   /** Applies this change within a transaction, and then calls `next`. */
@@ -32,8 +32,8 @@ interface Prepared {
  * Returns a function that blinds the table names and keys of an account, so that they reveal nothing without the
  * vault's key.
  */
-function blinding(vault: Vault, account: string) {
-  return (...words: readonly string[]) => bytesToHex(vault.blind([account, ...words].join(' ')))
+function createBlinder(vault: Vault, account: string) {
+  return (...segments: readonly string[]) => bytesToHex(vault.blind([account, ...segments].join(' ')))
 }
 
 const labelOf = (table: Table, key: string) => `rookery message row ${table} ${key}`
@@ -43,13 +43,13 @@ export function accountOf(name: string, deviceKey: Uint8Array): string {
   return `${name} ${bytesToHex(deviceKey)}`
 }
 
-export function pageMessages(
+export function createPageMessageStore(
   database: PageDatabase,
   vault: PageVault,
   account: string,
-): MessageMemory {
-  const blinded = blinding(vault, account)
-  const opened = async <T extends Table>(
+): MessageStore {
+  const blinded = createBlinder(vault, account)
+  const decryptRows = async <T extends Table>(
     table: T,
     rows: readonly MessageRow[],
   ): Promise<Tables[T][]> => {
@@ -59,12 +59,12 @@ export function pageMessages(
       throw new HomeError('damaged', 'A saved message is damaged.')
     })
   }
-  const shelfOf = (table: Table, shelf: string): Shelf => {
+  const partitionOf = (table: Table, shelf: string): Partition => {
     return { space: blinded(table), shelf: blinded(table, shelf) }
   }
 
   /** Encrypts a change before the transaction begins, so that an invalid row fails without changing anything. */
-  function prepared(change: Change): Prepared {
+  function prepareChange(change: RowChange): PreparedChange {
     const { table } = change
     if ('remove' in change) {
       const key = [blinded(table), blinded(table, change.remove)]
@@ -81,12 +81,12 @@ export function pageMessages(
       const { removeBelow: before } = change
       // Positions begin at 0, so there is nothing to remove.
       if (!(before > 0)) return { table, changed: [], apply: (_, next) => next() }
-      const shelf = shelfOf(table, change.shelf)
+      const shelf = partitionOf(table, change.shelf)
       return {
         table,
         changed: [{ shelf, first: 0, last: Math.ceil(before) - 1 }],
         apply(store, next) {
-          const request = store.index('places').openCursor(placesOf(shelf, 0, before))
+          const request = store.index('places').openCursor(positionRange(shelf, 0, before))
           request.onsuccess = () => {
             const { result: cursor } = request
             if (cursor === null) return next()
@@ -97,13 +97,13 @@ export function pageMessages(
       }
     }
     const content = encodeBytesJson(change.put)
-    const row = sealedRow(vault, { account, table }, change.put, placeOnShelf(change.put), content)
+    const row = encryptRow(vault, { account, table }, change.put, positionInPartition(change.put), content)
     const { space, key, shelf, place = 0 } = row
-    const newPlace =
+    const newPosition =
       shelf === undefined ? [] : [{ shelf: { space, shelf }, first: place, last: place }]
     return {
       table,
-      changed: [{ key: [space, key] }, ...newPlace],
+      changed: [{ key: [space, key] }, ...newPosition],
       apply(store, next) {
         store.put(row)
         next()
@@ -117,42 +117,42 @@ export function pageMessages(
       // Keys are hex digits, which all sort before 'z'.
       const range = IDBKeyRange.bound([space, ''], [space, 'z'])
       const rows = await read<MessageRow[]>(database, 'messages', (store) => store.getAll(range))
-      return opened(table, rows)
+      return decryptRows(table, rows)
     },
     async get(table, key) {
       const row = await read<MessageRow | undefined>(database, 'messages', (store) =>
         store.get([blinded(table), blinded(table, key)]),
       )
-      const [known] = row === undefined ? [] : await opened(table, [row])
+      const [known] = row === undefined ? [] : await decryptRows(table, [row])
       return known
     },
     async page(table, shelf, before, limit) {
-      const count = rowCount(limit)
+      const count = normaliseLimit(limit)
       if (!(before > 0) || count === 0) return []
-      const rows = await lastRows(database, shelfOf(table, shelf), 0, before, count)
-      return opened(table, rows.slice(0, count))
+      const rows = await readLastRows(database, partitionOf(table, shelf), 0, before, count)
+      return decryptRows(table, rows.slice(0, count))
     },
     texts(conversation, before) {
       const parts = {
         database,
         vault,
-        opened: (rows: readonly MessageRow[]) => opened('history', rows),
+        opened: (rows: readonly MessageRow[]) => decryptRows('history', rows),
       }
-      return indexedTexts(parts, shelfOf('history', conversation), before)
+      return readIndexedTexts(parts, partitionOf('history', conversation), before)
     },
     async commit(changes) {
-      const all = changes.map(prepared)
+      const all = changes.map(prepareChange)
       const changed = all.flatMap((one) => (one.table === 'history' ? one.changed : []))
       const save = () =>
         write(database, ['messages', 'texts'], (store, transaction) => {
           // Apply the changes one after another, because a later one may put a row that an earlier one removes.
-          const from = (at: number): void => all[at]?.apply(store, () => from(at + 1))
-          forgetTexts(transaction, changed)
-          from(0)
+          const applyFrom = (at: number): void => all[at]?.apply(store, () => applyFrom(at + 1))
+          invalidateTextBlocks(transaction, changed)
+          applyFrom(0)
         })
       const written = save().catch(async (error: unknown) => {
         // If the disk is full, drop the search index and retry. Messages matter more, and the index can be rebuilt.
-        if (!isNoRoom(error) || !(await clearIndex(database))) throw error
+        if (!isQuotaExceeded(error) || !(await clearIndex(database))) throw error
         await save()
       })
       await written.catch((cause: unknown) => {
@@ -170,14 +170,14 @@ interface RowOrigin {
   readonly table: Table
 }
 
-function sealedRow(
+function encryptRow(
   vault: Vault,
   { account, table }: RowOrigin,
   { key: name, shelf }: Row,
   place: number | undefined,
   content: Uint8Array,
 ): MessageRow {
-  const blinded = blinding(vault, account)
+  const blinded = createBlinder(vault, account)
   const key = blinded(table, name)
   return {
     space: blinded(table),
@@ -222,18 +222,18 @@ export const tables = Object.keys({
   passes: true,
 } satisfies Record<Table, true>) as readonly Table[]
 
-export function messageCopier(from: Vault, to: Vault, accounts: readonly string[]): RowCopier {
+export function messageCopier(applyFrom: Vault, to: Vault, accounts: readonly string[]): RowCopier {
   const origins = new Map<string, RowOrigin>(
     accounts.flatMap((account) => {
-      const blinded = blinding(from, account)
+      const blinded = createBlinder(applyFrom, account)
       return tables.map((table) => [blinded(table), { account, table }] as const)
     }),
   )
   return ({ space, key, place, sealed }) => {
     const origin = origins.get(space)
     if (origin === undefined) return undefined
-    const content = from.unseal(sealed, labelOf(origin.table, key))
+    const content = applyFrom.unseal(sealed, labelOf(origin.table, key))
     if (content === undefined) throw new HomeError('damaged', 'A saved message is damaged.')
-    return sealedRow(to, origin, decodeBytesJson(content) as Row, place, content)
+    return encryptRow(to, origin, decodeBytesJson(content) as Row, place, content)
   }
 }

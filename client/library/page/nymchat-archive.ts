@@ -18,10 +18,10 @@ const textsList = ({ server, name }: { readonly server: string; readonly name: s
 const labelOf = (list: string, key: string) => `rookery ${list} ${key}`
 
 export function pageNymchatArchive(database: PageDatabase, vault: Vault): NymchatArchive {
-  const accounts = sealedList<NymchatBackup>(database, vault, accountsList)
+  const accounts = createSealedList<NymchatBackup>(database, vault, accountsList)
   /** Returns the list of an account's messages. Each entry is a batch, as it was added. */
   const textsOf = (account: { readonly server: string; readonly name: string }) =>
-    sealedList<readonly NymchatText[]>(database, vault, textsList(account))
+    createSealedList<readonly NymchatText[]>(database, vault, textsList(account))
   return {
     async accounts() {
       const all: NymchatBackup[] = []
@@ -64,7 +64,7 @@ interface SealedList<Content> {
 }
 
 /** Creates an append-only list of encrypted entries. The keys of its rows are the indexes, from 0. */
-function sealedList<Content>(
+function createSealedList<Content>(
   database: PageDatabase,
   vault: Vault,
   name: string,

@@ -2,10 +2,10 @@
 import { text } from '../../../proto/basics/input-kinds.js'
 import type { ScryptCost } from '../../store/cipher.js'
 import { portableCipher } from '../../store/portable-sealing.js'
-import { takeInput, takeOptions } from '../checked-calls.js'
+import { validateInput, validateOptions } from '../checked-calls.js'
 import type { BackupFile, RestoredHome } from '../homes/restoring.js'
-import { restoringOptions } from '../option-kinds.js'
-import { makePageHomeWhole } from './home.js'
+import { restoreOptionsSchema } from '../option-kinds.js'
+import { createPageHomeAtomically } from './home.js'
 
 /** Options of `restoreHome` in a browser, which describe the new home. */
 export interface RestorePageOptions {
@@ -17,7 +17,7 @@ export interface RestorePageOptions {
   readonly scryptCost?: ScryptCost | undefined
 }
 
-const optionKinds = restoringOptions(text)
+const optionKinds = restoreOptionsSchema(text)
 
 /**
  * Creates a home in this browser from a backup, such as a file from an `<input type="file">`. If it fails, it leaves no
@@ -31,17 +31,17 @@ export async function restoreHome(
   file: BackupFile,
   backupPassphrase: string,
 ): Promise<RestoredHome> {
-  const { home, passphrase, scryptCost } = takeOptions(optionKinds, options, 'restoreHome()')
-  takeInput(text, home, 'The home that restoreHome() makes')
-  takeInput(text, passphrase, 'The passphrase of the new home')
-  takeInput(text, backupPassphrase, 'The passphrase of the backup')
+  const { home, passphrase, scryptCost } = validateOptions(optionKinds, options, 'restoreHome()')
+  validateInput(text, home, 'The home that restoreHome() makes')
+  validateInput(text, passphrase, 'The passphrase of the new home')
+  validateInput(text, backupPassphrase, 'The passphrase of the backup')
   // Few visits restore a backup, so a page's first load leaves this code out.
-  const [{ restoredFrom }, { restore }] = await Promise.all([
+  const [{ restoreFromBackup: restoredFrom }, { restore }] = await Promise.all([
     import('../homes/restoring.js'),
     import('../../store/restoring.js'),
   ])
   return restoredFrom(portableCipher, file, backupPassphrase, (parts) => {
     const options = { name: home, passphrase, scryptCost }
-    return makePageHomeWhole(options, (place) => restore(place, parts))
+    return createPageHomeAtomically(options, (storage) => restore(storage, parts))
   })
 }

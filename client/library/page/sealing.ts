@@ -28,7 +28,7 @@ export interface PageVault extends Vault {
   sealLong(content: Uint8Array, label: string): Promise<Uint8Array>
 }
 
-export function pageVault(key: Uint8Array): PageVault {
+export function createPageVault(key: Uint8Array): PageVault {
   const blindingKey = hmac(sha256, key, utf8('rookery row names'))
   const { subtle } = crypto
   let imported: Promise<CryptoKey> | undefined

@@ -5,7 +5,7 @@
 import type { MessageRow, PageDatabase } from './database.js'
 
 /** A partition of a table, identified by the blinded names of the table (`space`) and of the partition (`shelf`). */
-export interface Shelf {
+export interface Partition {
   readonly space: string
   readonly shelf: string
 }
@@ -17,8 +17,8 @@ const advanceMax = 2 ** 32 - 1
  * Returns the key range of the positions from `lowest` up to, but not including, `before`.
  * @param before Must be above `lowest`, because IndexedDB throws for an empty range.
  */
-export function placesOf({ space, shelf }: Shelf, lowest: number, before: number): IDBKeyRange {
-  return IDBKeyRange.bound([space, shelf, lowest], [space, shelf, before], false, true)
+export function positionRange({ space, shelf: partition }: Partition, lowest: number, before: number): IDBKeyRange {
+  return IDBKeyRange.bound([space, partition, lowest], [space, partition, before], false, true)
 }
 
 /**
@@ -26,14 +26,14 @@ export function placesOf({ space, shelf }: Shelf, lowest: number, before: number
  * first of them with a cursor, and then reads them all at once.
  * @returns More than `limit` rows if several share the lowest returned position.
  */
-export function lastRows(
+export function readLastRows(
   database: PageDatabase,
-  shelf: Shelf,
+  partition: Partition,
   lowest: number,
   before: number,
   limit: number,
 ): Promise<MessageRow[]> {
-  const range = placesOf(shelf, lowest, before)
+  const range = positionRange(partition, lowest, before)
   return database.use((connection) => {
     const index = connection.transaction('messages').objectStore('messages').index('places')
     return new Promise((resolve, reject) => {

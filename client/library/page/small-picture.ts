@@ -1,5 +1,5 @@
 /** Implements `smallPicture` for web pages. */
-import { fittingPicture, noPicture } from '../chats/fitting-picture.js'
+import { fitProfilePicture, unreadablePictureError } from '../chats/fitting-picture.js'
 import { decodePicture } from './decode-picture.js'
 
 /**
@@ -8,26 +8,26 @@ import { decodePicture } from './decode-picture.js'
  * @throws ClientError `invalid-input` if the browser cannot read the file as a picture
  */
 export async function smallPicture(file: Blob): Promise<Uint8Array> {
-  const whole = await decodePicture(file).catch((cause: unknown) => {
-    throw noPicture(cause)
+  const bitmap = await decodePicture(file).catch((cause: unknown) => {
+    throw unreadablePictureError(cause)
   })
   try {
-    return await fittingPicture(async (side, quality) => {
+    return await fitProfilePicture(async (side, quality) => {
       const canvas = new OffscreenCanvas(side, side)
       const context = canvas.getContext('2d')
-      if (context === null) throw noPicture(undefined)
+      if (context === null) throw unreadablePictureError(undefined)
       // JPEG has no transparency, so draw on white.
       context.fillStyle = 'white'
       context.fillRect(0, 0, side, side)
       context.imageSmoothingQuality = 'high'
-      const { width, height } = whole
+      const { width, height } = bitmap
       const shorter = Math.min(width, height)
       const corner = [(width - shorter) / 2, (height - shorter) / 2] as const
-      context.drawImage(whole, ...corner, shorter, shorter, 0, 0, side, side)
-      const drawn = await canvas.convertToBlob({ type: 'image/jpeg', quality })
-      return new Uint8Array(await drawn.arrayBuffer())
+      context.drawImage(bitmap, ...corner, shorter, shorter, 0, 0, side, side)
+      const jpeg = await canvas.convertToBlob({ type: 'image/jpeg', quality })
+      return new Uint8Array(await jpeg.arrayBuffer())
     })
   } finally {
-    whole.close()
+    bitmap.close()
   }
 }

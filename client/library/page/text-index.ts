@@ -6,14 +6,14 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { BareText, TextPage } from '../../messaging/store/bare-texts.js'
 import type { HistoryRow } from '../../messaging/store/message-store.js'
-import { bareTexts } from '../../messaging/store/text-pages.js'
+import { toBareTexts } from '../../messaging/store/text-pages.js'
 import { nonceBytes } from '../../store/cipher.js'
-import { completed, type MessageRow, type PageDatabase, read } from './database.js'
+import { transactionDone, type MessageRow, type PageDatabase, read } from './database.js'
 import type { PageVault } from './sealing.js'
-import { lastRows, placesOf, type Shelf } from './shelves.js'
+import { readLastRows, positionRange, type Partition } from './shelves.js'
 
 /** The texts of all rows of a partition at the positions from `first` to `last`. Blocks never overlap. */
-interface TextBlock extends Shelf {
+interface TextBlock extends Partition {
   readonly first: number
   readonly last: number
   /** The number of rows from which the block was built. */
@@ -28,47 +28,47 @@ const blockRows = 1_000
  * The number of rows in a conversation's newest block. It is small, because a search with many matches reads no further
  * in most conversations.
  */
-const newestRows = 50
+const newestBlockRows = 50
 /** A block with fewer rows than this is merged with the newer rows that follow it. */
-const smallRows = 200
+const mergeBelowRows = 200
 
-export interface TextIndexParts {
+export interface TextIndexDeps {
   readonly database: PageDatabase
   readonly vault: PageVault
   readonly opened: (rows: readonly MessageRow[]) => Promise<readonly HistoryRow[]>
 }
 
 /** Returns the next page of texts below the position `before`, and builds its block if that is missing. */
-export async function indexedTexts(
-  parts: TextIndexParts,
-  shelf: Shelf,
+export async function readIndexedTexts(
+  deps: TextIndexDeps,
+  shelf: Partition,
   before: number,
 ): Promise<TextPage> {
   if (!(before > 0)) return { texts: [], from: 0 }
-  const { database, vault } = parts
+  const { database, vault } = deps
   const block = await blockBelow(database, shelf, before)
-  if (block === undefined) return makeBlock(parts, shelf, 0, before)
-  const behind = block.last + 1
-  if (behind < before && (await lastRows(database, shelf, behind, before, 1)).length > 0) {
-    return makeBlock(parts, shelf, block.rows < smallRows ? block.first : behind, before)
+  if (block === undefined) return makeBlock(deps, shelf, 0, before)
+  const afterBlock = block.last + 1
+  if (afterBlock < before && (await readLastRows(database, shelf, afterBlock, before, 1)).length > 0) {
+    return makeBlock(deps, shelf, block.rows < mergeBelowRows ? block.first : afterBlock, before)
   }
   const [content] = await vault.unsealEach([{ sealed: block.sealed, label: labelOf(block) }])
   // A damaged block is simply rebuilt.
-  if (content === undefined) return makeBlock(parts, shelf, block.first, before)
+  if (content === undefined) return makeBlock(deps, shelf, block.first, before)
   const texts: BareText[] = JSON.parse(new TextDecoder().decode(content))
   return { texts: texts.filter(({ place }) => place < before), from: block.first }
 }
 
 /** Builds and saves a block of the last rows between the positions `lowest` and `before`, and returns its texts. */
 async function makeBlock(
-  { database, vault, opened }: TextIndexParts,
-  shelf: Shelf,
+  { database, vault, opened }: TextIndexDeps,
+  shelf: Partition,
   lowest: number,
   before: number,
 ): Promise<TextPage> {
-  const limit = before >= Number.MAX_SAFE_INTEGER ? newestRows : blockRows
-  const rows = await lastRows(database, shelf, lowest, before, limit)
-  const texts = bareTexts(await opened(rows))
+  const limit = before >= Number.MAX_SAFE_INTEGER ? newestBlockRows : blockRows
+  const rows = await readLastRows(database, shelf, lowest, before, limit)
+  const texts = toBareTexts(await opened(rows))
   const first = rows.length < limit ? lowest : (rows.at(-1)?.place ?? 0)
   const last = rows[0]?.place
   if (last !== undefined) {
@@ -88,13 +88,13 @@ function labelOf({ space, shelf, first, last }: Omit<TextBlock, 'rows' | 'sealed
 }
 
 /** Returns the key range of the blocks that begin below the position `before`. */
-function blocksBelow({ space, shelf }: Shelf, before: number): IDBKeyRange {
+function blocksBelow({ space, shelf }: Partition, before: number): IDBKeyRange {
   return IDBKeyRange.bound([space, shelf], [space, shelf, before])
 }
 
 async function blockBelow(
   database: PageDatabase,
-  shelf: Shelf,
+  shelf: Partition,
   before: number,
 ): Promise<TextBlock | undefined> {
   const range = blocksBelow(shelf, before)
@@ -115,16 +115,16 @@ function saveBlock(
     row?.sealed.subarray(0, nonceBytes) ?? new Uint8Array()
   return database.use((connection) => {
     const transaction = connection.transaction(['messages', 'texts'], 'readwrite')
-    const range = placesOf(block, first, last + 1)
+    const range = positionRange(block, first, last + 1)
     const request = transaction.objectStore('messages').index('places').getAll(range)
     request.onsuccess = () => {
-      const now: MessageRow[] = request.result.reverse()
-      if (now.length !== rows.length) return
-      if (!now.every((row, i) => equalBytes(nonceOf(row), nonceOf(rows[i])))) return
+      const currentRows: MessageRow[] = request.result.reverse()
+      if (currentRows.length !== rows.length) return
+      if (!currentRows.every((row, i) => equalBytes(nonceOf(row), nonceOf(rows[i])))) return
       const blocks = transaction.objectStore('texts')
       dropBlocks(blocks, block, first, last, () => blocks.put(block))
     }
-    return completed(transaction)
+    return transactionDone(transaction)
   })
 }
 
@@ -137,7 +137,7 @@ export function clearIndex(database: PageDatabase): Promise<boolean> {
     const transaction = connection.transaction('texts', 'readwrite')
     const count = transaction.objectStore('texts').count()
     transaction.objectStore('texts').clear()
-    await completed(transaction)
+    await transactionDone(transaction)
     return count.result > 0
   })
   return clearing.catch(() => false)
@@ -146,7 +146,7 @@ export function clearIndex(database: PageDatabase): Promise<boolean> {
 /** Deletes the blocks that overlap the positions from `first` to `last`. */
 function dropBlocks(
   blocks: IDBObjectStore,
-  shelf: Shelf,
+  shelf: Partition,
   first: number,
   last: number,
   then: () => void = () => {},
@@ -164,28 +164,28 @@ function dropBlocks(
 export type ChangedRows =
   /** The row with this key, at whatever position it currently has. */
   | { readonly key: IDBValidKey }
-  | { readonly shelf: Shelf; readonly first: number; readonly last: number }
+  | { readonly shelf: Partition; readonly first: number; readonly last: number }
 
 /**
  * Deletes the blocks that contain changed rows. Call it before the transaction changes the rows: IndexedDB runs
  * requests in order, so this still reads their old positions.
  */
-export function forgetTexts(transaction: IDBTransaction, changed: readonly ChangedRows[]): void {
+export function invalidateTextBlocks(transaction: IDBTransaction, changed: readonly ChangedRows[]): void {
   if (changed.length === 0) return
   const blocks = transaction.objectStore('texts')
   // If there are no blocks, as while a backup is restored, most requests can be skipped.
-  const any = blocks.getAllKeys(null, 1)
-  any.onsuccess = () => {
-    if (any.result.length === 0) return
-    for (const one of changed)
-      if ('shelf' in one) dropBlocks(blocks, one.shelf, one.first, one.last)
+  const firstBlock = blocks.getAllKeys(null, 1)
+  firstBlock.onsuccess = () => {
+    if (firstBlock.result.length === 0) return
+    for (const change of changed)
+      if ('shelf' in change) dropBlocks(blocks, change.shelf, change.first, change.last)
   }
-  for (const one of changed) {
-    if (!('key' in one)) continue
-    const request = transaction.objectStore('messages').get(one.key)
+  for (const change of changed) {
+    if (!('key' in change)) continue
+    const request = transaction.objectStore('messages').get(change.key)
     request.onsuccess = () => {
       const row: MessageRow | undefined = request.result
-      if (any.result.length === 0 || row?.shelf === undefined || row.place === undefined) return
+      if (firstBlock.result.length === 0 || row?.shelf === undefined || row.place === undefined) return
       dropBlocks(blocks, { space: row.space, shelf: row.shelf }, row.place, row.place)
     }
   }

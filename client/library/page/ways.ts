@@ -3,12 +3,12 @@ import type { ConnectOptions } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
 import { ClientError } from '../../core/errors.js'
 import { type BrowserCarrierOptions, openBrowserCarrier } from '../../mixnet/browser-carrier.js'
-import type { CarrierEvents } from '../../mixnet/carrier.js'
+import type { TransportEvents } from '../../mixnet/carrier.js'
 import {
   openPassingBrowserCarrier,
   openSeparateBrowserCarrier,
 } from '../../mixnet/separate-browser-carrier.js'
-import { ackPatienceLocalMs, nymApiUrls } from '../../mixnet/settings.js'
+import { localAckWaitMs, nymApiUrls } from '../../mixnet/settings.js'
 import { type TrafficControl, type TrafficMode, trafficModeOf } from '../../mixnet/traffic-modes.js'
 
 /** The option `mixnet` of `openRookery` in a browser: how the page connects to the mixnet. */
@@ -27,15 +27,15 @@ export interface PageMixnet
   readonly workerUrl: string | URL
 }
 
-export interface PageWaysOptions {
+export interface BrowserTransportOptions {
   /** Controls the transport's traffic mode, and overrides the mode in `mixnet`. */
   readonly trafficControl: TrafficControl
   /** How long the caller waits for a transport to open. */
   readonly timeoutMs?: number | undefined
   /** Whether the home will be opened again soon. If so, closing does not wait for acknowledgements. */
-  readonly goesOn?: boolean
+  readonly reopensSoon?: boolean
   /** Called when the state of the connection changes. */
-  readonly onState?: CarrierEvents['onState']
+  readonly onState?: TransportEvents['onState']
 }
 
 /**
@@ -43,27 +43,27 @@ export interface PageWaysOptions {
  * @param home The home that keeps the mixnet address. If undefined, the address is lost when the page is closed.
  * @throws ClientError `invalid-input`
  */
-export function pageWays(
+export function browserTransports(
   mixnet: PageMixnet,
   home: string | undefined,
-  { trafficControl, timeoutMs = timeoutMsDefault, goesOn = false, onState }: PageWaysOptions,
+  { trafficControl, timeoutMs = timeoutMsDefault, reopensSoon: goesOn = false, onState }: BrowserTransportOptions,
 ): Pick<ConnectOptions, 'openCarrier' | 'openSeparateCarrier'> {
   // The transport times out before its caller does, because its error gives the more specific reason.
   const connectTimeoutMs = Math.ceil(0.9 * timeoutMs)
-  const carrier = {
-    ...carrierOptions(mixnet),
+  const transportOptions = {
+    ...transportOptionsOf(mixnet),
     connectTimeoutMs,
     trafficControl,
     // The next Rookery that opens the home resends whatever was not acknowledged.
     ...(goesOn && { closeGraceMs: 0 }),
   }
   return {
-    openCarrier(asked) {
-      const events: CarrierEvents = onState === undefined ? asked : { ...asked, onState }
-      if (home === undefined) return openPassingBrowserCarrier(carrier, events)
-      return openBrowserCarrier({ ...carrier, clientId: clientIdOf(home) }, events)
+    openCarrier(givenEvents) {
+      const events: TransportEvents = onState === undefined ? givenEvents : { ...givenEvents, onState }
+      if (home === undefined) return openPassingBrowserCarrier(transportOptions, events)
+      return openBrowserCarrier({ ...transportOptions, clientId: clientIdOf(home) }, events)
     },
-    openSeparateCarrier: openSeparateBrowserCarrier(carrier),
+    openSeparateCarrier: openSeparateBrowserCarrier(transportOptions),
   }
 }
 
@@ -86,11 +86,11 @@ export function clientIdOf(home: string): string {
   return `rookery-home-${home}`
 }
 
-function carrierOptions({ kind, apiUrl, ...options }: PageMixnet): BrowserCarrierOptions {
+function transportOptionsOf({ kind, apiUrl, ...options }: PageMixnet): BrowserCarrierOptions {
   if (kind === 'nym') return { apiUrl: apiUrl ?? nymApiUrls, ...options }
   if (apiUrl === undefined) {
     throw new ClientError('invalid-input', 'Mixnet: a local one needs its apiUrl.')
   }
-  const tuning = { averageHopDelayMs: 0, ackPatienceMs: ackPatienceLocalMs }
+  const tuning = { averageHopDelayMs: 0, ackPatienceMs: localAckWaitMs }
   return { apiUrl, ...tuning, ...options }
 }

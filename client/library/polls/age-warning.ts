@@ -1,5 +1,5 @@
 /** Warns the creator of a poll whose minimum age may exclude every voter. */
-import { dayMs, dayOf, dayText } from '../../../proto/basics/days.js'
+import { dayMs, dayOf, formatDay } from '../../../proto/basics/days.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import { lastEligibleDay } from '../../../proto/polls/poll-file.js'
 import type { AgeWarning } from './polls.js'
@@ -22,7 +22,7 @@ export function ageWarningFor(
     code: isCertain ? 'too-young' : 'maybe-too-young',
     lastDayMs: lastDay * dayMs,
     sentence:
-      `Only names registered on ${dayText(lastDay)} or earlier can vote, and yours ${isCertain ? 'is' : 'may be'} newer. ` +
+      `Only names registered on ${formatDay(lastDay)} or earlier can vote, and yours ${isCertain ? 'is' : 'may be'} newer. ` +
       'In a newer community, nobody can vote unless you lower the minimum age.',
   }
 }

@@ -4,21 +4,21 @@
  */
 import type { Context } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
-import type { turns } from '../../core/turns.js'
-import { type Deadline, deadlineIn, within } from '../../core/waiting.js'
+import type { createKeyedMutex } from '../../core/turns.js'
+import { type Deadline, deadlineIn, raceTimeout } from '../../core/waiting.js'
 import { backoffMs } from '../../messaging/runtime/timings.js'
-import { castRound, drawRound } from './ballot-rounds.js'
+import { runCastRound, runTicketRound } from './ballot-rounds.js'
 import type { OpenedPolls } from './opened-polls.js'
-import type { Organising } from './organising.js'
-import { nextStep, type PollFacts, putOff, type Step } from './own-ballot.js'
+import type { PollIdentity } from './organising.js'
+import { nextBallotStep, type PollState, postponeOverdueVote, type BallotStep } from './own-ballot.js'
 
-export interface BallotScheduleParts {
+export interface BallotScheduleDeps {
   readonly polls: OpenedPolls
   readonly context: Context
   /** The active name and its keys. Undefined if no name is active, in which case this client cannot vote. */
-  readonly organising: Organising | undefined
+  readonly organising: PollIdentity | undefined
   /** Runs the operations on one poll one after another. */
-  readonly inTurn: ReturnType<typeof turns>
+  readonly inTurn: ReturnType<typeof createKeyedMutex>
   /** Whether the process keeps running until it is stopped. */
   readonly isStaying: boolean
   /** Aborts all waits. */
@@ -26,23 +26,23 @@ export interface BallotScheduleParts {
 }
 
 /** The timeout of one round of requests in the background. */
-const roundMs = 60_000
+const roundTimeoutMs = 60_000
 /**
  * The backoff after an unsuccessful round that is needed for a quorum. The next two apply to rounds beyond the quorum.
  */
-const neededPauses = { fromMs: 5_000, maxMs: 10 * 60_000 }
-const drawPauses = { fromMs: 10 * 60_000, maxMs: 3 * 3_600_000 }
-const castPauses = { fromMs: 3_600_000, maxMs: 12 * 3_600_000 }
+const quorumBackoff = { fromMs: 5_000, maxMs: 10 * 60_000 }
+const extraSignatureBackoff = { fromMs: 10 * 60_000, maxMs: 3 * 3_600_000 }
+const extraReceiptBackoff = { fromMs: 3_600_000, maxMs: 12 * 3_600_000 }
 /** The longest delay of a single timer. Timers stand still while a computer sleeps, so long waits are split. */
 const timerMsMax = 10 * 60_000
 /**
  * If a timer fires later than this, the computer is assumed to have slept. Browsers delay the timers of hidden pages by
  * up to a minute.
  */
-const sleptMs = 120_000
+const sleepThresholdMs = 120_000
 
 export class BallotSchedule {
-  readonly #parts: BallotScheduleParts
+  readonly #deps: BallotScheduleDeps
   readonly #timers = new Map<string, () => void>()
   /**
    * The number of unsuccessful rounds for each poll. The two steps are counted separately, so that a member that no
@@ -53,44 +53,44 @@ export class BallotSchedule {
   #isClosed = false
 
   /** Creates the schedule. Ballots whose send time passed while no program was running get a new one. */
-  static async begin(parts: BallotScheduleParts): Promise<BallotSchedule> {
-    const schedule = new BallotSchedule(parts)
-    for (const key of parts.polls.keys) await schedule.#putOff(key)
+  static async begin(deps: BallotScheduleDeps): Promise<BallotSchedule> {
+    const schedule = new BallotSchedule(deps)
+    for (const key of deps.polls.keys) await schedule.#postponeIfOverdue(key)
     return schedule
   }
 
-  private constructor(parts: BallotScheduleParts) {
-    this.#parts = parts
+  private constructor(deps: BallotScheduleDeps) {
+    this.#deps = deps
   }
 
   /** The current time according to the nodes' clocks. */
   get #timeMs(): number {
-    return this.#parts.context.federation.timeMs
+    return this.#deps.context.federation.timeMs
   }
 
   /** Schedules the next step of a poll, and cancels any earlier timer for it. */
   plan(key: string): void {
     this.#timers.get(key)?.()
     this.#timers.delete(key)
-    const { polls, organising, context } = this.#parts
+    const { polls, organising: identity, context } = this.#deps
     if (this.#isClosed || !polls.has(key)) return
     const nowMs = this.#timeMs
     const facts = polls.facts(key)
     const { endsAtMs, vote } = facts.row
-    const step = organising && nextStep(facts, nowMs)
+    const step = identity && nextBallotStep(facts, nowMs)
     if (step === undefined) {
-      polls.tellIfChanged(key)
+      polls.emitIfChanged(key)
       // The poll may only seem to be over because the clock was set wrong, so check again at its latest possible end.
       const leftMs = endsAtMs - context.federation.earliestTimeMs
       if (leftMs > 0) this.#wakeIn(key, leftMs, async () => {})
       return
     }
     const attempts = this.#attempts[step.kind].get(key) ?? 0
-    const { fromMs, maxMs } = pausesOf(step)
+    const { fromMs, maxMs } = backoffOf(step)
     const pauseMs = attempts === 0 ? 0 : backoffMs(attempts, fromMs, maxMs, context.random)
     const dueMs = Math.max(pauseMs, step.atMs - nowMs)
     const voteMs = vote && vote.leavesAtMs > nowMs ? vote.leavesAtMs - nowMs : dueMs
-    this.#wakeIn(key, Math.min(dueMs, voteMs), () => this.#run(key))
+    this.#wakeIn(key, Math.min(dueMs, voteMs), () => this.#runInBackground(key))
   }
 
   #wakeIn(key: string, delayMs: number, work: () => Promise<void>): void {
@@ -98,13 +98,13 @@ export class BallotSchedule {
     const dueMs = this.#timeMs + waitMs
     const wake = async () => {
       this.#timers.delete(key)
-      if (this.#timeMs > dueMs + sleptMs) await this.#putOff(key)
+      if (this.#timeMs > dueMs + sleepThresholdMs) await this.#postponeIfOverdue(key)
       if (waitMs === delayMs) await work()
       this.plan(key)
     }
     this.#timers.set(
       key,
-      this.#parts.context.clock.startTimer(waitMs, () => void wake()),
+      this.#deps.context.clock.startTimer(waitMs, () => void wake()),
     )
   }
 
@@ -112,12 +112,12 @@ export class BallotSchedule {
    * Gives an overdue ballot a new random send time. Members see when a user logs in or wakes up, and could attribute a
    * ballot that arrives at that moment to the user.
    */
-  async #putOff(key: string): Promise<void> {
-    const { polls, context, inTurn, isStaying } = this.#parts
+  async #postponeIfOverdue(key: string): Promise<void> {
+    const { polls, context, inTurn, isStaying } = this.#deps
     if (!isStaying) return
-    await unlessHindered(() =>
+    await ignoreClientErrors(() =>
       inTurn(key, async () => {
-        const vote = polls.has(key) && putOff(polls.facts(key), this.#timeMs, context.random)
+        const vote = polls.has(key) && postponeOverdueVote(polls.facts(key), this.#timeMs, context.random)
         if (vote) await polls.change(key, { vote })
       }),
     )
@@ -131,9 +131,9 @@ export class BallotSchedule {
   }
 
   /** Runs the next step of a poll, and ignores a failure, because the step is retried later. */
-  async #run(key: string): Promise<void> {
-    const { context, signal } = this.#parts
-    await unlessHindered(() => this.run(key, deadlineIn(context.clock, roundMs, signal)))
+  async #runInBackground(key: string): Promise<void> {
+    const { context, signal } = this.#deps
+    await ignoreClientErrors(() => this.run(key, deadlineIn(context.clock, roundTimeoutMs, signal)))
   }
 
   /**
@@ -141,10 +141,10 @@ export class BallotSchedule {
    * @throws ClientError
    */
   async run(key: string, deadline: Deadline): Promise<void> {
-    const { polls, inTurn } = this.#parts
+    const { polls, inTurn } = this.#deps
     // The poll may have been evicted to make space for another one.
     if (!polls.has(key)) return
-    const isNeeded = nextStep(polls.facts(key), this.#timeMs)?.isNeeded ?? false
+    const isNeeded = nextBallotStep(polls.facts(key), this.#timeMs)?.isNeeded ?? false
     const running = inTurn(key, () => this.#step(key, deadline))
     const ended = running.then(
       () => {},
@@ -156,19 +156,19 @@ export class BallotSchedule {
   }
 
   async #step(key: string, deadline: Deadline): Promise<void> {
-    const { polls, organising } = this.#parts
-    if (organising === undefined || !polls.has(key)) return
-    const rounds = { draw: drawRound, cast: castRound }
+    const { polls, organising: identity } = this.#deps
+    if (identity === undefined || !polls.has(key)) return
+    const rounds = { draw: runTicketRound, cast: runCastRound }
     // Try both steps in one run, so that a vote that is due at once need not wait for the next round.
     for (const kind of ['draw', 'cast'] as const) {
-      const step = nextStep(polls.facts(key), this.#timeMs)
+      const step = nextBallotStep(polls.facts(key), this.#timeMs)
       if (step?.kind !== kind || step.atMs > this.#timeMs) continue
       const attempts = this.#attempts[kind]
-      const before = reached(polls.facts(key))
+      const before = progressOf(polls.facts(key))
       // Count the round as unsuccessful until it is known to have made progress.
       attempts.set(key, (attempts.get(key) ?? 0) + 1)
-      await rounds[kind](organising, polls, key, deadline)
-      if (reached(polls.facts(key)) > before) attempts.set(key, 1)
+      await rounds[kind](identity, polls, key, deadline)
+      if (progressOf(polls.facts(key)) > before) attempts.set(key, 1)
     }
   }
 
@@ -176,22 +176,22 @@ export class BallotSchedule {
 
   /** Resolves when every step that is due and needed for a quorum has been tried once, or after `timeoutMs`. */
   async settle(timeoutMs: number, signal: AbortSignal): Promise<void> {
-    const { polls } = this.#parts
+    const { polls } = this.#deps
     for (const key of polls.keys.filter((one) => this.#timers.has(one))) {
-      await unlessHindered(() => this.#bringForward(key))
-      const step = nextStep(polls.facts(key), this.#timeMs)
+      await ignoreClientErrors(() => this.#bringForward(key))
+      const step = nextBallotStep(polls.facts(key), this.#timeMs)
       const isDue = step?.isNeeded && step.atMs <= this.#timeMs
-      if (isDue && !this.#attempts[step.kind].has(key)) void this.#run(key)
+      if (isDue && !this.#attempts[step.kind].has(key)) void this.#runInBackground(key)
     }
     const needed = [...this.#running].flatMap(([run, { isNeeded }]) => (isNeeded ? [run] : []))
     if (needed.length === 0 || signal.aborted) return
-    const { clock } = this.#parts.context
-    await unlessHindered(() => within(Promise.all(needed), timeoutMs, { clock, signal }))
+    const { clock } = this.#deps.context
+    await ignoreClientErrors(() => raceTimeout(Promise.all(needed), timeoutMs, { clock, signal }))
   }
 
   /** Makes a postponed ballot due now, during shutdown. No program may run in this home again before the poll ends. */
   async #bringForward(key: string): Promise<void> {
-    const { polls } = this.#parts
+    const { polls } = this.#deps
     const { row, manifest } = polls.facts(key)
     const { vote } = row
     const isPutOff = vote?.missed !== undefined && vote.leavesAtMs > this.#timeMs
@@ -209,22 +209,22 @@ export class BallotSchedule {
   }
 }
 
-function pausesOf({ kind, isNeeded }: Step) {
-  if (isNeeded) return neededPauses
-  return kind === 'draw' ? drawPauses : castPauses
+function backoffOf({ kind, isNeeded }: BallotStep) {
+  if (isNeeded) return quorumBackoff
+  return kind === 'draw' ? extraSignatureBackoff : extraReceiptBackoff
 }
 
 /**
  * Returns the number of useful answers from members so far: acknowledgements and signatures of the ticket, and receipts
  * of the ballot.
  */
-function reached({ row: { draw, vote } }: PollFacts): number {
+function progressOf({ row: { draw, vote } }: PollState): number {
   const { notes = [], answers = [] } = draw ?? {}
   return notes.length + answers.length + (vote?.receipts.length ?? 0)
 }
 
 /** Runs `work`, and ignores a ClientError, such as unreachable members or a full disk. The work is retried later. */
-async function unlessHindered(work: () => Promise<unknown>): Promise<void> {
+async function ignoreClientErrors(work: () => Promise<unknown>): Promise<void> {
   try {
     await work()
   } catch (error) {

@@ -4,8 +4,8 @@ import { type CountOptions, countPollFile as countPortably } from './count-poll-
 import type { PollCount } from './polls.js'
 
 /** Loads the native signature check. It is called for the first count. */
-export async function nativeChecks(): Promise<CountChecks> {
-  const { loadSignerCheck } = await import('../../platform/native/signer-check.js')
+export async function loadNativeChecks(): Promise<CountChecks> {
+  const { loadBlsVerifier: loadSignerCheck } = await import('../../platform/native/signer-check.js')
   return { check: loadSignerCheck().check }
 }
 
@@ -24,5 +24,5 @@ export async function countPollFile(
   files: string | readonly string[],
   options: CountOptions = {},
 ): Promise<PollCount> {
-  return countPortably(files, { ...(await nativeChecks()), ...options })
+  return countPortably(files, { ...(await loadNativeChecks()), ...options })
 }

@@ -2,14 +2,14 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { formatPollLink } from '../../../proto/invites/poll-link.js'
 import type { ManifestChain } from '../../../proto/members/manifest.js'
-import { decodePollFile, endOf, type PollFile } from '../../../proto/polls/poll-file.js'
+import { decodePollFile, pollEndMs, type PollFile } from '../../../proto/polls/poll-file.js'
 import { ClientError } from '../../core/errors.js'
-import type { Change, PollRow } from '../../messaging/store/message-store.js'
-import { ownBallotOf, type PollFacts } from './own-ballot.js'
+import type { RowChange, PollRow } from '../../messaging/store/message-store.js'
+import { ownBallotOf, type PollState } from './own-ballot.js'
 import type { PollRows } from './poll-rows.js'
 import type { Poll, PollEvent } from './polls.js'
 
-export interface OpenedPollsParts {
+export interface OpenedPollsDeps {
   readonly rows: PollRows
   readonly federationId: Uint8Array
   /** Returns the manifests that are currently known. */
@@ -24,7 +24,7 @@ export interface OpenedPollsParts {
  */
 const pollsKeptMax = 500
 
-interface Opened {
+interface OpenedPoll {
   readonly row: PollRow
   readonly file: PollFile
   /** The JSON of the poll as it was last emitted, to detect changes. */
@@ -32,18 +32,18 @@ interface Opened {
 }
 
 export class OpenedPolls {
-  readonly #parts: OpenedPollsParts
+  readonly #deps: OpenedPollsDeps
   /** The polls, by the hash of their file in hex. */
-  readonly #polls = new Map<string, Opened>()
+  readonly #polls = new Map<string, OpenedPoll>()
 
-  static async load(parts: OpenedPollsParts): Promise<OpenedPolls> {
-    const polls = new OpenedPolls(parts)
-    for (const row of await parts.rows.polls()) polls.#take(row, decodePollFile(row.file))
+  static async load(deps: OpenedPollsDeps): Promise<OpenedPolls> {
+    const polls = new OpenedPolls(deps)
+    for (const row of await deps.rows.polls()) polls.#remember(row, decodePollFile(row.file))
     return polls
   }
 
-  private constructor(parts: OpenedPollsParts) {
-    this.#parts = parts
+  private constructor(deps: OpenedPollsDeps) {
+    this.#deps = deps
   }
 
   get keys(): readonly string[] {
@@ -58,9 +58,9 @@ export class OpenedPolls {
    * Returns the stored row, the file and the manifest of a poll.
    * @throws RangeError if the poll was not opened
    */
-  facts(key: string): PollFacts {
+  facts(key: string): PollState {
     const opened = this.#polls.get(key)
-    const manifest = this.#parts.chain()[opened?.file.head.epoch ?? 0]?.manifest
+    const manifest = this.#deps.chain()[opened?.file.head.epoch ?? 0]?.manifest
     if (opened === undefined || manifest === undefined)
       throw new RangeError('This poll is not open on this device.')
     return { row: opened.row, file: opened.file, manifest }
@@ -77,9 +77,9 @@ export class OpenedPolls {
     const facts = this.facts(key)
     const { row, file } = facts
     const { question, choices, organiser, ageDays } = file.head
-    const nowMs = this.#parts.timeMs()
+    const nowMs = this.#deps.timeMs()
     return {
-      link: formatPollLink(this.#parts.federationId, file.hash),
+      link: formatPollLink(this.#deps.federationId, file.hash),
       question,
       choices,
       organiser,
@@ -95,18 +95,18 @@ export class OpenedPolls {
    * @param more Further changes to commit in the same transaction.
    * @throws ClientError `refused` if there are too many polls
    */
-  async add(file: PollFile, more: readonly Change[] = []): Promise<void> {
-    const spare = this.#spare()
+  async add(file: PollFile, more: readonly RowChange[] = []): Promise<void> {
+    const evictable = this.#selectEvictions()
     const row: PollRow = {
       key: bytesToHex(file.hash),
       file: file.bytes,
-      openedAtMs: this.#parts.timeMs(),
-      endsAtMs: endOf(file.head),
+      openedAtMs: this.#deps.timeMs(),
+      endsAtMs: pollEndMs(file.head),
     }
-    const removals = spare.map((key) => ({ table: 'polls', remove: key }) as const)
-    await this.#parts.rows.commit([...more, ...removals, { table: 'polls', put: row }])
-    for (const key of spare) this.#polls.delete(key)
-    this.#take(row, file)
+    const removals = evictable.map((key) => ({ table: 'polls', remove: key }) as const)
+    await this.#deps.rows.commit([...more, ...removals, { table: 'polls', put: row }])
+    for (const key of evictable) this.#polls.delete(key)
+    this.#remember(row, file)
   }
 
   /** Updates the row of a poll. The change is durable when the promise resolves. */
@@ -115,25 +115,25 @@ export class OpenedPolls {
   }
 
   async replace(row: PollRow): Promise<void> {
-    await this.#parts.rows.commit([{ table: 'polls', put: row }])
+    await this.#deps.rows.commit([{ table: 'polls', put: row }])
     const opened = this.#polls.get(row.key)
     if (opened !== undefined) this.#polls.set(row.key, { ...opened, row })
-    this.tellIfChanged(row.key)
+    this.emitIfChanged(row.key)
   }
 
   /**
    * Emits `poll-changed` if the poll differs from when it was last emitted, even if only through the passing of time.
    */
-  tellIfChanged(key: string): void {
+  emitIfChanged(key: string): void {
     const opened = this.#polls.get(key)
     const poll = this.shown(key)
     const shown = JSON.stringify(poll)
     if (opened === undefined || shown === opened.shown) return
     this.#polls.set(key, { ...opened, shown })
-    this.#parts.tell({ kind: 'poll-changed', poll })
+    this.#deps.tell({ kind: 'poll-changed', poll })
   }
 
-  #take(row: PollRow, file: PollFile): void {
+  #remember(row: PollRow, file: PollFile): void {
     this.#polls.set(row.key, { row, file, shown: '' })
     this.#polls.set(row.key, { row, file, shown: JSON.stringify(this.shown(row.key)) })
   }
@@ -142,17 +142,17 @@ export class OpenedPolls {
    * Returns the keys of the polls to evict to make space for one more. Only polls that are over, or have neither a
    * ticket nor a vote, can be evicted.
    */
-  #spare(): readonly string[] {
+  #selectEvictions(): readonly string[] {
     const count = this.#polls.size + 1 - pollsKeptMax
     if (count <= 0) return []
-    const nowMs = this.#parts.timeMs()
-    const spare = [...this.#polls.values()]
+    const nowMs = this.#deps.timeMs()
+    const evictable = [...this.#polls.values()]
       .map(({ row }) => row)
       .filter(({ endsAtMs, draw, vote }) => {
         return endsAtMs < nowMs || (draw === undefined && vote === undefined)
       })
       .sort((a, b) => a.endsAtMs - b.endsAtMs)
-    if (spare.length >= count) return spare.slice(0, count).map(({ key }) => key)
+    if (evictable.length >= count) return evictable.slice(0, count).map(({ key }) => key)
     const sentence = `You are already taking part in ${pollsKeptMax} polls, which is the limit. Wait until one of them is over.`
     throw new ClientError('refused', sentence)
   }

@@ -16,13 +16,13 @@ import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import { lookup } from '../../core/names/lookup.js'
-import { type BegunPoll, beginPoll, type HeadWishes } from '../../core/polls/create-poll.js'
+import { type PendingPoll, beginPoll, type PollHeadOptions } from '../../core/polls/create-poll.js'
 import type { Keys } from '../../core/ports.js'
 import type { Deadline } from '../../core/waiting.js'
 import type { PollDraftRow } from '../../messaging/store/message-store.js'
 import type { PollRows } from './poll-rows.js'
 
-export interface Organising {
+export interface PollIdentity {
   readonly context: Context
   /** The active name. */
   readonly name: string
@@ -35,7 +35,7 @@ export function draftKeyOf(kind: PollHeadContent['kind']): string {
 }
 
 /** The content of the head of a new poll or service, whose first day is today. */
-export interface NewHead extends Omit<HeadWishes, 'firstDay' | 'lastDay'> {
+export interface NewHeadOptions extends Omit<PollHeadOptions, 'firstDay' | 'lastDay'> {
   /** The last day. If undefined, it is `furtherDays` after the first one. */
   readonly lastDay?: number | undefined
   readonly furtherDays: number
@@ -46,39 +46,39 @@ export interface NewHead extends Omit<HeadWishes, 'firstDay' | 'lastDay'> {
  * monthly limit, so an interrupted creation reuses its stored head, even after midnight.
  * @throws ClientError `invalid-input`, `not-owner`, `unknown-name`
  */
-export async function beginHead(
-  parts: Organising,
-  wished: NewHead,
+export async function startOrResumePoll(
+  parts: PollIdentity,
+  options: NewHeadOptions,
   deadline: Deadline,
-): Promise<BegunPoll> {
-  const { furtherDays, ...wishes } = wished
+): Promise<PendingPoll> {
+  const { furtherDays, ...content } = options
   const { context, name, rows } = parts
-  const key = draftKeyOf(wishes.kind)
-  const device = await anyDevice(parts, deadline)
+  const key = draftKeyOf(content.kind)
+  const device = await anyDeviceSigner(parts, deadline)
   if (device === undefined) {
     throw new ClientError('not-owner', `This device has not been added to '${name}'.`)
   }
   const today = dayOf(context.federation.timeMs)
   const daysFrom = (firstDay: number) => {
-    return { firstDay, lastDay: wishes.lastDay ?? firstDay + furtherDays }
+    return { firstDay, lastDay: content.lastDay ?? firstDay + furtherDays }
   }
-  const kept = await rows.draft(key)
-  if (kept !== undefined) {
-    const head = decodePollHead(kept.head)
-    const isSame = essenceOf(head) === essenceOf({ ...wishes, ...daysFrom(head.firstDay) })
+  const storedDraft = await rows.draft(key)
+  if (storedDraft !== undefined) {
+    const head = decodePollHead(storedDraft.head)
+    const isSame = comparisonKeyOf(head) === comparisonKeyOf({ ...content, ...daysFrom(head.firstDay) })
     // Members accept no head whose first day is before yesterday.
-    const isNew = head.firstDay >= today - 1
-    const isOfEpoch = head.epoch === context.federation.newest.epoch
-    if (isSame && isNew && isOfEpoch && equalBytes(head.device, device.publicKey))
-      return begunPoll(rows, kept)
+    const isRecent = head.firstDay >= today - 1
+    const isCurrentEpoch = head.epoch === context.federation.newest.epoch
+    if (isSame && isRecent && isCurrentEpoch && equalBytes(head.device, device.publicKey))
+      return begunPoll(rows, storedDraft)
   }
-  const signed = asInvalid(() => beginPoll(context, { ...wishes, ...daysFrom(today) }, device))
+  const signed = asInvalidInput(() => beginPoll(context, { ...content, ...daysFrom(today) }, device))
   const put = { key, head: signed.head.bytes, signature: signed.signature }
   await rows.commit([{ table: 'pollDrafts', put }])
   return begunPoll(rows, put)
 }
 
-function begunPoll(rows: PollRows, draft: PollDraftRow): BegunPoll {
+function begunPoll(rows: PollRows, draft: PollDraftRow): PendingPoll {
   return {
     head: decodePollHead(draft.head),
     signature: draft.signature,
@@ -89,8 +89,8 @@ function begunPoll(rows: PollRows, draft: PollDraftRow): BegunPoll {
   }
 }
 
-function essenceOf(one: HeadWishes): string {
-  const { organiser, question, choices, firstDay, lastDay, ageDays, kind } = one
+function comparisonKeyOf(head: PollHeadOptions): string {
+  const { organiser, question, choices, firstDay, lastDay, ageDays, kind } = head
   return JSON.stringify([organiser, question, choices, firstDay, lastDay, ageDays, kind])
 }
 
@@ -98,15 +98,15 @@ function essenceOf(one: HeadWishes): string {
  * Returns the signer of the name's first device, or undefined if that is another device. Only the first device obtains
  * tickets, because two would split the members, and neither would get a quorum.
  */
-export async function firstDevice(
-  parts: Omit<Organising, 'rows'>,
+export async function firstDeviceSigner(
+  parts: Omit<PollIdentity, 'rows'>,
   deadline: Deadline,
 ): Promise<Signer | undefined> {
   const [first] = loginKeys(await ownRegistration(parts, deadline))
   return first && parts.keys.signer(first)
 }
 
-async function anyDevice(parts: Organising, deadline: Deadline): Promise<Signer | undefined> {
+async function anyDeviceSigner(parts: PollIdentity, deadline: Deadline): Promise<Signer | undefined> {
   for (const key of loginKeys(await ownRegistration(parts, deadline))) {
     const signer = await parts.keys.signer(key)
     if (signer !== undefined) return signer
@@ -116,7 +116,7 @@ async function anyDevice(parts: Organising, deadline: Deadline): Promise<Signer 
 
 /** Looks up the newest registration of the active name. @throws ClientError `unknown-name` */
 export async function ownRegistration(
-  { context, name }: Pick<Organising, 'context' | 'name'>,
+  { context, name }: Pick<PollIdentity, 'context' | 'name'>,
   deadline: Deadline,
 ): Promise<Registration> {
   const found = await lookup(context, name, deadline)
@@ -128,7 +128,7 @@ export async function ownRegistration(
  * Runs a validation function of proto/ on user input, and converts its refusal to a ClientError.
  * @throws ClientError `invalid-input`
  */
-export function asInvalid<Value>(read: () => Value): Value {
+export function asInvalidInput<Value>(read: () => Value): Value {
   try {
     return read()
   } catch (error) {

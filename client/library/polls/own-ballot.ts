@@ -6,10 +6,10 @@ import type { Manifest } from '../../../proto/members/manifest.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import {
   commonRefusal,
-  isDrawn,
-  isRefused,
-  oddityOf,
-  refusedDraw,
+  isTicketSigned,
+  isTicketRefused,
+  ballotWarningOf,
+  ticketRefusedError,
 } from '../../core/polls/draw-ticket.js'
 import type { RandomBytes } from '../../core/ports.js'
 import type { PollRow, VoteRow } from '../../messaging/store/message-store.js'
@@ -20,48 +20,48 @@ const hourMs = 3_600_000
  * The minimum delay between obtaining a ticket and sending the vote. Members see who obtains a ticket, and could
  * attribute a vote that follows at once.
  */
-const apartMs = 5 * 60_000
+const ticketToVoteMsMin = 5 * 60_000
 const spreadMsMax = 12 * hourMs
 
 /**
  * Picks the time at which a ballot is sent: at random, and well before the poll ends.
  * @param drawnAtMs The time at which its ticket was complete.
  */
-export function leavingTimeMs(
+export function pickSendTimeMs(
   { drawnAtMs, endsAtMs }: { readonly drawnAtMs: number; readonly endsAtMs: number },
   nowMs: number,
   random: RandomBytes,
 ): number {
   const leftMs = Math.max(0, endsAtMs - nowMs)
-  const fromMs = Math.max(nowMs, Math.min(drawnAtMs + apartMs, nowMs + leftMs / 3))
-  return drawnTimeMs(fromMs, Math.min(spreadMsMax, (endsAtMs - fromMs) / 3), random)
+  const fromMs = Math.max(nowMs, Math.min(drawnAtMs + ticketToVoteMsMin, nowMs + leftMs / 3))
+  return randomTimeMs(fromMs, Math.min(spreadMsMax, (endsAtMs - fromMs) / 3), random)
 }
 
-function drawnTimeMs(fromMs: number, spreadMs: number, random: RandomBytes): number {
-  const [drawn = 0] = new Uint32Array(random(4).slice().buffer)
-  return Math.round(fromMs + (Math.max(0, spreadMs) * drawn) / 2 ** 32)
+function randomTimeMs(fromMs: number, spreadMs: number, random: RandomBytes): number {
+  const [randomValue = 0] = new Uint32Array(random(4).slice().buffer)
+  return Math.round(fromMs + (Math.max(0, spreadMs) * randomValue) / 2 ** 32)
 }
 
 /** The longest new delay for a ballot whose send time passed while no program was running. */
-const missedMsMax = 30 * 60_000
+const overdueDelayMsMax = 30 * 60_000
 /** The new delay of an overdue ballot is at most the poll's remaining time divided by this. */
-const missedParts = 100
+const remainingTimeDivisor = 100
 /**
  * Each further missed send time divides the delay by this, so that a user who is online for only a minute a day still
  * gets to vote.
  */
-const missedShares = 4
+const missedDelayDivisor = 4
 /**
  * The longest new delay for an overdue ballot that already has a quorum of receipts. The remaining members can wait.
  */
-const furtherMsMax = 3 * hourMs
+const extraRoundDelayMsMax = 3 * hourMs
 
 /**
  * Picks a new send time for a ballot whose time passed while no program was running.
  * @returns The updated vote, or undefined if it is not overdue or needs no new time.
  */
-export function putOff(
-  { row: { vote, endsAtMs }, manifest }: PollFacts,
+export function postponeOverdueVote(
+  { row: { vote, endsAtMs }, manifest }: PollState,
   nowMs: number,
   random: RandomBytes,
 ): VoteRow | undefined {
@@ -71,27 +71,27 @@ export function putOff(
   // later one would reveal more.
   if (vote.isNow && vote.ballot === undefined) return undefined
   if (vote.receipts.length >= manifest.quorum) {
-    const spreadMs = Math.min(furtherMsMax, leftMs / 3)
-    return { ...vote, leavesAtMs: drawnTimeMs(nowMs, spreadMs, random) }
+    const spreadMs = Math.min(extraRoundDelayMsMax, leftMs / 3)
+    return { ...vote, leavesAtMs: randomTimeMs(nowMs, spreadMs, random) }
   }
   const { missed = 0 } = vote
-  const spreadMs = Math.min(missedMsMax, leftMs / missedParts) / missedShares ** missed
-  return { ...vote, leavesAtMs: drawnTimeMs(nowMs, spreadMs, random), missed: missed + 1 }
+  const spreadMs = Math.min(overdueDelayMsMax, leftMs / remainingTimeDivisor) / missedDelayDivisor ** missed
+  return { ...vote, leavesAtMs: randomTimeMs(nowMs, spreadMs, random), missed: missed + 1 }
 }
 
-export interface PollFacts {
+export interface PollState {
   readonly row: PollRow
   readonly file: PollFile
   readonly manifest: Manifest
 }
 
-export function ownBallotOf({ row, file, manifest }: PollFacts, nowMs: number): OwnBallot {
+export function ownBallotOf({ row, file, manifest }: PollState, nowMs: number): OwnBallot {
   const state = stateOf({ row, file, manifest }, nowMs)
-  const warning = row.draw && oddityOf(row.draw, file, manifest)
+  const warning = row.draw && ballotWarningOf(row.draw, file, manifest)
   return warning === undefined ? state : { ...state, warning }
 }
 
-function stateOf(facts: PollFacts, nowMs: number): OwnBallotState {
+function stateOf(facts: PollState, nowMs: number): OwnBallotState {
   const { row, manifest } = facts
   const { draw, vote, obstacle, endsAtMs } = row
   const isOver = nowMs >= endsAtMs
@@ -100,35 +100,35 @@ function stateOf(facts: PollFacts, nowMs: number): OwnBallotState {
     const holders = receipts.length
     if (holders >= manifest.quorum) return { state: 'cast', choice, holders }
     if (isOver && vote.ballot === undefined) {
-      return { state: 'refused', code: 'too-late', reason: tooLate }
+      return { state: 'refused', code: 'too-late', reason: tooLateMessage }
     }
     if (vote.ballot !== undefined || isOver) return { state: 'leaving', choice, holders }
-    if (!isHopeless(facts)) return { state: 'waiting', choice, leavesAtMs }
+    if (!isTicketUnobtainable(facts)) return { state: 'waiting', choice, leavesAtMs }
   }
-  if (draw !== undefined && isDrawn(draw, manifest)) return { state: 'drawn' }
-  if (!isHopeless(facts)) return { state: 'none' }
+  if (draw !== undefined && isTicketSigned(draw, manifest)) return { state: 'drawn' }
+  if (!isTicketUnobtainable(facts)) return { state: 'none' }
   if (obstacle !== undefined) return { state: 'refused', code: 'other-device', reason: obstacle }
   const refusals = draw ?? { refusals: [] }
-  const code = told.find((one) => one === commonRefusal(refusals)?.code) ?? 'refused'
-  return { state: 'refused', code, reason: refusedDraw(refusals).message }
+  const code = voterRefusalCodes.find((one) => one === commonRefusal(refusals)?.code) ?? 'refused'
+  return { state: 'refused', code, reason: ticketRefusedError(refusals).message }
 }
 
 /** The refusal codes that are meaningful to a voter, and so are passed on. */
-const told = ['has-ballot', 'too-young', 'poll-over'] as const satisfies readonly NoBallotCode[]
+const voterRefusalCodes = ['has-ballot', 'too-young', 'poll-over'] as const satisfies readonly NoBallotCode[]
 
 /**
  * Whether the user cannot get a ticket until something changes. A complete ticket stays valid, whatever has changed
  * since.
  */
-function isHopeless({ row: { draw, obstacle }, file, manifest }: PollFacts): boolean {
-  if (draw !== undefined && isDrawn(draw, manifest)) return false
-  return obstacle !== undefined || (draw !== undefined && isRefused(draw, file, manifest))
+function isTicketUnobtainable({ row: { draw, obstacle }, file, manifest }: PollState): boolean {
+  if (draw !== undefined && isTicketSigned(draw, manifest)) return false
+  return obstacle !== undefined || (draw !== undefined && isTicketRefused(draw, file, manifest))
 }
 
-const tooLate =
+const tooLateMessage =
   'Your vote was not sent before the poll ended: Rookery was not running, or no member could be reached.'
 
-export interface Step {
+export interface BallotStep {
   readonly kind: 'draw' | 'cast'
   /** Whether the step is needed for a quorum. False if it only reaches further members. */
   readonly isNeeded: boolean
@@ -136,11 +136,11 @@ export interface Step {
 }
 
 /** Returns the next step for a ballot, or undefined if there is nothing to do until the user acts. */
-export function nextStep(facts: PollFacts, nowMs: number): Step | undefined {
+export function nextBallotStep(facts: PollState, nowMs: number): BallotStep | undefined {
   const { row, file, manifest } = facts
   const { draw, vote, obstacle, endsAtMs } = row
-  if (nowMs >= endsAtMs || isHopeless(facts)) return undefined
-  if (draw === undefined || !isDrawn(draw, manifest)) {
+  if (nowMs >= endsAtMs || isTicketUnobtainable(facts)) return undefined
+  if (draw === undefined || !isTicketSigned(draw, manifest)) {
     return { kind: 'draw', isNeeded: true, atMs: nowMs }
   }
   const cast = vote && castStep(facts, vote)
@@ -156,13 +156,13 @@ export function nextStep(facts: PollFacts, nowMs: number): Step | undefined {
  * The most rounds after a quorum has signed receipts. Without a limit, a member that never signs could keep seeing when
  * this voter is online.
  */
-const furtherRoundsMax = 3
+const extraRoundsMax = 3
 
 function castStep(
-  { manifest }: PollFacts,
+  { manifest }: PollState,
   { leavesAtMs: atMs, receipts: { length }, further = 0 }: VoteRow,
-): Step | undefined {
+): BallotStep | undefined {
   const isNeeded = length < manifest.quorum
-  const isDone = length >= manifest.members.length || (!isNeeded && further >= furtherRoundsMax)
+  const isDone = length >= manifest.members.length || (!isNeeded && further >= extraRoundsMax)
   return isDone ? undefined : { kind: 'cast', isNeeded, atMs }
 }

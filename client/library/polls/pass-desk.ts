@@ -1,7 +1,7 @@
 /** Creates services and obtains passes. It is loaded on first use, because the BLS code that it needs is large. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { dayMs, dayOf, dayText } from '../../../proto/basics/days.js'
+import { dayMs, dayOf, formatDay } from '../../../proto/basics/days.js'
 import { passDaysMax, pollFileBytesMax, questionLengthMax } from '../../../proto/limits.js'
 import { type Manifest, manifestOf } from '../../../proto/members/manifest.js'
 import { formatPass } from '../../../proto/polls/pass.js'
@@ -9,19 +9,19 @@ import type { PollFile } from '../../../proto/polls/poll-file.js'
 import { ClientError } from '../../core/errors.js'
 import { finishPoll } from '../../core/polls/create-poll.js'
 import {
-  beginDraw,
-  type Draw,
-  goOnDrawing,
-  isDrawn,
-  isRefused,
-  refusedDraw,
-  ticketOf,
+  beginTicketRequest,
+  type TicketRequest,
+  advanceTicketRequest,
+  isTicketSigned,
+  isTicketRefused,
+  ticketRefusedError,
+  assembleTicket,
 } from '../../core/polls/draw-ticket.js'
-import { expectPoll } from '../../core/polls/read-poll.js'
+import { requireValidPoll } from '../../core/polls/read-poll.js'
 import { type Deadline, pause, remainingMs } from '../../core/waiting.js'
 import { expectShowable } from '../../messaging/content/showable.js'
 import type { PassRow } from '../../messaging/store/message-store.js'
-import { asInvalid, beginHead, draftKeyOf, firstDevice, type Organising } from './organising.js'
+import { asInvalidInput, startOrResumePoll, draftKeyOf, firstDeviceSigner, type PollIdentity } from './organising.js'
 import type { DrawOptions, PassServiceWishes } from './passes.js'
 import { formatServiceFile, readServiceFile } from './service-file.js'
 
@@ -37,20 +37,20 @@ const otherBytesMax = 1_500
  * @throws The same errors as `Passes.create`.
  */
 export async function createService(
-  parts: Organising,
+  parts: PollIdentity,
   what: string,
   { days, ageDays = ageDaysDefault }: PassServiceWishes,
   deadline: Deadline,
 ): Promise<string> {
   const { context, name, rows } = parts
   const { federation } = context
-  asInvalid(() => expectShowable(what, questionLengthMax, 'line', 'What the passes are for'))
+  asInvalidInput(() => expectShowable(what, questionLengthMax, 'line', 'What the passes are for'))
   const daysMax = daysMaxOf(federation.newest)
   const dayCount = days ?? daysMax
   if (dayCount < 1 || dayCount > daysMax) {
-    throw invalid(`A service can have passes for 1 to ${daysMax} days.`)
+    throw invalidInputError(`A service can have passes for 1 to ${daysMax} days.`)
   }
-  const wishes = {
+  const head = {
     kind: 'pass',
     organiser: name,
     question: what,
@@ -58,7 +58,7 @@ export async function createService(
     furtherDays: dayCount - 1,
     ageDays,
   } as const
-  const signed = await beginHead(parts, wishes, deadline)
+  const signed = await startOrResumePoll(parts, head, deadline)
   const passes = await finishPoll(context, signed, deadline)
   await rows.commit([{ table: 'pollDrafts', remove: draftKeyOf('pass') }])
   const { quorum } = manifestOf(federation.chain, passes.head.epoch)
@@ -70,16 +70,16 @@ export async function createService(
  * file.
  */
 function daysMaxOf({ members }: Pick<Manifest, 'members'>): number {
-  const room = pollFileBytesMax - otherBytesMax
-  return Math.min(passDaysMax, Math.floor(room / (members.length * keyBytes)))
+  const availableBytes = pollFileBytesMax - otherBytesMax
+  return Math.min(passDaysMax, Math.floor(availableBytes / (members.length * keyBytes)))
 }
 
 /**
  * Obtains the pass for a day, or returns the stored one.
  * @throws The same errors as `Passes.draw`.
  */
-export async function drawPass(
-  parts: Organising,
+export async function obtainPass(
+  parts: PollIdentity,
   serviceFile: string,
   { dayMs: momentMs }: DrawOptions,
   deadline: Deadline,
@@ -90,26 +90,26 @@ export async function drawPass(
   const date = dayOf(momentMs ?? nowMs)
   const { firstDay, lastDay } = passes.head
   if (date < firstDay || date > lastDay) {
-    const days = `${dayText(firstDay)} to ${dayText(lastDay)}`
-    throw invalid(`This service has no passes for ${dayText(date)}, only for ${days}.`)
+    const days = `${formatDay(firstDay)} to ${formatDay(lastDay)}`
+    throw invalidInputError(`This service has no passes for ${formatDay(date)}, only for ${days}.`)
   }
   const key = `${bytesToHex(passes.hash)} ${date}`
-  const kept = await rows.passes()
-  const known = kept.find((one) => one.key === key)
+  const storedPasses = await rows.passes()
+  const known = storedPasses.find((one) => one.key === key)
   if (known?.pass !== undefined) return known.pass
-  if (date < dayOf(nowMs)) throw invalid(`${dayText(date)} is over (UTC).`)
+  if (date < dayOf(nowMs)) throw invalidInputError(`${formatDay(date)} is over (UTC).`)
 
   const manifest = await manifestFor(parts, passes, deadline)
-  const draw = known?.draw ?? beginDraw(passes, context.random, date - firstDay)
+  const draw = known?.draw ?? beginTicketRequest(passes, context.random, date - firstDay)
   const row = { key, endsAtMs: (date + 1) * dayMs, draw }
-  const old = kept.filter(({ endsAtMs }) => endsAtMs + dayMs < nowMs)
+  const expired = storedPasses.filter(({ endsAtMs }) => endsAtMs + dayMs < nowMs)
   // Save the blinded ticket before asking any member, because members sign only one for each name and day.
   await rows.commit([
-    ...old.map((one) => ({ table: 'passes', remove: one.key }) as const),
+    ...expired.map((one) => ({ table: 'passes', remove: one.key }) as const),
     { table: 'passes', put: row },
   ])
-  const drawn = await drawnBy(parts, { passes, manifest, row }, deadline)
-  const { ticket } = ticketOf(passes, drawn, manifest, context.random)
+  const drawn = await collectSignatures(parts, { passes, manifest, row }, deadline)
+  const { ticket } = assembleTicket(passes, drawn, manifest, context.random)
   const pass = formatPass(passes, ticket)
   await rows.commit([{ table: 'passes', put: { ...row, draw: drawn, pass } }])
   return pass
@@ -120,7 +120,7 @@ export async function drawPass(
  * @throws ClientError `invalid-input` if the keys in the service file are not theirs
  */
 async function manifestFor(
-  { context: { federation } }: Organising,
+  { context: { federation } }: PollIdentity,
   passes: PollFile,
   deadline: Deadline,
 ): Promise<Manifest> {
@@ -131,14 +131,14 @@ async function manifestFor(
     )
   }
   if (epoch > federation.newest.epoch) {
-    throw invalid('This service belongs to another community, or its members are not known.')
+    throw invalidInputError('This service belongs to another community, or its members are not known.')
   }
   const manifest = manifestOf(federation.chain, epoch)
-  expectPoll(passes, manifest)
+  requireValidPoll(passes, manifest)
   return manifest
 }
 
-interface Drawing {
+interface PassRequest {
   readonly passes: PollFile
   readonly manifest: Manifest
   readonly row: PassRow
@@ -148,32 +148,32 @@ interface Drawing {
  * Repeats the requests until a quorum has signed the ticket.
  * @throws ClientError `refused`, `no-quorum`, `not-owner`
  */
-async function drawnBy(
-  parts: Organising,
-  { passes, manifest, row }: Drawing,
+async function collectSignatures(
+  parts: PollIdentity,
+  { passes, manifest, row }: PassRequest,
   deadline: Deadline,
-): Promise<Draw> {
+): Promise<TicketRequest> {
   const { context, name, rows } = parts
-  const device = await firstDevice(parts, deadline)
+  const device = await firstDeviceSigner(parts, deadline)
   if (device === undefined) {
-    const sentence = `You can only get passes on the first device of '${name}'.`
-    throw new ClientError('refused', sentence)
+    const errorMessage = `You can only get passes on the first device of '${name}'.`
+    throw new ClientError('refused', errorMessage)
   }
   // Discard earlier refusals, which may no longer apply: the name may be old enough by now.
-  let draw: Draw = { ...row.draw, refusals: [] }
+  let draw: TicketRequest = { ...row.draw, refusals: [] }
   for (;;) {
-    draw = await goOnDrawing(context, manifest, { file: passes, draw, name, device }, deadline)
+    draw = await advanceTicketRequest(context, manifest, { file: passes, draw, name, device }, deadline)
     await rows.commit([{ table: 'passes', put: { ...row, draw } }])
-    if (isDrawn(draw, manifest)) return draw
-    if (isRefused(draw, passes, manifest)) throw refusedDraw(draw)
+    if (isTicketSigned(draw, manifest)) return draw
+    if (isTicketRefused(draw, passes, manifest)) throw ticketRefusedError(draw)
     if (remainingMs(deadline) <= pauseMs) {
-      const sentence = `Only ${draw.answers.length} of ${manifest.members.length} members signed your pass, and ${manifest.quorum} are needed. Try again later.`
-      throw new ClientError('no-quorum', sentence)
+      const errorMessage = `Only ${draw.answers.length} of ${manifest.members.length} members signed your pass, and ${manifest.quorum} are needed. Try again later.`
+      throw new ClientError('no-quorum', errorMessage)
     }
     await pause(pauseMs, deadline)
   }
 }
 
-function invalid(sentence: string): ClientError {
-  return new ClientError('invalid-input', sentence)
+function invalidInputError(errorMessage: string): ClientError {
+  return new ClientError('invalid-input', errorMessage)
 }

@@ -1,24 +1,24 @@
 /** The logic behind `rookery.polls`. It is loaded on first use, because the BLS code that it needs is large. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { dayOf, dayText } from '../../../proto/basics/days.js'
+import { dayOf, formatDay } from '../../../proto/basics/days.js'
 import { parsePollLink } from '../../../proto/invites/poll-link.js'
 import { choiceLengthMax, questionLengthMax } from '../../../proto/limits.js'
 import type { CertifiedManifest } from '../../../proto/members/manifest.js'
 import { ballotId, decodeBallot } from '../../../proto/polls/ballot.js'
-import { endOf, type PollFile } from '../../../proto/polls/poll-file.js'
+import { pollEndMs, type PollFile } from '../../../proto/polls/poll-file.js'
 import { writePollResult } from '../../../proto/polls/result-file.js'
 import type { Context } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
-import { expectApart } from '../../core/polls/cast-ballot.js'
+import { assertCanVoteAnonymously } from '../../core/polls/cast-ballot.js'
 import { collectBallots } from '../../core/polls/collect-ballots.js'
 import { type CountChecks, countResult, isCounted } from '../../core/polls/count-result.js'
 import { finishPoll } from '../../core/polls/create-poll.js'
-import { isDrawn, isRefused, refusedDraw } from '../../core/polls/draw-ticket.js'
+import { isTicketSigned, isTicketRefused, ticketRefusedError } from '../../core/polls/draw-ticket.js'
 import { readPoll } from '../../core/polls/read-poll.js'
 import { type Clock, type Keys, systemClock, systemRandom } from '../../core/ports.js'
-import { isOutOfReach } from '../../core/requests/failures.js'
-import { turns } from '../../core/turns.js'
+import { isUnreachableError } from '../../core/requests/failures.js'
+import { createKeyedMutex } from '../../core/turns.js'
 import { type Deadline, pause, remainingMs } from '../../core/waiting.js'
 import { expectShowable } from '../../messaging/content/showable.js'
 import { inOneLine } from '../../messaging/conversations/open-poll.js'
@@ -26,8 +26,8 @@ import { backoffMs } from '../../messaging/runtime/timings.js'
 import { ageWarningFor } from './age-warning.js'
 import { BallotSchedule } from './ballot-schedule.js'
 import { OpenedPolls } from './opened-polls.js'
-import { asInvalid, beginHead, draftKeyOf, type Organising, ownRegistration } from './organising.js'
-import { leavingTimeMs } from './own-ballot.js'
+import { asInvalidInput, startOrResumePoll, draftKeyOf, type PollIdentity, ownRegistration } from './organising.js'
+import { pickSendTimeMs } from './own-ballot.js'
 import type { PollRows } from './poll-rows.js'
 import type {
   AgeCheckOptions,
@@ -38,9 +38,9 @@ import type {
   PollWishes,
   VoteOptions,
 } from './polls.js'
-import { resultOf } from './result-of.js'
+import { toPollCount } from './result-of.js'
 
-export interface PollDeskParts {
+export interface PollServiceParts {
   /** The active name. Without one, this client cannot vote. */
   readonly name: string | undefined
   readonly rows: PollRows
@@ -60,18 +60,18 @@ export interface PollDeskParts {
 
 const daysDefault = 7
 /** The backoff between ticket requests while a `vote` call is waiting. */
-const waitingPauses = { fromMs: 1_000, maxMs: 10_000 }
+const foregroundBackoff = { fromMs: 1_000, maxMs: 10_000 }
 
-export class PollDesk {
-  readonly #parts: PollDeskParts
+export class PollService {
+  readonly #deps: PollServiceParts
   readonly #polls: OpenedPolls
   /** Undefined when offline. */
   readonly #ballots: BallotSchedule | undefined
   readonly #clock: Clock
-  readonly #inTurn: ReturnType<typeof turns>
+  readonly #inTurn: ReturnType<typeof createKeyedMutex>
 
-  static async open(parts: PollDeskParts): Promise<PollDesk> {
-    const { name, rows, keys, federationId, context, manifests, tell, isStaying, signal } = parts
+  static async open(deps: PollServiceParts): Promise<PollService> {
+    const { name, rows, keys, federationId, context, manifests, tell, isStaying, signal } = deps
     const polls = await OpenedPolls.load({
       rows,
       federationId,
@@ -79,29 +79,29 @@ export class PollDesk {
       timeMs: () => context?.federation.timeMs ?? systemClock.nowMs(),
       tell,
     })
-    const inTurn = turns()
-    const organising = context && name !== undefined ? { context, name, keys, rows } : undefined
+    const inTurn = createKeyedMutex()
+    const identity = context && name !== undefined ? { context, name, keys, rows } : undefined
     const ballots =
       context &&
-      (await BallotSchedule.begin({ polls, context, organising, inTurn, isStaying, signal }))
-    return new PollDesk(parts, polls, ballots, inTurn)
+      (await BallotSchedule.begin({ polls, context, organising: identity, inTurn, isStaying, signal }))
+    return new PollService(deps, polls, ballots, inTurn)
   }
 
   private constructor(
-    parts: PollDeskParts,
+    deps: PollServiceParts,
     polls: OpenedPolls,
     ballots: BallotSchedule | undefined,
-    inTurn: ReturnType<typeof turns>,
+    inTurn: ReturnType<typeof createKeyedMutex>,
   ) {
-    this.#parts = parts
+    this.#deps = deps
     this.#polls = polls
     this.#ballots = ballots
     this.#inTurn = inTurn
-    this.#clock = parts.context?.clock ?? systemClock
+    this.#clock = deps.context?.clock ?? systemClock
   }
 
   /** Resumes the ballots that an earlier run has left unfinished. */
-  goOn(): void {
+  resume(): void {
     for (const key of this.#polls.keys) this.#ballots?.plan(key)
   }
 
@@ -111,7 +111,7 @@ export class PollDesk {
     { ageDays = daysDefault }: AgeCheckOptions,
     deadline: Deadline,
   ): Promise<AgeWarning | undefined> {
-    const newest = await ownRegistration(this.#organising(), deadline)
+    const newest = await ownRegistration(this.#requireIdentity(), deadline)
     return ageWarningFor(newest, ageDays, this.#timeMs)
   }
 
@@ -121,12 +121,12 @@ export class PollDesk {
     { lastDayMs, ageDays = daysDefault }: PollWishes,
     deadline: Deadline,
   ): Promise<Poll> {
-    const parts = this.#organising()
+    const parts = this.#requireIdentity()
     const lastDay = lastDayMs === undefined ? undefined : dayOf(lastDayMs)
     if (lastDay !== undefined && lastDay < dayOf(this.#timeMs)) {
-      throw invalid('The last day of the poll must not be in the past.')
+      throw invalidInputError('The last day of the poll must not be in the past.')
     }
-    const asked = {
+    const content = {
       kind: 'vote',
       question: inOneLine(question),
       choices: choices.map(inOneLine),
@@ -134,10 +134,10 @@ export class PollDesk {
       furtherDays: daysDefault,
       ageDays,
     } as const
-    expectReadable(asked)
+    assertDisplayable(content)
     const draft = draftKeyOf('vote')
     const file = await this.#inTurn(draft, async () => {
-      const signed = await beginHead(parts, { ...asked, organiser: parts.name }, deadline)
+      const signed = await startOrResumePoll(parts, { ...content, organiser: parts.name }, deadline)
       const made = await finishPoll(parts.context, signed, deadline)
       await this.#polls.add(made, [{ table: 'pollDrafts', remove: draft }])
       return made
@@ -148,8 +148,8 @@ export class PollDesk {
   }
 
   async open(link: string, deadline: Deadline): Promise<Poll> {
-    const key = await this.#opened(link, deadline)
-    await this.#hopeAgain(key)
+    const key = await this.#ensureOpened(link, deadline)
+    await this.#clearRefusals(key)
     this.#ballots?.plan(key)
     return this.#polls.shown(key)
   }
@@ -164,35 +164,35 @@ export class PollDesk {
     { isNow = false }: VoteOptions,
     deadline: Deadline,
   ): Promise<Poll> {
-    this.#expectName()
-    if (this.#parts.context !== undefined) expectApart(this.#parts.context)
-    const key = await this.#opened(link, deadline)
+    this.#requireName()
+    if (this.#deps.context !== undefined) assertCanVoteAnonymously(this.#deps.context)
+    const key = await this.#ensureOpened(link, deadline)
     const { file, row } = this.#polls.facts(key)
     const { choices } = file.head
-    if (choice >= choices.length) throw invalid(`The choices are 0 to ${choices.length - 1}.`)
-    if (this.#timeMs >= row.endsAtMs) throw refused('This poll is over. You can no longer vote.')
+    if (choice >= choices.length) throw invalidInputError(`The choices are 0 to ${choices.length - 1}.`)
+    if (this.#timeMs >= row.endsAtMs) throw refusedError('This poll is over. You can no longer vote.')
     if (row.vote === undefined) {
-      await this.#hopeAgain(key)
-      await this.#drawn(key, deadline)
+      await this.#clearRefusals(key)
+      await this.#waitForTicket(key, deadline)
     }
-    await this.#inTurn(key, () => this.#choose(key, choice, isNow))
+    await this.#inTurn(key, () => this.#saveChoice(key, choice, isNow))
     this.#ballots?.hurry(key)
-    if (isNow && this.#parts.context !== undefined) await this.#runFor(key, deadline)
+    if (isNow && this.#deps.context !== undefined) await this.#runStepNow(key, deadline)
     this.#ballots?.plan(key)
     return this.#polls.shown(key)
   }
 
   async count(link: string, deadline: Deadline): Promise<CountedPoll> {
-    const context = this.#expectContext()
-    const hash = this.#hashIn(link)
+    const context = this.#requireContext()
+    const hash = this.#parseLink(link)
     const key = bytesToHex(hash)
     const known = this.#polls.has(key) ? this.#polls.facts(key) : undefined
     const file = known?.file ?? (await this.#read(hash, deadline))
-    if (this.#timeMs < endOf(file.head)) {
-      const end = dayText(file.head.lastDay + 1)
-      throw refused(`This poll is not over yet. You can count the votes from ${end} (UTC).`)
+    if (this.#timeMs < pollEndMs(file.head)) {
+      const end = formatDay(file.head.lastDay + 1)
+      throw refusedError(`This poll is not over yet. You can count the votes from ${end} (UTC).`)
     }
-    const checks = await this.#parts.checks?.()
+    const checks = await this.#deps.checks?.()
     const { result, errors } = await collectBallots(context, file, deadline, checks)
     const counted = countResult(result, errors)
     const vote = known?.row.vote
@@ -200,7 +200,7 @@ export class PollDesk {
     // A vote that was never sent has no ballot, and so was not counted.
     const isOwnCounted =
       vote && ballot !== undefined && isCounted(counted.count, ballotId(decodeBallot(ballot)))
-    return { count: resultOf(counted, isOwnCounted), file: writePollResult(result) }
+    return { count: toPollCount(counted, isOwnCounted), file: writePollResult(result) }
   }
 
   // ---------------------------------------------------------------- shutdown
@@ -219,15 +219,15 @@ export class PollDesk {
 
   /** The current time according to the nodes' clocks, or to the local clock when offline. */
   get #timeMs(): number {
-    return this.#parts.context?.federation.timeMs ?? this.#clock.nowMs()
+    return this.#deps.context?.federation.timeMs ?? this.#clock.nowMs()
   }
 
   /**
    * Returns the context for requests to nodes.
    * @throws ClientError `unreachable` when offline
    */
-  #expectContext(): Context {
-    const { context } = this.#parts
+  #requireContext(): Context {
+    const { context } = this.#deps
     if (context !== undefined) return context
     throw new ClientError('unreachable', 'This Rookery was opened offline.')
   }
@@ -236,8 +236,8 @@ export class PollDesk {
    * Returns the active name.
    * @throws ClientError `no-name`
    */
-  #expectName(): string {
-    const { name } = this.#parts
+  #requireName(): string {
+    const { name } = this.#deps
     if (name !== undefined) return name
     throw new ClientError('no-name', 'You need a name to vote. Register one first.')
   }
@@ -246,20 +246,20 @@ export class PollDesk {
    * Returns the active name with everything that it needs to make requests.
    * @throws ClientError `unreachable`, `no-name`
    */
-  #organising(): Organising {
-    const { keys, rows } = this.#parts
-    const name = this.#expectName()
-    return { context: this.#expectContext(), name, keys, rows }
+  #requireIdentity(): PollIdentity {
+    const { keys, rows } = this.#deps
+    const name = this.#requireName()
+    return { context: this.#requireContext(), name, keys, rows }
   }
 
-  #hashIn(link: string): Uint8Array {
-    return asInvalid(() => parsePollLink(this.#parts.federationId, link))
+  #parseLink(link: string): Uint8Array {
+    return asInvalidInput(() => parsePollLink(this.#deps.federationId, link))
   }
 
   async #read(hash: Uint8Array, deadline: Deadline): Promise<PollFile> {
-    const file = await readPoll(this.#expectContext(), hash, deadline)
-    if (file.head.kind !== 'vote') throw invalid('This link is for passes, not for a poll.')
-    expectReadable(file.head)
+    const file = await readPoll(this.#requireContext(), hash, deadline)
+    if (file.head.kind !== 'vote') throw invalidInputError('This link is for passes, not for a poll.')
+    assertDisplayable(file.head)
     return file
   }
 
@@ -267,8 +267,8 @@ export class PollDesk {
    * Reads and stores the poll of a link, unless it is already stored.
    * @returns The key of the poll.
    */
-  async #opened(link: string, deadline: Deadline): Promise<string> {
-    const hash = this.#hashIn(link)
+  async #ensureOpened(link: string, deadline: Deadline): Promise<string> {
+    const hash = this.#parseLink(link)
     const key = bytesToHex(hash)
     return this.#inTurn(key, async () => {
       if (!this.#polls.has(key)) await this.#polls.add(await this.#read(hash, deadline))
@@ -282,16 +282,16 @@ export class PollDesk {
    * Discards earlier refusals of the ticket, which may no longer apply: the name may be old enough by now, or its
    * devices may have changed.
    */
-  async #hopeAgain(key: string): Promise<void> {
+  async #clearRefusals(key: string): Promise<void> {
     this.#ballots?.hurry(key)
-    if (this.#parts.context === undefined) return
+    if (this.#deps.context === undefined) return
     await this.#inTurn(key, async () => {
       const { row, file, manifest } = this.#polls.facts(key)
       const { obstacle, draw, ...others } = row
-      const isHopeless = draw !== undefined && isRefused(draw, file, manifest)
-      if (obstacle === undefined && !isHopeless) return
-      const hopeful = draw && { draw: { ...draw, refusals: [] } }
-      await this.#polls.replace({ ...others, ...hopeful })
+      const wasRefused = draw !== undefined && isTicketRefused(draw, file, manifest)
+      if (obstacle === undefined && !wasRefused) return
+      const withoutRefusals = draw && { draw: { ...draw, refusals: [] } }
+      await this.#polls.replace({ ...others, ...withoutRefusals })
     })
   }
 
@@ -299,33 +299,33 @@ export class PollDesk {
    * Waits until the ticket is complete, or until the deadline.
    * @throws ClientError `refused` if the user gets no ticket
    */
-  async #drawn(key: string, deadline: Deadline): Promise<void> {
+  async #waitForTicket(key: string, deadline: Deadline): Promise<void> {
     for (let attempt = 0; ; attempt++) {
       const { row, file, manifest } = this.#polls.facts(key)
       const { draw, obstacle } = row
-      if (draw !== undefined && isDrawn(draw, manifest)) return
-      if (obstacle !== undefined) throw refused(obstacle)
-      if (draw !== undefined && isRefused(draw, file, manifest)) throw refusedDraw(draw)
-      const { random } = this.#expectContext()
-      const { fromMs, maxMs } = waitingPauses
+      if (draw !== undefined && isTicketSigned(draw, manifest)) return
+      if (obstacle !== undefined) throw refusedError(obstacle)
+      if (draw !== undefined && isTicketRefused(draw, file, manifest)) throw ticketRefusedError(draw)
+      const { random } = this.#requireContext()
+      const { fromMs, maxMs } = foregroundBackoff
       const pauseMs = attempt === 0 ? 0 : backoffMs(attempt, fromMs, maxMs, random)
       // Out of time. The ticket is obtained later in the background, and the vote waits for it.
       if (pauseMs >= remainingMs(deadline)) return
       if (attempt > 0) await pause(pauseMs, deadline)
-      await this.#runFor(key, deadline)
+      await this.#runStepNow(key, deadline)
     }
   }
 
-  async #choose(key: string, choice: number, isNow: boolean): Promise<void> {
+  async #saveChoice(key: string, choice: number, isNow: boolean): Promise<void> {
     const { row } = this.#polls.facts(key)
     const nowMs = this.#timeMs
     const { vote, drawnAtMs = nowMs, endsAtMs } = row
     if (vote !== undefined && vote.choice !== choice) {
-      throw refused('You have already voted. You cannot change your vote.')
+      throw refusedError('You have already voted. You cannot change your vote.')
     }
     if (vote !== undefined && (!isNow || vote.leavesAtMs <= nowMs)) return
-    const random = this.#parts.context?.random ?? systemRandom
-    const leavesAtMs = isNow ? nowMs : leavingTimeMs({ drawnAtMs, endsAtMs }, nowMs, random)
+    const random = this.#deps.context?.random ?? systemRandom
+    const leavesAtMs = isNow ? nowMs : pickSendTimeMs({ drawnAtMs, endsAtMs }, nowMs, random)
     await this.#polls.change(key, {
       vote: { receipts: [], ...vote, choice, leavesAtMs, ...(isNow && { isNow }) },
     })
@@ -335,12 +335,12 @@ export class PollDesk {
    * Runs the next ballot step for a caller that is waiting, and ignores unreachable members.
    * @throws ClientError if a retry cannot help
    */
-  async #runFor(key: string, deadline: Deadline): Promise<void> {
-    this.#expectContext()
+  async #runStepNow(key: string, deadline: Deadline): Promise<void> {
+    this.#requireContext()
     try {
       await this.#ballots?.run(key, deadline)
     } catch (error) {
-      if (!isOutOfReach(error)) throw error
+      if (!isUnreachableError(error)) throw error
     }
   }
 }
@@ -349,17 +349,17 @@ export class PollDesk {
  * Checks that the question and the choices can be displayed safely.
  * @throws ClientError `invalid-input` for text that could deceive its readers
  */
-function expectReadable(head: Pick<PollFile['head'], 'question' | 'choices'>): void {
-  asInvalid(() => {
+function assertDisplayable(head: Pick<PollFile['head'], 'question' | 'choices'>): void {
+  asInvalidInput(() => {
     expectShowable(head.question, questionLengthMax, 'line', 'Question')
     for (const one of head.choices) expectShowable(one, choiceLengthMax, 'line', 'Choice')
   })
 }
 
-function invalid(sentence: string): ClientError {
-  return new ClientError('invalid-input', sentence)
+function invalidInputError(errorMessage: string): ClientError {
+  return new ClientError('invalid-input', errorMessage)
 }
 
-function refused(sentence: string): ClientError {
-  return new ClientError('refused', sentence)
+function refusedError(errorMessage: string): ClientError {
+  return new ClientError('refused', errorMessage)
 }

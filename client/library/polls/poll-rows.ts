@@ -4,16 +4,16 @@
  */
 import { ClientError } from '../../core/errors.js'
 import {
-  type Change,
-  type MessageMemory,
+  type RowChange,
+  type MessageStore,
   NothingSavedError,
   type PassRow,
   type PollDraftRow,
   type PollRow,
   type Tables,
 } from '../../messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../messaging/store/store-in-memory.js'
-import type { Place } from '../homes/storage-location.js'
+import { createInMemoryMessageStore } from '../../messaging/store/store-in-memory.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 
 export interface PollRows {
   polls(): Promise<readonly PollRow[]>
@@ -27,7 +27,7 @@ export interface PollRows {
    * Saves changes to the store of the newest device key, and applies removals to the older stores too.
    * @throws ClientError `memory` if the disk is full
    */
-  commit(changes: readonly Change[]): Promise<void>
+  commit(changes: readonly RowChange[]): Promise<void>
 }
 
 /**
@@ -35,41 +35,41 @@ export interface PollRows {
  * @param name If undefined, the rows are kept only in memory.
  * @throws HomeError `passphrase`, `damaged`
  */
-export async function pollRowsIn(
-  { keys, messages }: Pick<Place, 'keys' | 'messages'>,
+export async function openPollRows(
+  { keys, messages }: Pick<HomeStorage, 'keys' | 'messages'>,
   name: string | undefined,
 ): Promise<PollRows> {
   const own = (await keys.list()).filter((entry) => entry.name === name)
-  const memories = await Promise.all(own.map((entry) => messages(entry.name, entry.publicKey)))
-  return rowsOf(memories.length > 0 ? memories : [forgetfulMessageMemory()])
+  const stores = await Promise.all(own.map((entry) => messages(entry.name, entry.publicKey)))
+  return mergeStores(stores.length > 0 ? stores : [createInMemoryMessageStore()])
 }
 
 /**
  * Merges the stores of several device keys.
  * @param stores Oldest first. A row in a later store overrides the same row in an earlier one.
  */
-function rowsOf(memories: readonly MessageMemory[]): PollRows {
+function mergeStores(stores: readonly MessageStore[]): PollRows {
   const allOf = async <Name extends 'polls' | 'passes'>(table: Name): Promise<Tables[Name][]> => {
-    const all = await Promise.all(memories.map((one) => one.all(table)))
+    const all = await Promise.all(stores.map((one) => one.all(table)))
     return [...new Map(all.flat().map((row) => [row.key, row])).values()]
   }
   return {
     polls: () => allOf('polls'),
     passes: () => allOf('passes'),
     async draft(key) {
-      return memories.at(-1)?.get('pollDrafts', key)
+      return stores.at(-1)?.get('pollDrafts', key)
     },
     async commit(changes) {
       try {
-        await memories.at(-1)?.commit(changes)
+        await stores.at(-1)?.commit(changes)
         const removed = changes.filter((change) => 'remove' in change)
         if (removed.length === 0) return
-        for (const earlier of memories.slice(0, -1)) await earlier.commit(removed)
+        for (const earlier of stores.slice(0, -1)) await earlier.commit(removed)
       } catch (cause) {
         if (!(cause instanceof NothingSavedError)) throw cause
-        const sentence =
+        const errorMessage =
           'There is no free space to save your ballot. Free some space and try again.'
-        throw new ClientError('memory', sentence, {}, { cause })
+        throw new ClientError('memory', errorMessage, {}, { cause })
       }
     },
   }

@@ -8,52 +8,52 @@ import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { systemClock } from '../../core/ports.js'
 import { type Deadline, deadlineIn } from '../../core/waiting.js'
-import type { Place } from '../homes/storage-location.js'
-import type { ActiveName, ActiveNameParts, Companion } from '../messenger/active-name.js'
-import type { PollDesk } from './poll-desk.js'
-import { pollRowsIn } from './poll-rows.js'
+import type { HomeStorage } from '../homes/storage-location.js'
+import type { ActiveName, ActiveNameDeps, BackgroundTask } from '../messenger/active-name.js'
+import type { PollService } from './poll-desk.js'
+import { openPollRows } from './poll-rows.js'
 import type { PollEvent, Polls } from './polls.js'
 
-interface PollsParts {
+interface PollsDeps {
   readonly activeName: ActiveName
-  readonly place: Place
+  readonly place: HomeStorage
   /** Undefined when offline. */
   readonly client: Client | undefined
   readonly federationId: Uint8Array
   readonly tell: (event: PollEvent) => void
-  readonly checks: ActiveNameParts['countChecks']
+  readonly checks: ActiveNameDeps['countChecks']
 }
 
-interface OpenDesk {
+interface OpenService {
   readonly name: string | undefined
-  readonly desk: Promise<PollDesk>
+  readonly desk: Promise<PollService>
 }
 
 /** The lowest default timeout of `count`. Fetching the ballots of a large poll through a mixnet takes some minutes. */
-const countingMsMin = 15 * 60_000
+const countTimeoutMsMin = 15 * 60_000
 
-export interface OfPolls extends Polls {
-  readonly companion: Companion
+export interface PollsApi extends Polls {
+  readonly backgroundTask: BackgroundTask
   /** Keeps the storage open until `work` has ended. */
   readonly whileOpen: <Answer>(work: Promise<Answer>) => Promise<Answer>
 }
 
-export function pollsOf(parts: PollsParts): OfPolls {
-  const { activeName, place, client } = parts
+export function createPollsApi(deps: PollsDeps): PollsApi {
+  const { activeName, place: storage, client } = deps
   const context = client && contextOf(client)
   /** The running calls. They use the storage, so it is closed only after them. */
-  const underWay = new Set<Promise<unknown>>()
-  let open: OpenDesk | undefined
-  let going: Promise<void> | undefined
+  const runningCalls = new Set<Promise<unknown>>()
+  let open: OpenService | undefined
+  let resuming: Promise<void> | undefined
 
-  async function openDesk(name: string | undefined): Promise<PollDesk> {
-    const { PollDesk } = await import('./poll-desk.js')
+  async function openService(name: string | undefined): Promise<PollService> {
+    const { PollService: PollDesk } = await import('./poll-desk.js')
     const manifests: readonly CertifiedManifest[] =
-      context === undefined ? await place.memory.loadManifests() : []
-    const { federationId, tell, checks } = parts
-    const { keys } = place
+      context === undefined ? await storage.memory.loadManifests() : []
+    const { federationId, tell, checks } = deps
+    const { keys } = storage
     const { signal, isStaying } = activeName
-    const rows = await pollRowsIn(place, name)
+    const rows = await openPollRows(storage, name)
     return PollDesk.open({
       name,
       rows,
@@ -68,18 +68,18 @@ export function pollsOf(parts: PollsParts): OfPolls {
     })
   }
 
-  async function desk(): Promise<PollDesk> {
-    activeName.expectOpen()
+  async function currentService(): Promise<PollService> {
+    activeName.assertOpen()
     const { name } = activeName
     if (open === undefined || open.name !== name) {
       // This is the first use, or a name has become active since the service was opened.
       const before = open
-      const opening = openDesk(name)
+      const opening = openService(name)
       open = { name, desk: opening }
       opening.catch(() => {
         if (open?.desk === opening) open = undefined
       })
-      await closed(before)
+      await closeService(before)
     }
     return open.desk
   }
@@ -89,71 +89,71 @@ export function pollsOf(parts: PollsParts): OfPolls {
       () => {},
       () => {},
     )
-    underWay.add(ended)
-    void ended.then(() => underWay.delete(ended))
+    runningCalls.add(ended)
+    void ended.then(() => runningCalls.delete(ended))
     return work
   }
 
-  async function asked<Answer>(ask: (desk: PollDesk) => Promise<Answer> | Answer): Promise<Answer> {
-    return whileOpen(desk().then(ask))
+  async function withService<Answer>(useService: (currentService: PollService) => Promise<Answer> | Answer): Promise<Answer> {
+    return whileOpen(currentService().then(useService))
   }
 
-  function until({ timeoutMs = activeName.timeoutMs, signal }: CallOptions = {}): Deadline {
+  function deadlineOf({ timeoutMs = activeName.timeoutMs, signal }: CallOptions = {}): Deadline {
     const signals = signal ? AbortSignal.any([signal, activeName.signal]) : activeName.signal
     return deadlineIn(context?.clock ?? systemClock, timeoutMs, signals)
   }
 
   /** Resumes the ballots of polls that are still open. If there are none, the poll service is not loaded. */
-  async function goOn(): Promise<void> {
+  async function resumeBallots(): Promise<void> {
     const nowMs = context?.federation.timeMs ?? 0
-    const kept = await (await pollRowsIn(place, activeName.name)).polls()
-    if (kept.some(({ endsAtMs }) => endsAtMs > nowMs)) (await desk()).goOn()
+    const storedPolls = await (await openPollRows(storage, activeName.name)).polls()
+    if (storedPolls.some(({ endsAtMs }) => endsAtMs > nowMs)) (await currentService()).resume()
   }
 
   return {
     whileOpen,
     async checkAge(call = {}) {
-      activeName.expectName()
-      return asked((one) => one.checkAge(call, until(call)))
+      activeName.requireName()
+      return withService((service) => service.checkAge(call, deadlineOf(call)))
     },
     async create(question, choices, call = {}) {
-      activeName.expectName()
-      return asked((one) => one.create(question, choices, call, until(call)))
+      activeName.requireName()
+      return withService((service) => service.create(question, choices, call, deadlineOf(call)))
     },
-    open: (link, call) => asked((one) => one.open(link, until(call))),
-    list: () => asked((one) => one.list()),
+    open: (link, call) => withService((service) => service.open(link, deadlineOf(call))),
+    list: () => withService((service) => service.list()),
     async vote(link, choice, call = {}) {
-      activeName.expectName()
-      return asked((one) => one.vote(link, choice, call, until(call)))
+      activeName.requireName()
+      return withService((service) => service.vote(link, choice, call, deadlineOf(call)))
     },
     count(link, call = {}) {
-      const timeoutMs = Math.max(countingMsMin, activeName.timeoutMs)
-      return asked((one) => one.count(link, until({ timeoutMs, ...call })))
+      const timeoutMs = Math.max(countTimeoutMsMin, activeName.timeoutMs)
+      return withService((service) => service.count(link, deadlineOf({ timeoutMs, ...call })))
     },
-    companion: {
-      goOn() {
+    backgroundTask: {
+      resume() {
         if (context === undefined) return
-        going = goOn().catch((error: unknown) => {
+        resuming = resumeBallots().catch((error: unknown) => {
           // A ClientError is expected here if the Rookery was closed in the meantime.
           if (!(error instanceof ClientError)) throw error
         })
       },
       async settle(timeoutMs, signal) {
-        await going
-        await (await openedOf(open))?.settle(timeoutMs, signal)
+        await resuming
+        await (await serviceIfOpened(open))?.settle(timeoutMs, signal)
       },
       async close() {
-        await Promise.all([going, ...underWay])
-        await closed(open)
+        await Promise.all([resuming, ...runningCalls])
+        await closeService(open)
       },
     },
   }
 }
 
-async function openedOf(one: OpenDesk | undefined): Promise<PollDesk | undefined> {
-  return one?.desk.catch(() => undefined)
+async function serviceIfOpened(service: OpenService | undefined): Promise<PollService | undefined> {
+  return service?.desk.catch(() => undefined)
 }
 
-async function closed(one: OpenDesk | undefined): Promise<void> {
-  await (await openedOf(one))?.close()
+async function closeService(service: OpenService | undefined): Promise<void> {
+  await (await serviceIfOpened(service))?.close()
 }

@@ -3,7 +3,7 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { CountedResult } from '../../core/polls/count-result.js'
 import type { PollCount } from './polls.js'
 
-export function resultOf(
+export function toPollCount(
   { result, count, members }: CountedResult,
   isOwnCounted: boolean | undefined,
 ): PollCount {

@@ -30,22 +30,22 @@ export function formatServiceFile({ passes, quorum }: ServiceFile): string {
  * @throws ClientError `invalid-input`
  */
 export function readServiceFile(text: string): ServiceFile {
-  const content = objectIn(text)
-  if (content?.format !== format) throw wrong('This is not a Rookery service file.')
+  const content = parseObject(text)
+  if (content?.format !== format) throw invalidInputError('This is not a Rookery service file.')
   if (content.version !== version) {
-    throw wrong('This service file needs another version of Rookery.')
+    throw invalidInputError('This service file needs another version of Rookery.')
   }
   const { quorum } = content
   if (typeof quorum !== 'number' || !Number.isInteger(quorum) || quorum < 1 || quorum > membersMax)
-    throw wrong(
+    throw invalidInputError(
       'This service file is incomplete: it does not say how many members must sign a pass.',
     )
-  const passes = pollFileIn(content.passes)
-  if (passes?.head.kind !== 'pass') throw wrong('This service file is damaged. Get it again.')
+  const passes = parsePollFile(content.passes)
+  if (passes?.head.kind !== 'pass') throw invalidInputError('This service file is damaged. Get it again.')
   return { passes, quorum }
 }
 
-function objectIn(text: string): Readonly<Record<string, unknown>> | undefined {
+function parseObject(text: string): Readonly<Record<string, unknown>> | undefined {
   try {
     // A file that was saved by an editor may begin with a byte-order mark.
     const content: unknown = JSON.parse(text.replace(/^\ufeff/, ''))
@@ -55,7 +55,7 @@ function objectIn(text: string): Readonly<Record<string, unknown>> | undefined {
   }
 }
 
-function pollFileIn(encoded: unknown): PollFile | undefined {
+function parsePollFile(encoded: unknown): PollFile | undefined {
   if (typeof encoded !== 'string') return undefined
   let bytes: Uint8Array
   try {
@@ -71,6 +71,6 @@ function pollFileIn(encoded: unknown): PollFile | undefined {
   }
 }
 
-function wrong(sentence: string): ClientError {
-  return new ClientError('invalid-input', sentence)
+function invalidInputError(errorMessage: string): ClientError {
+  return new ClientError('invalid-input', errorMessage)
 }

@@ -1,11 +1,11 @@
 /** Verifies a pass on behalf of a service. It needs no home, no name and no connection. */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { dayOf, dayText } from '../../../proto/basics/days.js'
+import { dayOf, formatDay } from '../../../proto/basics/days.js'
 import { number, options, text } from '../../../proto/basics/input-kinds.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { type Pass, parsePass, serviceMark } from '../../../proto/polls/pass.js'
-import { takeInput, takeOptions } from '../checked-calls.js'
+import { validateInput, validateOptions } from '../checked-calls.js'
 import { readServiceFile } from './service-file.js'
 
 /** The reason why a pass was rejected: the `code` of a PassError. */
@@ -59,33 +59,33 @@ export async function verifyPass(
   pass: string,
   given: PassOptions = {},
 ): Promise<string> {
-  takeInput(text, serviceFile, "'serviceFile' of verifyPass()")
-  takeInput(text, pass, "'pass' of verifyPass()")
-  const { nowMs = Date.now() } = takeOptions(optionKinds, given, 'verifyPass()')
+  validateInput(text, serviceFile, "'serviceFile' of verifyPass()")
+  validateInput(text, pass, "'pass' of verifyPass()")
+  const { nowMs = Date.now() } = validateOptions(optionKinds, given, 'verifyPass()')
   const { passes, quorum } = readServiceFile(serviceFile)
-  const { mark, ticket } = passIn(pass)
+  const { mark, ticket } = readPass(pass)
   if (!equalBytes(mark, serviceMark(passes))) {
     throw new PassError('other-service', 'This pass is for another service.')
   }
   const day = passes.head.firstDay + ticket.day
-  const goodDays = new Set([nowMs, nowMs - lateMsMax, nowMs + earlyMsMax].map(dayOf))
-  if (!goodDays.has(day)) {
-    const sentence = `This pass is for ${dayText(day)}. Today is ${dayText(dayOf(nowMs))} (UTC).`
+  const acceptedDays = new Set([nowMs, nowMs - lateMsMax, nowMs + earlyMsMax].map(dayOf))
+  if (!acceptedDays.has(day)) {
+    const sentence = `This pass is for ${formatDay(day)}. Today is ${formatDay(dayOf(nowMs))} (UTC).`
     throw new PassError('other-day', sentence)
   }
   // Imported lazily, because the BLS code takes a moment to load, and programs without passes do not need it.
-  const { isTicketOf } = await import('../../../proto/polls/poll-checks.js')
+  const { isValidTicket: isTicketOf } = await import('../../../proto/polls/poll-checks.js')
   if (!isTicketOf(passes, ticket, quorum)) {
     throw new PassError('forged', 'Too few members signed this pass.')
   }
-  return `${dayText(day)}-${bytesToHex(ticket.key)}`
+  return `${formatDay(day)}-${bytesToHex(ticket.key)}`
 }
 
 /**
  * Parses a pass.
  * @throws PassError `damaged`
  */
-function passIn(text: string): Pass {
+function readPass(text: string): Pass {
   try {
     return parsePass(text)
   } catch (error) {

@@ -3,28 +3,28 @@
  * could not see them otherwise.
  */
 import type { PortableHome } from '../../store/portable-home.js'
-import { hourMs, type Problem, recentProblems, takeUpProblems } from './problems.js'
+import { hourMs, type Problem, recentProblems, addEarlierProblems } from './problems.js'
 
 type Settings = Pick<PortableHome, 'setting' | 'saveSettings'>
 
-const key = 'recent problems'
+const settingKey = 'recent problems'
 /** How long problems are kept. Older ones are of no interest for a report. */
-const keptHours = 7 * 24
+const retentionHours = 7 * 24
 
 export function loadProblems(home: Settings): void {
-  const kept = home.setting(key)
-  if (kept === undefined) return
-  const oldest = Math.floor(Date.now() / hourMs) - keptHours
-  const problems: readonly Problem[] = JSON.parse(kept)
-  takeUpProblems(problems.filter(({ hour }) => hour >= oldest))
+  const stored = home.setting(settingKey)
+  if (stored === undefined) return
+  const oldest = Math.floor(Date.now() / hourMs) - retentionHours
+  const problems: readonly Problem[] = JSON.parse(stored)
+  addEarlierProblems(problems.filter(({ hour }) => hour >= oldest))
 }
 
-export async function keepProblems(home: Settings): Promise<void> {
+export async function saveProblems(home: Settings): Promise<void> {
   const problems = recentProblems()
   const text = JSON.stringify(problems)
-  if (problems.length === 0 || text === home.setting(key)) return
+  if (problems.length === 0 || text === home.setting(settingKey)) return
   try {
-    await home.saveSettings({ [key]: text })
+    await home.saveSettings({ [settingKey]: text })
   } catch {
     // Ignore the failure. A full disk is reported elsewhere, and losing this list does not justify another error.
   }

@@ -3,50 +3,50 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { deadlineIn } from '../../core/waiting.js'
-import { answerOf } from '../home-nodes/home-changes.js'
+import { pingNode } from '../home-nodes/home-changes.js'
 import { memberIndex } from '../home-nodes/nodes.js'
-import type { Place } from '../homes/storage-location.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import { ownNames } from '../messenger/own-names.js'
 import { platformOf } from './platform.js'
 import { hourMs, recentProblems } from './problems.js'
 import type { ProblemReport, ReportedHomeNode } from './report.js'
-import { reportText } from './report-text.js'
+import { formatReport } from './report-text.js'
 import { version } from './version.js'
 
-interface ReportParts {
+interface ReportDeps {
   readonly activeName: ActiveName
-  readonly place: Place
+  readonly place: HomeStorage
   /** Undefined when offline. */
   readonly client: Client | undefined
 }
 
 /** The longest time that a report waits for a home node to answer a ping. */
-const answerMsMax = 15_000
+const pingMsMax = 15_000
 
 /**
  * Builds the report, and pings the home nodes for it.
  * @throws ClientError `closed`, `aborted`
  */
 export async function makeReport(
-  { activeName, place, client }: ReportParts,
+  { activeName, place: storage, client }: ReportDeps,
   call: CallOptions = {},
 ): Promise<ProblemReport> {
-  activeName.expectOpen()
-  const names = await ownNames(place)
+  activeName.assertOpen()
+  const names = await ownNames(storage)
   // Do not open the messenger if it is not open, because the opening may be what fails.
   const open = activeName.openMessenger && (await activeName.messaging())
-  const storedBytes = await place.storedBytes?.()
+  const storedBytes = await storage.storedBytes?.()
   const nowHour = Math.floor(Date.now() / hourMs)
-  const facts = {
+  const fields = {
     version,
     platform: platformOf(globalThis),
-    mixnet: mixnetOf(place),
+    mixnet: mixnetKindOf(storage),
     connection: client?.connection ?? 'offline',
-    homes: await homesOf({ activeName, place, client }, names, call),
+    homes: await reportHomeNodes({ activeName, place: storage, client }, names, call),
     names: names.length,
-    conversations: open && rough(open.messenger.conversations().length),
-    storedBytes: storedBytes && rough(storedBytes),
+    conversations: open && roundRoughly(open.messenger.conversations().length),
+    storedBytes: storedBytes && roundRoughly(storedBytes),
     waiting: open && {
       unsent: open.pending.untried,
       files: (await open.files.underWay()).length,
@@ -55,40 +55,40 @@ export async function makeReport(
       .map(({ hour, ...problem }) => ({ ...problem, hoursAgo: Math.max(0, nowHour - hour) }))
       .toReversed(),
   }
-  return { text: reportText(facts), ...facts }
+  return { text: formatReport(fields), ...fields }
 }
 
 /** Rounds to one significant digit: 34,712 becomes 30,000. */
-function rough(count: number): number {
+function roundRoughly(count: number): number {
   const scale = 10 ** Math.floor(Math.log10(Math.max(1, count)))
   return Math.round(count / scale) * scale
 }
 
 const mixnets = ['nym', 'local', 'nym-client']
 
-function mixnetOf(place: Place): string | undefined {
-  const kept = place.setting('mixnet')
-  const { kind }: { readonly kind?: string } = kept === undefined ? {} : JSON.parse(kept)
+function mixnetKindOf(storage: HomeStorage): string | undefined {
+  const stored = storage.setting('mixnet')
+  const { kind }: { readonly kind?: string } = stored === undefined ? {} : JSON.parse(stored)
   return mixnets.find((one) => one === kind)
 }
 
-async function homesOf(
-  { activeName, place, client }: ReportParts,
+async function reportHomeNodes(
+  { activeName, place: storage, client }: ReportDeps,
   names: readonly string[],
   { timeoutMs = activeName.timeoutMs, signal }: CallOptions,
 ): Promise<readonly ReportedHomeNode[]> {
-  const speaking = activeName.name === undefined ? names : [activeName.name]
-  const known = await Promise.all(speaking.map((name) => place.memory.loadCertificate(name)))
+  const reportedNames = activeName.name === undefined ? names : [activeName.name]
+  const known = await Promise.all(reportedNames.map((name) => storage.memory.loadCertificate(name)))
   const homes = activeName.openMessenger?.homes ?? []
   const nodes: Uint8Array[] = []
   for (const node of known.flatMap((one) => one?.registration.homeNodes ?? [])) {
     if (!nodes.some((one) => equalBytes(one, node))) nodes.push(node)
   }
-  const withinMs = Math.min(timeoutMs, answerMsMax)
+  const withinMs = Math.min(timeoutMs, pingMsMax)
   const reported = await Promise.all(
     nodes.map(async (node) => {
       const deadline = () => deadlineIn(contextOf(client as Client).clock, withinMs, signal)
-      const answer = client && (await answerOf({ client, deadline }, node))
+      const answer = client && (await pingNode({ client, deadline }, node))
       return {
         member: client && memberIndex(node, client.manifests),
         answers: answer?.answers,

@@ -1,6 +1,6 @@
 /** Describes the platform for a problem report, coarsely enough that many users share the description. */
 
-interface Surroundings {
+interface PlatformGlobals {
   readonly process?: {
     readonly versions?: { readonly node?: string | undefined } | undefined
     readonly platform?: string | undefined
@@ -29,7 +29,7 @@ const systems = [
 ] as const
 
 /** Returns the runtime with its version, and the operating system. Pass `globalThis` as the argument. */
-export function platformOf({ process, navigator }: Surroundings): string {
+export function platformOf({ process, navigator }: PlatformGlobals): string {
   const node = process?.versions?.node
   if (node !== undefined) return `Node.js ${node}, ${process?.platform} ${process?.arch}`
   const { userAgent = '' } = navigator ?? {}

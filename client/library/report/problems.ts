@@ -20,27 +20,27 @@ export interface Problem {
 
 /** The most problems to keep: enough for a bad day, and few enough for a person to read. */
 const problemsMax = 20
-const placesMax = 4
+const locationsMax = 4
 const causesMax = 4
 export const hourMs = 3_600_000
 
 let problems: readonly Problem[] = []
 /** The error codes that are not problems: the user has cancelled or closed something, or has no name yet. */
-const usual: readonly unknown[] = ['aborted', 'closed', 'no-name']
+const expectedCodes: readonly unknown[] = ['aborted', 'closed', 'no-name']
 /** The errors that were already recorded. Several layers may report the same one. */
 const seen = new WeakSet<object>()
 
 /** Records an error, or an event that reports one, for `report`. Recording it again has no effect. @param during names the activity that failed */
-export function noteProblem(during: string, error: unknown, nowMs = Date.now()): void {
-  const chain = chainOf(error)
+export function recordProblem(during: string, error: unknown, nowMs = Date.now()): void {
+  const chain = causeChainOf(error)
   const isKnown = chain.length === 0 || seen.has(chain[0] ?? {})
   for (const one of chain) seen.add(one)
-  if (isKnown || chain.some(({ code }) => usual.includes(code))) return
+  if (isKnown || chain.some(({ code }) => expectedCodes.includes(code))) return
   const stack = chain.find((one) => typeof one.stack === 'string')?.stack
   const hour = Math.floor(nowMs / hourMs)
-  const places = placesIn(String(stack))
+  const places = ownLocationsIn(String(stack))
   const problem = { during, codes: chain.flatMap(codesOf), places, hour, times: 1 }
-  const same = sameAs(problem)
+  const same = findSameProblem(problem)
   const others = problems.filter((other) => other !== same)
   problems = [...others, { ...problem, times: 1 + (same?.times ?? 0) }].slice(-problemsMax)
 }
@@ -51,27 +51,27 @@ export function recentProblems(): readonly Problem[] {
 }
 
 /** Adds the problems that an earlier process has saved. Problems that are already known are skipped. */
-export function takeUpProblems(earlier: readonly Problem[]): void {
-  const unknown = earlier.filter((one) => sameAs(one) === undefined)
+export function addEarlierProblems(earlier: readonly Problem[]): void {
+  const unknown = earlier.filter((one) => findSameProblem(one) === undefined)
   problems = [...unknown, ...problems].slice(-problemsMax)
 }
 
 /** Returns the recorded problem that differs from this one only in its time and count, if any. */
-function sameAs(one: Problem): Problem | undefined {
+function findSameProblem(one: Problem): Problem | undefined {
   const idOf = ({ during, codes, places }: Problem) => JSON.stringify([during, codes, places])
   return problems.find((other) => idOf(other) === idOf(one))
 }
 
-type Facts = Readonly<Record<string, unknown>>
+type ErrorFields = Readonly<Record<string, unknown>>
 
 /** Returns an error or event, followed by its causes. */
-function chainOf(error: unknown): readonly Facts[] {
-  const chain: Facts[] = []
+function causeChainOf(error: unknown): readonly ErrorFields[] {
+  const chain: ErrorFields[] = []
   for (let one = error; chain.length < causesMax; ) {
     if (typeof one !== 'object' || one === null) break
-    const facts = one as Facts
-    chain.push(facts)
-    one = facts.cause ?? facts.reason
+    const fields = one as ErrorFields
+    chain.push(fields)
+    one = fields.cause ?? fields.reason
   }
   return chain
 }
@@ -80,8 +80,8 @@ function chainOf(error: unknown): readonly Facts[] {
 const codePattern = /^([a-z]+(-[a-z]+)*|(E|SQLITE_)[A-Z0-9_]+)$/
 const namePattern = /^[A-Z][A-Za-z]*(Error|Exception)$/
 
-function codesOf(one: Facts): string[] {
-  const { refusal } = (one.details ?? {}) as { readonly refusal?: Facts }
+function codesOf(one: ErrorFields): string[] {
+  const { refusal } = (one.details ?? {}) as { readonly refusal?: ErrorFields }
   const codes = [one.code, refusal?.code].flatMap((code) =>
     typeof code === 'string' && codePattern.test(code) ? [code] : [],
   )
@@ -93,9 +93,9 @@ function codesOf(one: Facts): string[] {
  * Matches the location in a line of a stack trace. In Firefox and Safari the function name precedes the file, and in V8
  * the line ends with a parenthesis.
  */
-const placePattern = /(?:\(|@|at (?:async )?|^)((?:\w+:\/\/|\/|[A-Z]:\\).*):(\d+):(\d+)\)?$/
+const locationPattern = /(?:\(|@|at (?:async )?|^)((?:\w+:\/\/|\/|[A-Z]:\\).*):(\d+):(\d+)\)?$/
 
-const fileIn = (line: string) => placePattern.exec(line.trim())?.[1]
+const fileIn = (line: string) => locationPattern.exec(line.trim())?.[1]
 
 /** The folder that contains Rookery's code: that of the package, or of the files that a bundler has made from it. */
 const ownFolder = (() => {
@@ -107,12 +107,12 @@ const ownFolder = (() => {
  * Returns the stack locations within Rookery's code, relative to its folder. The full path may contain the user's name,
  * and other files belong to the calling program.
  */
-function placesIn(stack: string): string[] {
+function ownLocationsIn(stack: string): string[] {
   const places = stack.split('\n').flatMap((line) => {
-    const [, file = '', row, column] = placePattern.exec(line.trim()) ?? []
+    const [, file = '', row, column] = locationPattern.exec(line.trim()) ?? []
     const isOwn = ownFolder !== '' && file.startsWith(ownFolder)
-    const place = file.slice(ownFolder.length)
-    return isOwn && !place.includes('node_modules') ? [`${place}:${row}:${column}`] : []
+    const location = file.slice(ownFolder.length)
+    return isOwn && !location.includes('node_modules') ? [`${location}:${row}:${column}`] : []
   })
-  return places.slice(0, placesMax)
+  return places.slice(0, locationsMax)
 }

@@ -6,32 +6,32 @@
  * `word` is the wire and stored name of a token. See docs/protocol/messages.md, "Contact tokens".
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { contactWordBytes, messageIdBytes } from '../../../proto/limits.js'
+import { contactTokenBytes, messageIdBytes } from '../../../proto/limits.js'
 import {
-  areSameWords,
-  type ContactWord,
+  areSameTokens,
+  type ContactToken,
   compareLatestFirst,
   contactMessageId,
-  newestWords,
+  selectValidTokens,
 } from '../../../proto/requests/contact-words.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
-import type { OwnWords } from '../mail/mail.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
-import type { WordsRow } from '../store/message-store.js'
+import type { OwnContactTokens } from '../mail/mail.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { ContactTokensRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 
 /** The minimum time between two new tokens. Only the last two are valid, so contacts need time to learn each one. */
-const renewedMs = 7 * 86_400_000
+const renewalIntervalMs = 7 * 86_400_000
 /** The time after which the tokens are registered at a home node again, in case the node has lost them. */
-const leftMs = 7 * 86_400_000
+const reregisterAfterMs = 7 * 86_400_000
 const numberMax = 2 ** 32 - 1
 
 /**
  * Returns the id for a new envelope. If we know the recipient's contact token, the id proves to the recipient's home
  * node that a contact sent it. Otherwise the id is random.
  */
-export function letterId(
-  { transactions, random }: MessengerParts,
+export function createEnvelopeId(
+  { transactions, random }: MessengerDeps,
   recipient: string,
   receiptKey: Uint8Array,
 ): Uint8Array {
@@ -44,14 +44,14 @@ export function letterId(
  * Stores a contact token that arrived with a message. It is the sender's token for our envelopes to that name, or our
  * own token if the sender is another of our devices.
  */
-export function learnWord(
-  parts: MessengerParts,
+export function storeContactToken(
+  deps: MessengerDeps,
   transaction: Transaction,
   name: string,
-  told: ContactWord,
+  token: ContactToken,
 ): void {
-  if (name === parts.name) {
-    keepOwn(parts, transaction, [told])
+  if (name === deps.name) {
+    mergeOwnTokens(deps, transaction, [token])
     return
   }
   const ownerKey = transaction.find('contacts', name)?.ownerKey
@@ -60,49 +60,49 @@ export function learnWord(
   const [known] = before?.words ?? []
   // A new owner of the name may number its tokens from the beginning.
   const isSameOwner = before?.ownerKey !== undefined && equalBytes(before.ownerKey, ownerKey)
-  if (known && isSameOwner && compareLatestFirst(known, told) <= 0) return
-  transaction.put('words', { key: name, words: [told], ownerKey, sinceMs: parts.timeMs() })
+  if (known && isSameOwner && compareLatestFirst(known, token) <= 0) return
+  transaction.put('words', { key: name, words: [token], ownerKey, sinceMs: deps.timeMs() })
 }
 
 /**
  * Returns the store through which the mailbox registers our tokens at home nodes, and merges in the tokens that our
  * other devices have registered there.
  */
-export function ownWords(parts: MessengerParts): OwnWords {
-  const { transactions, name, timeMs } = parts
+export function createOwnTokenStore(deps: MessengerDeps): OwnContactTokens {
+  const { transactions, name, timeMs } = deps
   const find = () => transactions.find('words', name)
   return {
     present: () => find()?.words ?? [],
     isLeftAt(node) {
       const row = find()
       const left = row?.leftAt?.[bytesToHex(node)]
-      return left?.number === row?.words[0]?.number && isWithin(timeMs(), left?.atMs, leftMs)
+      return left?.number === row?.words[0]?.number && isWithin(timeMs(), left?.atMs, reregisterAfterMs)
     },
     take: (node, known, { isFlooded }) =>
       transactions.step(async (transaction) => {
-        keepOwn(parts, transaction, known)
+        mergeOwnTokens(deps, transaction, known)
         const [newest] = transaction.find('words', name)?.words ?? []
-        const isOld = !isWithin(timeMs(), transaction.find('words', name)?.sinceMs, renewedMs)
-        const isSpoilt = isFlooded && isOld && newest !== undefined && newest.number < numberMax
-        if (newest === undefined || isSpoilt) {
-          const word = parts.random(contactWordBytes)
-          keepOwn(parts, transaction, [{ number: (newest?.number ?? 0) + 1, word }])
+        const isOld = !isWithin(timeMs(), transaction.find('words', name)?.sinceMs, renewalIntervalMs)
+        const isCompromised = isFlooded && isOld && newest !== undefined && newest.number < numberMax
+        if (newest === undefined || isCompromised) {
+          const word = deps.random(contactTokenBytes)
+          mergeOwnTokens(deps, transaction, [{ number: (newest?.number ?? 0) + 1, word }])
         }
-        return noteLeft(parts, transaction, node, known)
+        return recordTokensRegistered(deps, transaction, node, known)
       }),
   }
 }
 
-function keepOwn(
-  { name, timeMs }: MessengerParts,
+function mergeOwnTokens(
+  { name, timeMs }: MessengerDeps,
   transaction: Transaction,
-  given: readonly ContactWord[],
+  given: readonly ContactToken[],
 ): void {
   const before = transaction.find('words', name)
   const known = before?.words ?? []
-  const words = newestWords([...known, ...given])
-  if (areSameWords(words, known)) return
-  const isNewest = areSameWords(words.slice(0, 1), known.slice(0, 1))
+  const words = selectValidTokens([...known, ...given])
+  if (areSameTokens(words, known)) return
+  const isNewest = areSameTokens(words.slice(0, 1), known.slice(0, 1))
   const sinceMs = isNewest ? (before?.sinceMs ?? 0) : timeMs()
   transaction.put('words', { ...before, key: name, words, sinceMs })
 }
@@ -111,23 +111,23 @@ function keepOwn(
  * Records that a home node has our tokens, if `known` matches them.
  * @returns Our tokens. The caller registers them at the node if it lacks any.
  */
-function noteLeft(
-  { name, timeMs, homes }: MessengerParts,
+function recordTokensRegistered(
+  { name, timeMs, homes }: MessengerDeps,
   transaction: Transaction,
   node: Uint8Array,
-  known: readonly ContactWord[],
-): readonly ContactWord[] {
+  known: readonly ContactToken[],
+): readonly ContactToken[] {
   const row = transaction.find('words', name)
-  if (row === undefined || !areSameWords(row.words, known)) return row?.words ?? []
+  if (row === undefined || !areSameTokens(row.words, known)) return row?.words ?? []
   const key = bytesToHex(node)
   const number = known[0]?.number ?? 0
   const before = row.leftAt?.[key]
-  if (before?.number === number && isWithin(timeMs(), before.atMs, leftMs / 2)) return row.words
+  if (before?.number === number && isWithin(timeMs(), before.atMs, reregisterAfterMs / 2)) return row.words
   // Entries of former home nodes are dropped.
   const present = new Set(homes().map((home) => bytesToHex(home.node)))
   const kept = Object.entries(row.leftAt ?? {}).filter(([one]) => present.has(one))
   const leftAt = { ...Object.fromEntries(kept), [key]: { number, atMs: timeMs() } }
-  transaction.put('words', { ...row, leftAt } satisfies WordsRow)
+  transaction.put('words', { ...row, leftAt } satisfies ContactTokensRow)
   return row.words
 }
 

@@ -8,23 +8,23 @@ import { ClientError } from '../../core/errors.js'
 import { safetyNumber } from '../content/safety-number.js'
 import { putNote } from '../conversations/history.js'
 import type { Contact } from '../events.js'
-import { followRegistration } from '../groups/pending-changes.js'
+import { syncGroupsWithRegistration } from '../groups/pending-changes.js'
 import { withLostEarlier, withUnlisted } from '../groups/removed-senders.js'
-import type { Addressee } from '../mail/mail.js'
-import { type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
+import type { RecipientInfo } from '../mail/mail.js'
+import { type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
 import type { ContactRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { keyChangeOf } from './key-changes.js'
 import { dropProfile } from './profiles.js'
-import { reactingOf } from './reacting-devices.js'
+import { pruneUpdateSupport } from './reacting-devices.js'
 
 /**
  * Creates a contact and pins its owner key, if the name is registered and not a contact yet.
  * @throws LookupNeeded
  */
-export function pinContact(parts: MessengerParts, transaction: Transaction, name: string): void {
+export function pinContact(deps: MessengerDeps, transaction: Transaction, name: string): void {
   if (transaction.find('contacts', name) !== undefined) return
-  const addressee = parts.nameCache.known(name)
+  const addressee = deps.nameCache.known(name)
   if (addressee === undefined) return
   const { ownerKey, sequence, devices } = addressee
   transaction.put('contacts', {
@@ -33,7 +33,7 @@ export function pinContact(parts: MessengerParts, transaction: Transaction, name
     ownerKey,
     sequence,
     devices,
-    firstSeenMs: parts.clock.nowMs(),
+    firstSeenMs: deps.clock.nowMs(),
     addresses: {},
     toldUntilMs: 0,
   })
@@ -43,16 +43,16 @@ export function pinContact(parts: MessengerParts, transaction: Transaction, name
  * Applies a newer registration of a contact. Warns the user if the owner key has changed, and queues the changes that
  * bring the contact's groups in line with its devices.
  */
-export async function followAddressee(parts: MessengerParts, addressee: Addressee): Promise<void> {
+export async function applyRegistration(deps: MessengerDeps, addressee: RecipientInfo): Promise<void> {
   const { name, sequence } = addressee
-  const known = parts.transactions.find('contacts', name)
+  const known = deps.transactions.find('contacts', name)
   if (known === undefined || sequence <= known.sequence) return
-  await parts.transactions.step(async (transaction) => {
+  await deps.transactions.step(async (transaction) => {
     const before = transaction.find('contacts', name)
     if (before === undefined || sequence <= before.sequence) return
     const { ownerKey, devices, issuedAtMs } = addressee
     // A change of our own key needs no approval, because the user made it.
-    const pinnedKey = name === parts.name ? ownerKey : before.pinnedKey
+    const pinnedKey = name === deps.name ? ownerKey : before.pinnedKey
     const isNewDevice = devices.some((key) => !before.devices.some((one) => equalBytes(one, key)))
     const devicesSinceMs = isNewDevice ? issuedAtMs : before.devicesSinceMs
     const after: ContactRow = {
@@ -61,18 +61,18 @@ export async function followAddressee(parts: MessengerParts, addressee: Addresse
       ownerKey,
       sequence,
       devices,
-      ...reactingOf(before, devices),
-      ...withUnlisted(before, devices, Math.min(issuedAtMs, parts.timeMs())),
+      ...pruneUpdateSupport(before, devices),
+      ...withUnlisted(before, devices, Math.min(issuedAtMs, deps.timeMs())),
       ...withLostEarlier(before, addressee),
       ...(devicesSinceMs !== undefined && { devicesSinceMs }),
       ...(!equalBytes(ownerKey, before.ownerKey) && { keyChange: keyChangeOf(before, addressee) }),
     }
     transaction.put('contacts', after)
-    if (isChanged(after) !== isChanged(before)) {
+    if (hasKeyChanged(after) !== hasKeyChanged(before)) {
       transaction.tell({ kind: 'contact-changed', contact: contactOf(after) })
-      if (isChanged(after)) noteChange(parts, transaction, after)
+      if (hasKeyChanged(after)) addKeyChangeNotes(deps, transaction, after)
     }
-    followRegistration(parts, transaction, after)
+    syncGroupsWithRegistration(deps, transaction, after)
   })
 }
 
@@ -80,14 +80,14 @@ export async function followAddressee(parts: MessengerParts, addressee: Addresse
  * Queues the changes that bring all our groups in line with the devices in our own registration.
  * @throws LookupNeeded
  */
-export function followOwnDevices(parts: MessengerParts, transaction: Transaction): void {
-  pinContact(parts, transaction, parts.name)
-  const own = transaction.find('contacts', parts.name)
-  if (own !== undefined) followRegistration(parts, transaction, own)
+export function syncOwnDevices(deps: MessengerDeps, transaction: Transaction): void {
+  pinContact(deps, transaction, deps.name)
+  const own = transaction.find('contacts', deps.name)
+  if (own !== undefined) syncGroupsWithRegistration(deps, transaction, own)
 }
 
-function noteChange(
-  parts: MessengerParts,
+function addKeyChangeNotes(
+  deps: MessengerDeps,
   transaction: Transaction,
   { key: name, keyChange }: ContactRow,
 ): void {
@@ -95,8 +95,8 @@ function noteChange(
     const isIn = conversation.groups.some((key) =>
       transaction.find('groups', key)?.members.some((leaf) => leaf.name === name),
     )
-    if (!isIn && conversation.key !== pairKey(name)) continue
-    putNote(parts, transaction, {
+    if (!isIn && conversation.key !== directConversationKey(name)) continue
+    putNote(deps, transaction, {
       conversation: conversation.key,
       note: 'key-changed',
       sender: name,
@@ -106,7 +106,7 @@ function noteChange(
   }
 }
 
-export function isChanged({ pinnedKey, ownerKey }: ContactRow): boolean {
+export function hasKeyChanged({ pinnedKey, ownerKey }: ContactRow): boolean {
   return !equalBytes(pinnedKey, ownerKey)
 }
 
@@ -114,54 +114,54 @@ export function isChanged({ pinnedKey, ownerKey }: ContactRow): boolean {
  * Asserts that none of the names has an owner key that the user still has to accept.
  * @throws ClientError `key-changed`
  */
-export function expectTrusted(reading: Reading, names: Iterable<string>): void {
+export function assertKeysTrusted(reading: RowReader, names: Iterable<string>): void {
   for (const name of names) {
     const contact = reading.find('contacts', name)
-    if (contact === undefined || !isChanged(contact)) continue
+    if (contact === undefined || !hasKeyChanged(contact)) continue
     const sentence = `The key of '${name}' has changed. Compare the safety number, then accept it.`
     throw new ClientError('key-changed', sentence)
   }
 }
 
 /** Accepts a key change by pinning the contact's current owner key. */
-export async function acceptContact(parts: MessengerParts, name: string): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
+export async function acceptContact(deps: MessengerDeps, name: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
     const before = transaction.find('contacts', name)
-    if (before === undefined || !isChanged(before)) return
+    if (before === undefined || !hasKeyChanged(before)) return
     const after = { ...before, pinnedKey: before.ownerKey }
     transaction.put('contacts', after)
     const isSigned = before.keyChange === 'rotated' || before.keyChange === 'devices-dropped'
     // The name may have a different owner, who must not appear with the former owner's display name and picture.
     if (!isSigned) dropProfile(transaction, name)
     transaction.tell({ kind: 'contact-changed', contact: contactOf(after) })
-    followRegistration(parts, transaction, after)
+    syncGroupsWithRegistration(deps, transaction, after)
   })
 }
 
 export function contactOf(row: ContactRow): Contact {
   return {
     name: row.key,
-    state: isChanged(row) ? 'changed' : 'known',
+    state: hasKeyChanged(row) ? 'changed' : 'known',
     trustedKey: row.pinnedKey,
     ownerKey: row.ownerKey,
     firstSeenMs: row.firstSeenMs,
     isBlocked: row.isBlocked ?? false,
-    ...(isChanged(row) && row.keyChange && { keyChange: row.keyChange }),
+    ...(hasKeyChanged(row) && row.keyChange && { keyChange: row.keyChange }),
   }
 }
 
 /** Returns all contacts, except unblocked ones that appear only in deleted conversations. */
-export function contactsIn(reading: Reading): Contact[] {
+export function listVisibleContacts(reading: RowReader): Contact[] {
   const namesIn = (wanted: 'kept' | 'deleted') =>
     reading.list('groups').flatMap(({ conversation, members }) => {
-      const isMeant =
+      const matches =
         (reading.find('conversations', conversation) !== undefined) === (wanted === 'kept')
-      return isMeant ? members.map(({ name }) => name) : []
+      return matches ? members.map(({ name }) => name) : []
     })
   const shown = new Set(namesIn('kept'))
   const deleted = new Set(namesIn('deleted').filter((name) => !shown.has(name)))
   const isShown = ({ key, isBlocked = false }: ContactRow) =>
-    isBlocked || !deleted.has(key) || reading.find('conversations', pairKey(key)) !== undefined
+    isBlocked || !deleted.has(key) || reading.find('conversations', directConversationKey(key)) !== undefined
   return reading.list('contacts').filter(isShown).map(contactOf)
 }
 
@@ -170,7 +170,7 @@ export function contactsIn(reading: Reading): Contact[] {
  * key change alters the number.
  * @throws ClientError `unknown-name` if the name is not a contact
  */
-export function safetyNumberWith({ transactions, name }: MessengerParts, contact: string): string {
+export function safetyNumberWith({ transactions, name }: MessengerDeps, contact: string): string {
   const own = transactions.find('contacts', name)
   const other = transactions.find('contacts', contact)
   if (own === undefined || other === undefined || contact === name) {

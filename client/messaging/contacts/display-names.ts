@@ -4,7 +4,7 @@
  */
 import { displayNameLengthMax } from '../../../proto/limits.js'
 import { findNameFault, widestNameGrammar } from '../../../proto/names/names.js'
-import { shapesOf } from './look-alikes.js'
+import { skeletonsOf } from './look-alikes.js'
 
 /**
  * The reason why a display name is refused.
@@ -17,41 +17,41 @@ export type DisplayNameFault = 'characters' | 'registered'
  * Matches letters with their marks, digits and separators. Emoji are excluded, because a tick or a lock would suggest
  * verification.
  */
-const allowed = /^[\p{L}\p{M}\p{Nd} '’.,&()\-\u200c\u200d]+$/u
+const allowedPattern = /^[\p{L}\p{M}\p{Nd} '’.,&()\-\u200c\u200d]+$/u
 /** Matches invisible characters, and runs of four combining marks, which would cover the line above. */
-const hidden = /(?![\u200c\u200d])\p{Default_Ignorable_Code_Point}|\p{M}{4}/u
+const invisiblePattern = /(?![\u200c\u200d])\p{Default_Ignorable_Code_Point}|\p{M}{4}/u
 /**
  * Matches a zero-width joiner or non-joiner that is only invisible. They have a meaning only within Arabic and Indic
  * words.
  */
 const loneJoiner = /(?<![\p{Script=Arabic}\u0900-\u0dff])[\u200c\u200d]|[\u200c\u200d](?!\p{L})/u
 /** The scripts that one word must not mix, because many of their letters look the same. */
-const alphabets = [/\p{Script=Latin}/u, /\p{Script=Greek}/u, /\p{Script=Cyrillic}/u]
+const confusableScripts = [/\p{Script=Latin}/u, /\p{Script=Greek}/u, /\p{Script=Cyrillic}/u]
 
 /** Normalizes a display name that the user typed: applies NFKC, collapses white space and trims it. */
-export function typedDisplayName(text: string): string {
+export function normalizeDisplayName(text: string): string {
   return text.normalize('NFKC').replace(/\s+/gu, ' ').trim()
 }
 
 /** Returns why a display name is not allowed, or undefined if it is. @param owner is the registered name of its user */
 export function displayNameFault(text: string, owner: string): DisplayNameFault | undefined {
-  const isMixed = (word: string) => alphabets.filter((letter) => letter.test(word)).length > 1
+  const isMixed = (word: string) => confusableScripts.filter((letter) => letter.test(word)).length > 1
   const isName =
     text.length <= displayNameLengthMax &&
-    typedDisplayName(text) === text &&
-    allowed.test(text) &&
+    normalizeDisplayName(text) === text &&
+    allowedPattern.test(text) &&
     /\p{L}/u.test(text) &&
-    !hidden.test(text) &&
+    !invisiblePattern.test(text) &&
     !loneJoiner.test(text) &&
     !text.split(' ').some(isMixed)
   if (!isName) return 'characters'
   const isLowerCase = text === text.toLowerCase()
-  const isRegistrable = findNameFault(inLatin(text), widestNameGrammar) === undefined
+  const isRegistrable = findNameFault(foldToLatin(text), widestNameGrammar) === undefined
   return isLowerCase && isRegistrable && text !== owner ? 'registered' : undefined
 }
 
 /** The upper-case and lower-case characters that look like each Latin letter. */
-const twins = Object.entries({
+const homoglyphs = Object.entries({
   a: 'АаΑα',
   b: 'ВвЬьΒβ',
   c: 'Сс',
@@ -78,34 +78,34 @@ const twins = Object.entries({
   y: 'УуΥγ',
   z: 'Ζζ',
 })
-const latinOf = new Map(twins.flatMap(([latin, all]) => [...all].map((one) => [one, latin])))
+const latinOf = new Map(homoglyphs.flatMap(([latin, all]) => [...all].map((one) => [one, latin])))
 
 /**
  * Returns the text as a reader of Latin script would see it: in lower case, without accents, and with homoglyphs
  * replaced.
  */
-function inLatin(text: string): string {
+function foldToLatin(text: string): string {
   const plain = text.normalize('NFKD').replace(/[\p{M}\u200c\u200d]/gu, '')
   return [...plain].map((letter) => latinOf.get(letter) ?? letter.toLowerCase()).join('')
 }
 
 /** Returns the first of the names that a reader could confuse with a display name. */
-export function alikeAmong(names: readonly string[], displayName: string): string | undefined {
-  const looks = looksOf(displayName)
-  return names.find((name) => looksOf(name).some((look) => looks.includes(look)))
+export function findLookAlike(names: readonly string[], displayName: string): string | undefined {
+  const keys = lookAlikeKeysOf(displayName)
+  return names.find((name) => lookAlikeKeysOf(name).some((look) => keys.includes(look)))
 }
 
 /** Caches the results of `lookAlikeKeysOf`, because all contacts are compared with each other repeatedly. */
-const known = new Map<string, readonly string[]>()
-const knownMax = 20_000
+const keyCache = new Map<string, readonly string[]>()
+const keyCacheMax = 20_000
 
 /** Returns the comparison keys of a registered name or a display name. Two names look alike if they share a key. */
-export function looksOf(name: string): readonly string[] {
-  const before = known.get(name)
+export function lookAlikeKeysOf(name: string): readonly string[] {
+  const before = keyCache.get(name)
   if (before !== undefined) return before
-  const letters = inLatin(name).replace(/[^\p{L}\p{N}]/gu, '')
-  const looks = shapesOf(letters).map((shape, i) => `${i} ${shape}`)
-  if (known.size >= knownMax) known.clear()
-  known.set(name, looks)
-  return looks
+  const letters = foldToLatin(name).replace(/[^\p{L}\p{N}]/gu, '')
+  const keys = skeletonsOf(letters).map((shape, i) => `${i} ${shape}`)
+  if (keyCache.size >= keyCacheMax) keyCache.clear()
+  keyCache.set(name, keys)
+  return keys
 }

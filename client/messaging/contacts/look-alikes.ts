@@ -5,7 +5,7 @@ import type { Contact, Conversation } from '../events.js'
  * Characters that look alike in common fonts, each with its canonical replacement. Two-letter patterns come last,
  * because they match the output of the earlier replacements.
  */
-const twins: readonly (readonly [RegExp, string])[] = [
+const confusables: readonly (readonly [RegExp, string])[] = [
   [/[-._]/g, ''],
   [/0/g, 'o'],
   [/[1i]/g, 'l'],
@@ -16,30 +16,30 @@ const twins: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Read access to the user's contacts and conversations. */
-export interface Acquaintances {
+export interface ContactLookup {
   contacts(): readonly Contact[]
   conversation(key: string): Conversation | undefined
 }
 
 export function isLookAlike(one: string, other: string): boolean {
   if (one === other) return false
-  const shapes = shapesOf(other)
-  return shapesOf(one).some((shape, i) => shape === shapes[i])
+  const shapes = skeletonsOf(other)
+  return skeletonsOf(one).some((shape, i) => shape === shapes[i])
 }
 
 /**
  * Returns two canonical forms of a name, with and without doubled letters. Two names look alike if they agree in the
  * first form or in the second.
  */
-export function shapesOf(name: string): readonly [string, string] {
-  return [shapeOf(name), shapeOf(withoutDoubles(name))]
+export function skeletonsOf(name: string): readonly [string, string] {
+  return [skeletonOf(name), skeletonOf(withoutDoubles(name))]
 }
 
 /**
  * Returns the contacts that `name` could be mistaken for. Returns none once the user has written to the name or
  * accepted it.
  */
-export function lookAlikesOf(known: Acquaintances, name: string): readonly string[] {
+export function lookAlikesOf(known: ContactLookup, name: string): readonly string[] {
   const standingOf = (one: string) => known.conversation(`@${one}`)?.standing
   if (standingOf(name) === 'open') return []
   return known
@@ -50,8 +50,8 @@ export function lookAlikesOf(known: Acquaintances, name: string): readonly strin
     .sort()
 }
 
-function shapeOf(name: string): string {
-  return twins.reduce((shape, [signs, sign]) => shape.replace(signs, sign), name)
+function skeletonOf(name: string): string {
+  return confusables.reduce((shape, [signs, sign]) => shape.replace(signs, sign), name)
 }
 
 /** Collapses repeated letters. Repeated digits stay, because readers do tell `bot1` from `bot11`. */

@@ -2,14 +2,14 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes, profilePictureBytesMax, profilePixelsMax } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
-import { barePicture } from '../content/profile-picture.js'
+import { stripProfilePicture } from '../content/profile-picture.js'
 import type { OwnProfile } from '../events.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { ConversationRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { alikeAmong, displayNameFault, typedDisplayName } from './display-names.js'
-import { keepProfile } from './take-profile.js'
-import { tellOwnDevices } from './tell-profile.js'
+import { findLookAlike, displayNameFault, normalizeDisplayName } from './display-names.js'
+import { storeProfile } from './take-profile.js'
+import { sendProfileToOwnDevices } from './tell-profile.js'
 
 /** A change to the user's own profile. Omitted fields keep their values. */
 export interface ProfileChange {
@@ -19,8 +19,8 @@ export interface ProfileChange {
   readonly picture?: Uint8Array
 }
 
-export async function ownProfile(
-  { name }: MessengerParts,
+export async function readOwnProfile(
+  { name }: MessengerDeps,
   transaction: Transaction,
 ): Promise<OwnProfile> {
   const { displayName = '', hasPicture = false } = transaction.find('profiles', name)?.said ?? {}
@@ -32,58 +32,58 @@ export async function ownProfile(
  * Stores the changed profile and queues it for our other devices.
  * @throws ClientError `invalid-input`
  */
-export function setProfile(parts: MessengerParts, change: ProfileChange): Promise<OwnProfile> {
-  return parts.transactions.step(async (transaction) => {
-    const { name, random } = parts
-    const before = await ownProfile(parts, transaction)
+export function setProfile(deps: MessengerDeps, change: ProfileChange): Promise<OwnProfile> {
+  return deps.transactions.step(async (transaction) => {
+    const { name, random } = deps
+    const before = await readOwnProfile(deps, transaction)
     const displayName =
       change.displayName === undefined
         ? before.displayName
-        : expectDisplayName(parts, transaction, change.displayName)
-    const picture = expectPicture(change.picture ?? before.picture ?? new Uint8Array())
+        : validateDisplayName(deps, transaction, change.displayName)
+    const picture = validatePicture(change.picture ?? before.picture ?? new Uint8Array())
     const isSame = equalBytes(picture, before.picture ?? new Uint8Array())
     if (displayName === before.displayName && isSame) return before
     const beforeMs = transaction.find('profiles', name)?.said?.setAtMs ?? 0
     // The new profile must be dated after the stored one, even if the clocks disagree.
-    const setAtMs = Math.max(parts.timeMs(), beforeMs + 1)
-    keepProfile(parts, transaction, name, {
+    const setAtMs = Math.max(deps.timeMs(), beforeMs + 1)
+    storeProfile(deps, transaction, name, {
       id: random(messageIdBytes),
       displayName,
       picture,
       setAtMs,
     })
-    await tellOwnDevices(parts, transaction)
-    return ownProfile(parts, transaction)
+    await sendProfileToOwnDevices(deps, transaction)
+    return readOwnProfile(deps, transaction)
   })
 }
 
-function expectDisplayName(
-  { name }: MessengerParts,
+function validateDisplayName(
+  { name }: MessengerDeps,
   transaction: Transaction,
   typed: string,
 ): string {
-  const text = typedDisplayName(typed)
+  const text = normalizeDisplayName(typed)
   // A display name that equals the registered name is dropped, because the registered name is always shown.
   if (text === '' || text === name) return ''
   const fault = displayNameFault(text, name)
-  if (fault !== undefined) throw new ClientError('invalid-input', sentences[fault])
+  if (fault !== undefined) throw new ClientError('invalid-input', faultMessages[fault])
   const chats = transaction.list('conversations')
-  const isKnown = ({ kind, standing }: ConversationRow) => kind === 'pair' && standing === 'open'
-  const others = chats.filter(isKnown).map(({ key }) => key.slice(1))
-  const alike = alikeAmong(others, text)
+  const isOpenDirect = ({ kind, standing }: ConversationRow) => kind === 'pair' && standing === 'open'
+  const others = chats.filter(isOpenDirect).map(({ key }) => key.slice(1))
+  const alike = findLookAlike(others, text)
   if (alike === undefined) return text
   throw new ClientError('invalid-input', { code: 'display-name-like-contact', name: alike })
 }
 
-const sentences = {
+const faultMessages = {
   characters:
     "A display name can have up to 40 letters, digits, spaces, and ' - . , & and brackets.",
   registered:
     'This could be the registered name of somebody else. Start with a capital letter, or add another word.',
 } as const
 
-function expectPicture(given: Uint8Array): Uint8Array {
-  const bare = given.length === 0 ? given : barePicture(given)
+function validatePicture(given: Uint8Array): Uint8Array {
+  const bare = given.length === 0 ? given : stripProfilePicture(given)
   if (bare !== undefined) return bare
   const most = `${profilePictureBytesMax} bytes and ${profilePixelsMax} pixels a side`
   throw new ClientError('invalid-input', `The picture must be a JPEG of up to ${most}.`)

@@ -7,15 +7,15 @@
  * unlisted.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { hasKey, openGroup } from '../groups/group-states.js'
+import { hasKey, loadGroup } from '../groups/group-states.js'
 import type { Group, Member } from '../mls/group.js'
-import { announcesReactions } from '../mls/versions.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import { announcesMessageUpdates } from '../mls/versions.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { ContactRow, GroupRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 /** Records that a device has shown support for message updates. */
-export function noteReacting(transaction: Transaction, { name, deviceKey }: Member): void {
+export function recordUpdateSupport(transaction: Transaction, { name, deviceKey }: Member): void {
   const contact = transaction.find('contacts', name)
   const known = contact?.reactingDevices ?? []
   if (contact === undefined || hasKey(known, deviceKey)) return
@@ -23,7 +23,7 @@ export function noteReacting(transaction: Transaction, { name, deviceKey }: Memb
 }
 
 /** Returns the contact's records of update support, without those of devices that are no longer in `devices`. */
-export function reactingOf(
+export function pruneUpdateSupport(
   { reactingDevices, toldDevices }: ContactRow,
   devices: readonly Uint8Array[],
 ): Pick<ContactRow, 'reactingDevices' | 'toldDevices'> {
@@ -38,28 +38,28 @@ export function reactingOf(
 }
 
 /** Returns the names whose devices in the group all support message updates. This device is not checked. */
-export async function reactingNames(
-  parts: MessengerParts,
+export async function namesSupportingUpdates(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
   names: readonly string[],
 ): Promise<readonly string[]> {
-  const group = await openGroup(parts, transaction, row.key)
-  return names.filter((name) => isReacting(transaction, row, group, name))
+  const group = await loadGroup(deps, transaction, row.key)
+  return names.filter((name) => supportsMessageUpdates(transaction, row, group, name))
 }
 
 /** Whether all devices of a name in the group support message updates. This device is not checked. */
-export function isReacting(
-  reading: Reading,
+export function supportsMessageUpdates(
+  reading: RowReader,
   { members, ownLeaf }: GroupRow,
   group: Group,
   name: string,
 ): boolean {
-  const heard = reading.find('contacts', name)?.reactingDevices ?? []
+  const supporting = reading.find('contacts', name)?.reactingDevices ?? []
   return members
     .filter((leaf) => leaf.name === name && leaf.leafIndex !== ownLeaf)
     .every(
       ({ leafIndex, deviceKey }) =>
-        hasKey(heard, deviceKey) || announcesReactions(group, leafIndex),
+        hasKey(supporting, deviceKey) || announcesMessageUpdates(group, leafIndex),
     )
 }

@@ -2,24 +2,24 @@
 import type { ProfileContent } from '../content/content.js'
 import { isLaterProfile } from '../content/profile.js'
 import type { Member } from '../mls/group.js'
-import { noteCome, owe, want } from '../receive/receipts.js'
-import { type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
+import { stopRequesting, scheduleReceipt, rememberForRequest } from '../receive/receipts.js'
+import { type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
 import { queueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { isChanged } from './contacts.js'
+import { hasKeyChanged } from './contacts.js'
 import { dropProfile } from './profiles.js'
-import { noteTold } from './tell-profile.js'
+import { recordProfileConfirmed } from './tell-profile.js'
 
 /**
  * The maximum number of stored profiles of strangers. They are stored so that a profile shows as soon as the user
  * accepts its sender.
  */
-const strangersMax = 200
+const strangerProfilesMax = 200
 
 /** Stores a profile, unless a newer one is stored already. */
-export function keepProfile(
-  parts: MessengerParts,
+export function storeProfile(
+  deps: MessengerDeps,
   transaction: Transaction,
   name: string,
   { id, displayName, picture, setAtMs }: Omit<ProfileContent, 'kind'>,
@@ -30,7 +30,7 @@ export function keepProfile(
   if (before !== undefined && !isLaterProfile({ id, setAtMs }, before)) return
   const hasPicture = picture.length > 0
   const isSameName = before?.displayName === displayName
-  const sinceMs = isSameName ? before.sinceMs : parts.timeMs()
+  const sinceMs = isSameName ? before.sinceMs : deps.timeMs()
   const said = { id, displayName, hasPicture, setAtMs, sinceMs }
   transaction.put('profiles', { ...others, said })
   if (hasPicture) transaction.put('pictures', { key: name, picture })
@@ -42,8 +42,8 @@ export function keepProfile(
  * Handles a received profile. The profile of another name is accepted only in the direct conversation with it, never in
  * a group.
  */
-export async function takeProfile(
-  parts: MessengerParts,
+export async function handleProfile(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   sender: Member,
@@ -51,40 +51,40 @@ export async function takeProfile(
 ): Promise<void> {
   const { name } = sender
   const { conversation } = group
-  if (name === parts.name) return takeFromOwnDevice(parts, transaction, group, sender, content)
+  if (name === deps.name) return handleOwnProfile(deps, transaction, group, sender, content)
   const contact = transaction.find('contacts', name)
   // No receipt is sent, so the sender repeats the profile weeks later, when the user may have accepted its key or
   // unblocked it.
-  if (conversation !== pairKey(name) || !contact || contact.isBlocked || isChanged(contact)) return
+  if (conversation !== directConversationKey(name) || !contact || contact.isBlocked || hasKeyChanged(contact)) return
   const standing = transaction.find('conversations', conversation)?.standing
-  if (standing === undefined || (standing === 'request' && isFull(transaction, name))) return
-  const come = { conversation, sender: name, isByEarlierVersion: false }
+  if (standing === undefined || (standing === 'request' && hasTooManyStrangerProfiles(transaction, name))) return
+  const receiptTarget = { conversation, sender: name, isByEarlierVersion: false }
   const removedId = transaction.find('profiles', name)?.removedId
-  if (removedId !== undefined) noteCome(transaction, { ...come, id: removedId })
-  owe(parts, transaction, { ...come, id: content.id })
-  keepProfile(parts, transaction, name, content)
+  if (removedId !== undefined) stopRequesting(transaction, { ...receiptTarget, id: removedId })
+  scheduleReceipt(deps, transaction, { ...receiptTarget, id: content.id })
+  storeProfile(deps, transaction, name, content)
 }
 
-function isFull(transaction: Transaction, name: string): boolean {
+function hasTooManyStrangerProfiles(transaction: Transaction, name: string): boolean {
   const ofStrangers = transaction.list('profiles').filter(({ key, said }) => {
-    const isStranger = transaction.find('conversations', pairKey(key))?.standing === 'request'
+    const isStranger = transaction.find('conversations', directConversationKey(key))?.standing === 'request'
     return key !== name && said !== undefined && isStranger
   })
-  return ofStrangers.length >= strangersMax
+  return ofStrangers.length >= strangerProfilesMax
 }
 
-async function takeFromOwnDevice(
-  parts: MessengerParts,
+async function handleOwnProfile(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   sender: Member,
   content: ProfileContent,
 ): Promise<void> {
-  keepProfile(parts, transaction, parts.name, content)
-  noteTold(parts, transaction, sender, [content.id])
+  storeProfile(deps, transaction, deps.name, content)
+  recordProfileConfirmed(deps, transaction, sender, [content.id])
   const receipt = { kind: 'receipt', ids: [content.id], knowsReactions: true } as const
-  await queueContent(parts, transaction, group, receipt, {
-    names: [parts.name],
+  await queueContent(deps, transaction, group, receipt, {
+    names: [deps.name],
     devices: [sender.deviceKey],
     isCopy: true,
     isExpendable: true,
@@ -99,5 +99,5 @@ export function removeProfile(transaction: Transaction, name: string): void {
   const said = transaction.find('profiles', name)?.said
   if (said === undefined) return
   dropProfile(transaction, name, { removedId: said.id })
-  want(transaction, { conversation: pairKey(name), sender: name, id: said.id })
+  rememberForRequest(transaction, { conversation: directConversationKey(name), sender: name, id: said.id })
 }

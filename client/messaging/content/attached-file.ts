@@ -41,7 +41,7 @@ export interface AttachedFile {
 
 const mediaType = /^[a-z0-9][a-z0-9!#$&^_.+-]*\/[a-z0-9][a-z0-9!#$&^_.+-]*$/
 
-export function writeFile(file: AttachedFile): wire.FileContent.$Properties {
+export function writeAttachedFile(file: AttachedFile): wire.FileContent.$Properties {
   const { id, key, node, size, pieces, type, name, preview, width, height, durationMs } = file
   return {
     id,
@@ -58,7 +58,7 @@ export function writeFile(file: AttachedFile): wire.FileContent.$Properties {
   }
 }
 
-export function readFile(message: wire.FileContent.$Properties): AttachedFile {
+export function readAttachedFile(message: wire.FileContent.$Properties): AttachedFile {
   const {
     id,
     key,

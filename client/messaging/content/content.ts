@@ -8,7 +8,7 @@ import {
   groupIdBytes,
   messageIdBytes,
   mixnetAddressLengthMax,
-  noteLengthMax,
+  systemMessageLengthMax,
   receiptIdsMax,
 } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
@@ -25,11 +25,11 @@ import {
 } from './amendments.js'
 import {
   type GroupLinkContent,
-  type KnockContent,
+  type JoinRequestContent,
   readGroupLink,
-  readKnock,
+  readJoinRequestContent,
   writeGroupLink,
-  writeKnock,
+  writeJoinRequestContent,
 } from './group-door.js'
 import { type HistoryContent, readHistoryStep, writeHistoryStep } from './history-content.js'
 import { type ProfileContent, readProfile, writeProfile } from './profile.js'
@@ -43,7 +43,7 @@ export type {
   EditContent,
   GroupLinkContent,
   HistoryContent,
-  KnockContent,
+  JoinRequestContent,
   LifetimeContent,
   ProfileContent,
   ReactionContent,
@@ -154,7 +154,7 @@ export type Content =
   | ProfileContent
   | LifetimeContent
   | GroupLinkContent
-  | KnockContent
+  | JoinRequestContent
 
 const groupNotes = [undefined, 'renamed', 'recreated', 'left', 'removed'] as const
 const historyNotes = [undefined, 'messages-lost', 'joined-later'] as const
@@ -163,7 +163,7 @@ const decisions = [
   ...([undefined, 'accepted', 'deleted', 'blocked', 'unblocked', 'undecided'] as const),
   'cleared',
 ] as const
-const decisionsOfGroups: readonly (string | undefined)[] = ['accepted', 'undecided', 'cleared']
+const groupDecisions: readonly (string | undefined)[] = ['accepted', 'undecided', 'cleared']
 
 /**
  * Encodes a content for the wire.
@@ -222,7 +222,7 @@ function toWire(content: Content): wire.Content.$Properties {
     case 'group-link':
       return { groupLink: writeGroupLink(content) }
     case 'knock':
-      return { knock: writeKnock(content) }
+      return { knock: writeJoinRequestContent(content) }
   }
 }
 
@@ -246,12 +246,12 @@ export function decodeContent(bytes: Uint8Array): Content {
   if (message.profile) return readProfile(message.profile)
   if (message.lifetime) return readLifetimeContent(message.lifetime)
   if (message.groupLink) return readGroupLink(message.groupLink)
-  if (message.knock) return readKnock(message.knock)
+  if (message.knock) return readJoinRequestContent(message.knock)
   throw malformed('Content: of no kind that is known.')
 }
 
 /** Returns the id of a message or an edit that `decodeContent` refuses, if at least the id can be read. */
-export function refusedTextId(bytes: Uint8Array): Uint8Array | undefined {
+export function readRefusedMessageId(bytes: Uint8Array): Uint8Array | undefined {
   try {
     const { text, edit } = wire.Content.decode(bytes)
     const id = text?.id ?? edit?.id
@@ -269,8 +269,8 @@ function readReceipt(receipt: wire.ReceiptContent.$Properties): ReceiptContent {
 function readTextState({ state, ids }: wire.TextStateContent.$Properties): TextStateContent {
   const what = textStates[state ?? 0]
   if (what === undefined) throw malformed('Text state: of no known kind.')
-  const isOfAll = what === 'wanted' && (ids ?? []).length === 0
-  return { kind: 'text-state', state: what, ids: isOfAll ? [] : readIds(ids, 'Text state') }
+  const wantsAll = what === 'wanted' && (ids ?? []).length === 0
+  return { kind: 'text-state', state: what, ids: wantsAll ? [] : readIds(ids, 'Text state') }
 }
 
 /**
@@ -299,7 +299,7 @@ function readDirectAddress(message: wire.DirectAddressContent.$Properties): Dire
 
 function readGroupNote(message: wire.GroupNoteContent.$Properties): GroupNoteContent {
   const note = groupNotes[message.kind ?? 0]
-  const text = expectShowable(message.text ?? '', noteLengthMax, 'line', 'Group note')
+  const text = expectShowable(message.text ?? '', systemMessageLengthMax, 'line', 'Group note')
   const groupId = message.groupId ?? new Uint8Array()
   const name = message.name ?? ''
   if (note !== 'removed' && name !== '') throw malformed('Group note: only a removal has a name.')
@@ -314,18 +314,18 @@ function readGroupNote(message: wire.GroupNoteContent.$Properties): GroupNoteCon
 function readHistoryNote(message: wire.HistoryNoteContent.$Properties): HistoryNoteContent {
   const note = historyNotes[message.kind ?? 0]
   if (note === undefined) throw malformed('History note: of no known kind.')
-  const text = expectShowable(message.text ?? '', noteLengthMax, 'line', 'History note')
+  const text = expectShowable(message.text ?? '', systemMessageLengthMax, 'line', 'History note')
   return { kind: 'history-note', note, text }
 }
 
 function readDecision({ decision, name, atMs }: wire.DecisionContent.$Properties): DecisionContent {
   const what = decisions[decision ?? 0]
   if (what === undefined) throw malformed('Decision: of no known kind.')
-  const isOfGroup = decisionsOfGroups.includes(what) && (name ?? '') === ''
+  const isAboutGroup = groupDecisions.includes(what) && (name ?? '') === ''
   return {
     kind: 'decision',
     decision: what,
-    name: isOfGroup ? '' : expectNormalName(name ?? ''),
+    name: isAboutGroup ? '' : expectNormalName(name ?? ''),
     atMs: expectTime(atMs, 'Decided at'),
   }
 }

@@ -7,21 +7,21 @@ import type { EditContent, TextContent } from './content.js'
  * Converts an edit or a message with an attachment into a plain text message. It keeps the content's id, so that the
  * receipt confirms the original.
  */
-export function textInstead(content: TextContent | EditContent): TextContent {
+export function toFallbackText(content: TextContent | EditContent): TextContent {
   const { id, text, file, replyTo } = content
-  const words = file === undefined ? text : [fileInWords(file), text].join('\n').trimEnd()
+  const body = file === undefined ? text : [describeAttachment(file), text].join('\n').trimEnd()
   const isEdit = content.kind === 'edit'
-  const marked = isEdit ? `Edited: ${words}` : words
+  const marked = isEdit ? `Edited: ${body}` : body
   return {
     kind: 'text',
     id,
-    text: marked.length > textLengthMax ? words : marked,
+    text: marked.length > textLengthMax ? body : marked,
     sentAtMs: isEdit ? content.editedAtMs : content.sentAtMs,
     ...(replyTo && { replyTo }),
   }
 }
 
-function fileInWords({ type, name }: AttachedFile): string {
+function describeAttachment({ type, name }: AttachedFile): string {
   if (type.startsWith('image/')) return 'Photo: update to see it'
   if (type.startsWith('audio/') && name === '') return 'Voice message: update to hear it'
   return `File${name === '' ? '' : ` "${name}"`}: update to see it`

@@ -5,7 +5,7 @@
  */
 import { concatBytes } from '../../../proto/basics/bytes.js'
 
-export type Inner =
+export type InnerMessage =
   /** An MLS message: a Welcome or a PrivateMessage. */
   | { readonly kind: 'mls'; readonly message: Uint8Array }
   /** An encoded `RejoinRequest`. */
@@ -19,10 +19,10 @@ export type Inner =
   /** A version or kind that only a newer client knows. */
   | { readonly kind: 'unknown'; readonly version: number; readonly number: number }
 
-export type InnerKind = Exclude<Inner['kind'], 'unknown'>
+export type InnerKind = Exclude<InnerMessage['kind'], 'unknown'>
 
 const innerVersion = 1
-const numbers: Readonly<Record<InnerKind, number>> = {
+const kindNumbers: Readonly<Record<InnerKind, number>> = {
   mls: 1,
   rejoin: 2,
   removal: 3,
@@ -36,14 +36,14 @@ const kinds = ['mls', 'rejoin', 'removal', 'knock', 'knock-refusal'] as const
  * @param message The payload, at least one byte.
  */
 export function encodeInner(message: Uint8Array, kind: InnerKind = 'mls'): Uint8Array {
-  return concatBytes(Uint8Array.of(innerVersion, numbers[kind]), message)
+  return concatBytes(Uint8Array.of(innerVersion, kindNumbers[kind]), message)
 }
 
 /** Splits an inner message into its kind and payload. Returns undefined if the bytes are too short. */
-export function decodeInner(bytes: Uint8Array): Inner | undefined {
+export function decodeInner(bytes: Uint8Array): InnerMessage | undefined {
   const [version, number] = bytes
   if (version === undefined || number === undefined || bytes.length < 3) return undefined
-  const kind = kinds.find((one) => numbers[one] === number)
+  const kind = kinds.find((one) => kindNumbers[one] === number)
   if (version !== innerVersion || kind === undefined) return { kind: 'unknown', version, number }
   return { kind, message: bytes.subarray(2) }
 }

@@ -34,7 +34,7 @@ export const formerNamesMax = 200
  * A join request that a member has received and forwards to the other members. `knock` is the wire name of a join
  * request.
  */
-export interface KnockContent {
+export interface JoinRequestContent {
   readonly kind: 'knock'
   /** The id of the join request: 16 random bytes. */
   readonly id: Uint8Array
@@ -50,7 +50,7 @@ export interface KnockContent {
 
 /** All values of `GroupEntry`. */
 export const groupEntries = ['by-hand', 'known', 'anybody'] as const
-const numbered = [undefined, ...groupEntries] as const
+const entriesByWireNumber = [undefined, ...groupEntries] as const
 
 export function writeGroupLink({
   id,
@@ -58,13 +58,13 @@ export function writeGroupLink({
   setAtMs,
   former,
 }: GroupLinkContent): wire.GroupLinkContent.$Properties {
-  const said = link && { secret: link.secret, entry: numbered.indexOf(link.entry) }
-  return { id, ...said, setAtMs, former: [...former] }
+  const linkFields = link && { secret: link.secret, entry: entriesByWireNumber.indexOf(link.entry) }
+  return { id, ...linkFields, setAtMs, former: [...former] }
 }
 
 export function readGroupLink(message: wire.GroupLinkContent.$Properties): GroupLinkContent {
   const secret = message.secret ?? new Uint8Array()
-  const entry = numbered[message.entry ?? 0]
+  const entry = entriesByWireNumber[message.entry ?? 0]
   if (secret.length > 0 !== (entry !== undefined)) {
     throw malformed('Link of a group: nobody could say who comes in by it.')
   }
@@ -79,14 +79,14 @@ export function readGroupLink(message: wire.GroupLinkContent.$Properties): Group
   }
 }
 
-export function writeKnock(content: KnockContent): wire.KnockContent.$Properties {
+export function writeJoinRequestContent(content: JoinRequestContent): wire.KnockContent.$Properties {
   const { id, name, deviceKey: device, sentAtMs, admitted, request } = content
-  const fields = { id, name, device, sentAtMs, admitted: numbered.indexOf(admitted) }
+  const fields = { id, name, device, sentAtMs, admitted: entriesByWireNumber.indexOf(admitted) }
   return request === undefined ? fields : { ...fields, request }
 }
 
-export function readKnock(message: wire.KnockContent.$Properties): KnockContent {
-  const admitted = numbered[message.admitted ?? 0]
+export function readJoinRequestContent(message: wire.KnockContent.$Properties): JoinRequestContent {
+  const admitted = entriesByWireNumber[message.admitted ?? 0]
   return {
     kind: 'knock',
     id: readId(message.id, 'Request to come in'),

@@ -7,6 +7,6 @@ export function hasVisibleCharacter(text: string): boolean {
 }
 
 /** Whether a line of text, which has passed `expectShowable`, is valid as the title of a group. */
-export function isTitle(line: string): boolean {
+export function isValidTitle(line: string): boolean {
   return hasVisibleCharacter(line) && line.length <= groupTitleLengthMax
 }

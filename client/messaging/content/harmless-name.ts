@@ -2,12 +2,12 @@
 
 const lengthMax = 120
 /** Matches the extension, such as `.tar.gz`. A longer suffix does not count as an extension. */
-const ending = /(?:\.[\p{L}\p{N}]{1,8}){1,2}$/u
+const extensionPattern = /(?:\.[\p{L}\p{N}]{1,8}){1,2}$/u
 /** Matches the names that Windows reserves for devices, with any extension. */
-const ofDevices = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i
+const windowsDeviceNames = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i
 
 /** Turns a file name from an untrusted source into one that every system accepts. An empty name stays empty. */
-export function harmlessFileName(name: string): string {
+export function sanitiseFileName(name: string): string {
   if (name === '') return ''
   const last = name.normalize('NFC').split(/[/\\]/).at(-1) ?? ''
   const plain = last
@@ -16,14 +16,14 @@ export function harmlessFileName(name: string): string {
     .replace(/[\p{Cc}\p{Zl}\p{Zp}<>:"|?*]/gu, '_')
     .replace(/\s+/gu, ' ')
     .replace(/^[. ]+|[. ]+$/g, '')
-  const whole = plain === '' ? 'file' : ofDevices.test(plain) ? `_${plain}` : plain
+  const whole = plain === '' ? 'file' : windowsDeviceNames.test(plain) ? `_${plain}` : plain
   const characters = [...whole]
   if (characters.length <= lengthMax) return whole
-  const end = ending.exec(whole)?.[0] ?? ''
+  const extension = extensionPattern.exec(whole)?.[0] ?? ''
   return (
     characters
-      .slice(0, lengthMax - [...end].length)
+      .slice(0, lengthMax - [...extension].length)
       .join('')
-      .trimEnd() + end
+      .trimEnd() + extension
   )
 }

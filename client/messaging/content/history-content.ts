@@ -3,7 +3,7 @@
  * travel in files.
  */
 import type * as wire from '../../../proto/wire.js'
-import { type AttachedFile, readFile, writeFile } from './attached-file.js'
+import { type AttachedFile, readAttachedFile, writeAttachedFile } from './attached-file.js'
 import { malformed, readId } from './read-fields.js'
 
 interface HistoryStep {
@@ -35,14 +35,14 @@ const steps = [undefined, 'part', 'taken', 'stopped'] as const
 
 export function writeHistoryStep(content: HistoryContent): wire.HistoryContent.$Properties {
   const { transfer, step } = content
-  const begun = { transfer, step: steps.indexOf(step) }
-  if (content.step === 'stopped') return begun
-  if (content.step === 'taken') return { ...begun, number: content.number }
+  const common = { transfer, step: steps.indexOf(step) }
+  if (content.step === 'stopped') return common
+  if (content.step === 'taken') return { ...common, number: content.number }
   const { number, file, messages, allMessages, isLast } = content
   return {
-    ...begun,
+    ...common,
     number,
-    file: writeFile(file),
+    file: writeAttachedFile(file),
     ...(messages > 0 && { messages }),
     ...(allMessages > 0 && { allMessages }),
     ...(isLast && { isLast }),
@@ -52,18 +52,18 @@ export function writeHistoryStep(content: HistoryContent): wire.HistoryContent.$
 export function readHistoryStep(message: wire.HistoryContent.$Properties): HistoryContent {
   const { number = 0, file, messages, allMessages, isLast } = message
   const step = steps[message.step ?? 0]
-  const begun = { kind: 'history', transfer: readId(message.transfer, 'Transfer') } as const
+  const common = { kind: 'history', transfer: readId(message.transfer, 'Transfer') } as const
   const isNumbered = step === 'part' || step === 'taken'
   if (step === undefined || isNumbered !== Boolean(number) || (step === 'part') !== Boolean(file)) {
     throw malformed('History: of no known step.')
   }
-  if (step === 'stopped') return { ...begun, step }
-  if (step === 'taken') return { ...begun, step, number: number ?? 0 }
+  if (step === 'stopped') return { ...common, step }
+  if (step === 'taken') return { ...common, step, number: number ?? 0 }
   return {
-    ...begun,
+    ...common,
     step,
     number: number ?? 0,
-    file: readFile(file ?? {}),
+    file: readAttachedFile(file ?? {}),
     messages: messages ?? 0,
     allMessages: allMessages ?? 0,
     isLast: isLast ?? false,

@@ -7,8 +7,8 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { decodeExact, encode, expectLength, expectTime } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import {
-  knockBytesMax,
-  knockClaimBytesMax,
+  joinRequestBytesMax,
+  joinRequestClaimBytesMax,
   linkSecretBytes,
   messageIdBytes,
   nameLengthLimit,
@@ -22,7 +22,7 @@ import { type Domain, domainBytes } from '../../../proto/signatures/signing.js'
 import * as wire from '../../../proto/wire.js'
 import { malformed, readId } from './read-fields.js'
 
-export interface Knock {
+export interface JoinRequest {
   /** The id of the request: 16 random bytes. */
   readonly id: Uint8Array
   /** The `linkProof` of the link's secret. */
@@ -35,12 +35,12 @@ export interface Knock {
 }
 
 /** `withdrawn`: the link no longer admits anyone. `not-in-group`: the member who was asked has left the group. */
-export type RefusalReason = 'withdrawn' | 'not-in-group'
+export type JoinRefusalReason = 'withdrawn' | 'not-in-group'
 
-export interface KnockRefusal {
+export interface JoinRefusal {
   /** The id of the refused join request. */
   readonly knock: Uint8Array
-  readonly reason: RefusalReason
+  readonly reason: JoinRefusalReason
   /** The device key of the refusing member. */
   readonly deviceKey: Uint8Array
 }
@@ -53,16 +53,16 @@ export function linkProof(secret: Uint8Array): Uint8Array {
   return sha256OfParts(proofDomain, secret).slice(0, linkSecretBytes)
 }
 
-export function isOfLink({ link }: Pick<Knock, 'link'>, secret: Uint8Array): boolean {
+export function matchesLink({ link }: Pick<JoinRequest, 'link'>, secret: Uint8Array): boolean {
   return equalBytes(link, linkProof(secret))
 }
 
-interface Signed {
+interface SigningContext {
   readonly domain: Domain
   readonly federationId: Uint8Array
 }
 
-export function encodeKnock(federationId: Uint8Array, signer: Signer, knock: Knock): Uint8Array {
+export function encodeJoinRequest(federationId: Uint8Array, signer: Signer, knock: JoinRequest): Uint8Array {
   const { deviceKey: device, ...others } = knock
   const claim = encode(wire.KnockClaim, { ...others, device })
   const signature = signer.sign(domainBytes('knock', federationId, claim))
@@ -74,17 +74,17 @@ export function encodeKnock(federationId: Uint8Array, signer: Signer, knock: Kno
  * the device.
  * @throws RefusedError `malformed`, `oversized` or `bad-signature`
  */
-export function decodeKnock(
+export function decodeJoinRequest(
   federationId: Uint8Array,
   signatures: Signatures,
   bytes: Uint8Array,
-): Knock {
+): JoinRequest {
   const what = 'Request to come into a group'
-  const knock = decodeExact(wire.Knock, bytes, knockBytesMax, what)
+  const knock = decodeExact(wire.Knock, bytes, joinRequestBytesMax, what)
   const signed = knock.claim ?? new Uint8Array()
-  const claim = decodeExact(wire.KnockClaim, signed, knockClaimBytesMax, what)
-  const by = { domain: 'knock', federationId } as const
-  const deviceKey = expectSigned(by, signatures, signed, claim.device, knock.signature)
+  const claim = decodeExact(wire.KnockClaim, signed, joinRequestClaimBytesMax, what)
+  const signingContext = { domain: 'knock', federationId } as const
+  const deviceKey = expectSigned(signingContext, signatures, signed, claim.device, knock.signature)
   const name = claim.name ?? ''
   if (name.length > nameLengthLimit) throw malformed(`${what}: of nobody.`)
   return {
@@ -96,10 +96,10 @@ export function decodeKnock(
   }
 }
 
-export function encodeKnockRefusal(
+export function encodeJoinRefusal(
   federationId: Uint8Array,
   signer: Signer,
-  { knock, reason, deviceKey: device }: KnockRefusal,
+  { knock, reason, deviceKey: device }: JoinRefusal,
 ): Uint8Array {
   const claim = encode(wire.KnockRefusalClaim, { knock, reason: reasons.indexOf(reason), device })
   const signature = signer.sign(domainBytes('knock-refusal', federationId, claim))
@@ -111,17 +111,17 @@ export function encodeKnockRefusal(
  * device.
  * @throws RefusedError `malformed`, `oversized` or `bad-signature`
  */
-export function decodeKnockRefusal(
+export function decodeJoinRefusal(
   federationId: Uint8Array,
   signatures: Signatures,
   bytes: Uint8Array,
-): KnockRefusal {
+): JoinRefusal {
   const what = 'Answer to who asks to come into a group'
-  const refusal = decodeExact(wire.KnockRefusal, bytes, knockBytesMax, what)
+  const refusal = decodeExact(wire.KnockRefusal, bytes, joinRequestBytesMax, what)
   const signed = refusal.claim ?? new Uint8Array()
-  const claim = decodeExact(wire.KnockRefusalClaim, signed, knockClaimBytesMax, what)
-  const by = { domain: 'knock-refusal', federationId } as const
-  const deviceKey = expectSigned(by, signatures, signed, claim.device, refusal.signature)
+  const claim = decodeExact(wire.KnockRefusalClaim, signed, joinRequestClaimBytesMax, what)
+  const signingContext = { domain: 'knock-refusal', federationId } as const
+  const deviceKey = expectSigned(signingContext, signatures, signed, claim.device, refusal.signature)
   const reason = reasons[claim.reason ?? 0]
   if (reason === undefined) throw malformed(`${what}: for no known reason.`)
   return {
@@ -133,7 +133,7 @@ export function decodeKnockRefusal(
 
 /** Verifies a device's signature over a claim, and returns the device key. */
 function expectSigned(
-  { domain, federationId }: Signed,
+  { domain, federationId }: SigningContext,
   signatures: Signatures,
   signed: Uint8Array,
   device: Uint8Array | null | undefined,

@@ -3,18 +3,18 @@ import { concatBytes } from '../../../proto/basics/bytes.js'
 import { profilePictureBytesMax, profilePixelsMax } from '../../../proto/limits.js'
 
 /** JPEG markers, identified by the byte that follows 0xff. */
-const begin = 0xd8
-const end = 0xd9
-const scan = 0xda
+const startOfImage = 0xd8
+const endOfImage = 0xd9
+const startOfScan = 0xda
 /** The baseline, extended and progressive frame markers. Common encoders write these, and every browser reads them. */
-const frames = [0xc0, 0xc1, 0xc2]
+const frameMarkers = [0xc0, 0xc1, 0xc2]
 /**
  * The segments that decoding needs: frames, tables, scans, the restart interval, the JFIF header and the Adobe colour
  * transform.
  */
-const needed = [...frames, 0xc4, 0xdb, scan, 0xdd, 0xe0, 0xee]
+const neededMarkers = [...frameMarkers, 0xc4, 0xdb, startOfScan, 0xdd, 0xe0, 0xee]
 /** Whether a marker starts a metadata segment, such as the location, camera, colour profile, thumbnail or a comment. */
-const isNote = (part: number) => (part > 0xe0 && part <= 0xef) || part === 0xfe
+const isMetadataMarker = (marker: number) => (marker > 0xe0 && marker <= 0xef) || marker === 0xfe
 /** The maximum number of scans. Encoders write about ten, whereas thousands of tiny scans would keep a decoder busy. */
 const scansMax = 16
 
@@ -22,36 +22,36 @@ const scansMax = 16
  * Returns the picture without its metadata segments, or undefined if it is not a supported JPEG or is too large. It
  * reads only the structure, and decodes no pixels.
  */
-export function barePicture(content: Uint8Array): Uint8Array | undefined {
-  if (content[0] !== 0xff || content[1] !== begin) return undefined
+export function stripProfilePicture(content: Uint8Array): Uint8Array | undefined {
+  if (content[0] !== 0xff || content[1] !== startOfImage) return undefined
   const kept = [content.subarray(0, 2)]
   let scans = 0
-  let sizes = 0
+  let frameCount = 0
   let at = 2
   for (;;) {
-    const part = content[at + 1]
-    if (content[at] !== 0xff || part === undefined) return undefined
-    if (part === end) break
-    const next = at + 2 + numberAt(content, at + 2)
+    const marker = content[at + 1]
+    if (content[at] !== 0xff || marker === undefined) return undefined
+    if (marker === endOfImage) break
+    const next = at + 2 + uint16At(content, at + 2)
     if (!(next >= at + 4 && next <= content.length)) return undefined
-    if (frames.includes(part)) {
-      sizes += 1
-      const sides = [numberAt(content, at + 5), numberAt(content, at + 7)]
+    if (frameMarkers.includes(marker)) {
+      frameCount += 1
+      const sides = [uint16At(content, at + 5), uint16At(content, at + 7)]
       if (!sides.every((side) => side >= 1 && side <= profilePixelsMax)) return undefined
     }
-    if (part === scan) scans += 1
-    if (!(needed.includes(part) || isNote(part)) || scans > scansMax) return undefined
-    const after = part === scan ? endOfScan(content, next) : next
-    if (!isNote(part)) kept.push(content.subarray(at, after))
+    if (marker === startOfScan) scans += 1
+    if (!(neededMarkers.includes(marker) || isMetadataMarker(marker)) || scans > scansMax) return undefined
+    const after = marker === startOfScan ? endOfScan(content, next) : next
+    if (!isMetadataMarker(marker)) kept.push(content.subarray(at, after))
     at = after
   }
-  if (sizes !== 1 || scans === 0) return undefined
+  if (frameCount !== 1 || scans === 0) return undefined
   const bare = concatBytes(...kept, content.subarray(at, at + 2))
   return bare.length <= profilePictureBytesMax ? bare : undefined
 }
 
 /** Reads a big-endian 16-bit number. Returns NaN beyond the end of the content. */
-function numberAt(content: Uint8Array, at: number): number {
+function uint16At(content: Uint8Array, at: number): number {
   return (content[at] ?? Number.NaN) * 256 + (content[at + 1] ?? Number.NaN)
 }
 

@@ -3,7 +3,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { expectTime } from '../../../proto/codec.js'
 import { displayNameLengthMax } from '../../../proto/limits.js'
 import type * as wire from '../../../proto/wire.js'
-import { barePicture } from './profile-picture.js'
+import { stripProfilePicture } from './profile-picture.js'
 import { malformed, readId } from './read-fields.js'
 import { expectShowable } from './showable.js'
 
@@ -36,17 +36,17 @@ export function writeProfile(content: ProfileContent): wire.ProfileContent.$Prop
  * order of arrival.
  */
 export function isLaterProfile(
-  one: Pick<ProfileContent, 'id' | 'setAtMs'>,
+  profile: Pick<ProfileContent, 'id' | 'setAtMs'>,
   other: Pick<ProfileContent, 'id' | 'setAtMs'>,
 ): boolean {
-  if (one.setAtMs !== other.setAtMs) return one.setAtMs > other.setAtMs
-  const at = one.id.findIndex((byte, i) => byte !== other.id[i])
-  return at !== -1 && (one.id[at] ?? 0) > (other.id[at] ?? 0)
+  if (profile.setAtMs !== other.setAtMs) return profile.setAtMs > other.setAtMs
+  const at = profile.id.findIndex((byte, i) => byte !== other.id[i])
+  return at !== -1 && (profile.id[at] ?? 0) > (other.id[at] ?? 0)
 }
 
 export function readProfile(message: wire.ProfileContent.$Properties): ProfileContent {
   const given = message.picture ?? new Uint8Array()
-  const picture = given.length === 0 ? given : barePicture(given)
+  const picture = given.length === 0 ? given : stripProfilePicture(given)
   if (picture === undefined || !equalBytes(picture, given)) {
     throw malformed('Profile: with no small JPEG without notes as its picture.')
   }

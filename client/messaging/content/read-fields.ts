@@ -11,6 +11,6 @@ export function readId(id: Uint8Array | null | undefined, what: string): Uint8Ar
   return expectLength(id ?? new Uint8Array(), messageIdBytes, what)
 }
 
-export function malformed(sentence: string): RefusedError {
-  return new RefusedError('malformed', sentence)
+export function malformed(message: string): RefusedError {
+  return new RefusedError('malformed', message)
 }

@@ -28,9 +28,9 @@ export interface RemovalNotice {
 export function encodeRemovalNotice(
   federationId: Uint8Array,
   signer: Signer,
-  { deviceKey: device, ...said }: RemovalNotice,
+  { deviceKey: device, ...fields }: RemovalNotice,
 ): Uint8Array {
-  const claim = encode(wire.RemovalClaim, { ...said, device })
+  const claim = encode(wire.RemovalClaim, { ...fields, device })
   return encode(wire.RemovalNotice, {
     claim,
     signature: signer.sign(domainBytes('removal', federationId, claim)),

@@ -14,7 +14,7 @@ const domain = asciiBytes('rookery safety number 1\n')
  * more expensive.
  */
 const iterations = 5_200
-const groups = 6
+const groupCount = 6
 const bytesPerGroup = 5
 
 /**
@@ -38,10 +38,10 @@ function digitsOf(name: string, ownerKey: Uint8Array): string {
   expectLength(ownerKey, ownerKeyBytes, 'Owner key')
   let hash = concatBytes(domain, ownerKey, asciiBytes(expectNormalName(name)))
   for (let i = 0; i < iterations; i++) hash = sha512(concatBytes(hash, ownerKey))
-  const texts = Array.from({ length: groups }, (_, i) => {
+  const digitGroups = Array.from({ length: groupCount }, (_, i) => {
     const bytes = hash.subarray(i * bytesPerGroup, (i + 1) * bytesPerGroup)
     const value = bytes.reduce((sum, byte) => sum * 256 + byte, 0)
     return String(value % 100_000).padStart(5, '0')
   })
-  return texts.join(' ')
+  return digitGroups.join(' ')
 }

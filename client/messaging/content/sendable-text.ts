@@ -9,17 +9,17 @@ import { expectShowable } from './showable.js'
 /** Checks that a text can be sent. @throws ClientError `invalid-input` if it is empty, too long, or contains half an emoji */
 export function expectSendable(text: string): void {
   if (text === '') throw new ClientError('invalid-input', { code: 'message-empty' })
-  const half = halfCharacterIn(text)
+  const half = describeLoneSurrogate(text)
   if (half !== undefined) throw new ClientError('invalid-input', `This text has ${half}.`)
   // The limit is in UTF-16 units, which is what `String.length` counts.
   if (text.length <= textLengthMax) return
   const characters = [...text].length
-  const sizes = { characters: shown(characters), limit: shown(textLengthMax) }
+  const sizes = { characters: formatCount(characters), limit: formatCount(textLengthMax) }
   throw new ClientError(
     'invalid-input',
     characters === text.length
       ? { code: 'message-too-long', ...sizes }
-      : { code: 'message-too-long-with-emoji', ...sizes, units: shown(text.length) },
+      : { code: 'message-too-long-with-emoji', ...sizes, units: formatCount(text.length) },
   )
 }
 
@@ -28,19 +28,19 @@ export function expectSendable(text: string): void {
  * cannot encode.
  * @returns A description that completes the sentence "This text has …", or undefined if there is none.
  */
-export function halfCharacterIn(text: string): string | undefined {
+export function describeLoneSurrogate(text: string): string | undefined {
   const at = text.search(/\p{Surrogate}/u)
   if (at === -1) return undefined
   const unit = text.charCodeAt(at).toString(16)
-  return `half an emoji at character ${shown(at + 1)}: \\u${unit} without its other half`
+  return `half an emoji at character ${formatCount(at + 1)}: \\u${unit} without its other half`
 }
 
-function shown(count: number): string {
+function formatCount(count: number): string {
   return count.toLocaleString('en')
 }
 
 /** Returns the title if a group can have it. @throws ClientError `invalid-input` */
-export function expectTitle(title: string): string {
+export function validateGroupTitle(title: string): string {
   try {
     if (!hasVisibleCharacter(title)) throw new RefusedError('malformed', 'A group needs a title.')
     return expectShowable(title, groupTitleLengthMax, 'line', 'Title')

@@ -20,19 +20,19 @@ const controls: Record<TextShape, RegExp> = {
  * Scotland's (UTS 51, ED-14a); elsewhere they hide words that only programs read. The others have no use: byte-order
  * marks, interlinear annotations and deprecated characters.
  */
-const hidden =
+const hiddenCharacters =
   /(\u{1f3f4}[\u{e0030}-\u{e0039}\u{e0061}-\u{e007a}]{3,6}\u{e007f})|[\u{e0020}-\u{e007f}\ufeff\ufff9-\ufffb]|(?=\p{Default_Ignorable_Code_Point})\p{Deprecated}/gu
 
 /**
  * Sanitises text that the user has entered or others have sent. It replaces deceptive characters, removes hidden ones,
  * and keeps all that a script or an emoji needs.
  */
-export function showable(text: string, shape: TextShape): string {
+export function toShowable(text: string, shape: TextShape): string {
   const lines =
     shape === 'line'
       ? text.replace(/\r\n/g, '\n').replace(/\t/g, ' ')
       : text.replace(lineEnds, '\n')
-  return withEvenDirections(lines.replace(controls[shape], '\ufffd').replace(hidden, '$1'), shape)
+  return balanceBidiControls(lines.replace(controls[shape], '\ufffd').replace(hiddenCharacters, '$1'), shape)
 }
 
 /**
@@ -49,14 +49,14 @@ export function expectShowable(
   if (text.length > lengthMax) {
     throw new RefusedError('oversized', `${what}: ${text.length} characters, at most ${lengthMax}.`)
   }
-  if (showable(text, shape) !== text) {
+  if (toShowable(text, shape) !== text) {
     throw new RefusedError('malformed', `${what}: characters that cannot be shown.`)
   }
   return text
 }
 
 /** Matches the bidirectional embeddings, overrides and isolates, and their terminators (UAX 9, section 2). */
-const turns = /[\u202a-\u202e\u2066-\u2069]/g
+const bidiControls = /[\u202a-\u202e\u2066-\u2069]/g
 const endOfEmbedding = '\u202c'
 const endOfIsolate = '\u2069'
 const isOverride = (mark: string) => mark === '\u202d' || mark === '\u202e'
@@ -67,15 +67,15 @@ const isIsolate = (mark: string) => mark >= '\u2066' && mark <= '\u2068'
  * they would affect what follows the text, and overrides because they show letters out of their reading order. A single
  * line, such as a title, keeps no controls at all.
  */
-function withEvenDirections(text: string, shape: TextShape): string {
-  if (text.search(turns) === -1) return text
+function balanceBidiControls(text: string, shape: TextShape): string {
+  if (text.search(bidiControls) === -1) return text
   const isKept = shape === 'paragraphs'
   return text
     .split('\n')
     .map((paragraph) => {
-      const even = evenTurns(paragraph)
-      return paragraph.replace(turns, (mark, index: number) => {
-        if (even.has(index)) return isKept ? mark : ''
+      const balanced = findBalancedControls(paragraph)
+      return paragraph.replace(bidiControls, (mark, index: number) => {
+        if (balanced.has(index)) return isKept ? mark : ''
         return mark === endOfEmbedding || mark === endOfIsolate ? '' : '\ufffd'
       })
     })
@@ -86,15 +86,15 @@ function withEvenDirections(text: string, shape: TextShape): string {
  * Returns the indices of the bidirectional controls that form matched pairs, except for overrides (UAX 9, BD9 and BD11,
  * rules X6a and X7).
  */
-function evenTurns(paragraph: string): ReadonlySet<number> {
-  const even = new Set<number>()
+function findBalancedControls(paragraph: string): ReadonlySet<number> {
+  const balanced = new Set<number>()
   const open: { readonly mark: string; readonly index: number }[] = []
   let isolates = 0
   const close = (index: number) => {
     const begun = open.pop()
-    if (begun !== undefined && !isOverride(begun.mark)) even.add(begun.index).add(index)
+    if (begun !== undefined && !isOverride(begun.mark)) balanced.add(begun.index).add(index)
   }
-  for (const { 0: mark, index } of paragraph.matchAll(turns)) {
+  for (const { 0: mark, index } of paragraph.matchAll(bidiControls)) {
     if (mark === endOfEmbedding) {
       const last = open.at(-1)
       if (last !== undefined && !isIsolate(last.mark)) close(index)
@@ -109,5 +109,5 @@ function evenTurns(paragraph: string): ReadonlySet<number> {
       if (isIsolate(mark)) isolates += 1
     }
   }
-  return even
+  return balanced
 }

@@ -7,7 +7,7 @@ import { expectShowable } from './showable.js'
  * Parses a group link and checks that its title is safe to display.
  * @throws RefusedError as `parseGroupLink` does, and if the title has deceptive characters
  */
-export function shownGroupLink(federationId: Uint8Array, text: string): GroupLink {
+export function parseShowableGroupLink(federationId: Uint8Array, text: string): GroupLink {
   const link = parseGroupLink(federationId, text)
   expectShowable(link.title, groupTitleLengthMax, 'line', 'Title')
   return link

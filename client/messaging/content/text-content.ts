@@ -1,12 +1,12 @@
 /** A text message. An edit contains the same fields. */
 import { expectTime } from '../../../proto/codec.js'
-import { fileWordsLengthMax, textLengthMax } from '../../../proto/limits.js'
-import { type ContactWord, readContactWord } from '../../../proto/requests/contact-words.js'
+import { captionLengthMax, textLengthMax } from '../../../proto/limits.js'
+import { type ContactToken, readContactToken } from '../../../proto/requests/contact-words.js'
 import type * as wire from '../../../proto/wire.js'
-import { type AttachedFile, readFile, writeFile } from './attached-file.js'
+import { type AttachedFile, readAttachedFile, writeAttachedFile } from './attached-file.js'
 import { malformed, readId } from './read-fields.js'
 import { expectShowable } from './showable.js'
-import { readLifetime, type TextLifetime, writeLifetime } from './text-lifetime.js'
+import { readLifetime, type MessageLifetime, writeLifetime } from './text-lifetime.js'
 
 export interface TextContent {
   readonly kind: 'text'
@@ -23,12 +23,12 @@ export interface TextContent {
   readonly replyTo?: Uint8Array
   readonly file?: AttachedFile
   /** The conversation's lifetime setting, as the author knew it. Absent if none had ever been set. */
-  readonly lifetime?: TextLifetime
+  readonly lifetime?: MessageLifetime
   /**
    * The sender's contact token (`contactWord` on the wire). The sender's home nodes use it to recognise our envelopes
    * as those of a contact.
    */
-  readonly contactWord?: ContactWord
+  readonly contactWord?: ContactToken
 }
 
 export function writeText(content: Omit<TextContent, 'kind'>): wire.TextContent.$Properties {
@@ -38,7 +38,7 @@ export function writeText(content: Omit<TextContent, 'kind'>): wire.TextContent.
     ...(text !== '' && { text }),
     sentAtMs,
     ...(replyTo && { replyTo }),
-    ...(file && { file: writeFile(file) }),
+    ...(file && { file: writeAttachedFile(file) }),
     ...(lifetime && { lifetime: writeLifetime(lifetime) }),
     ...(contactWord && { contactWord }),
   }
@@ -53,21 +53,21 @@ export function readText({
   lifetime,
   contactWord,
 }: wire.TextContent.$Properties): TextContent {
-  const shown = expectShowable(
+  const body = expectShowable(
     text ?? '',
-    file ? fileWordsLengthMax : textLengthMax,
+    file ? captionLengthMax : textLengthMax,
     'paragraphs',
     'Text',
   )
-  if (shown === '' && !file) throw malformed('Text: empty.')
+  if (body === '' && !file) throw malformed('Text: empty.')
   return {
     kind: 'text',
     id: readId(id, 'Id'),
-    text: shown,
+    text: body,
     sentAtMs: expectTime(sentAtMs, 'Sent at'),
     ...(replyTo && replyTo.length > 0 ? { replyTo: readId(replyTo, 'Reply to') } : {}),
-    ...(file && { file: readFile(file) }),
+    ...(file && { file: readAttachedFile(file) }),
     ...(lifetime && { lifetime: readLifetime(lifetime) }),
-    ...(contactWord && { contactWord: readContactWord(contactWord) }),
+    ...(contactWord && { contactWord: readContactToken(contactWord) }),
   }
 }

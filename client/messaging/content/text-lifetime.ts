@@ -6,7 +6,7 @@ import { expectTime } from '../../../proto/codec.js'
 import type * as wire from '../../../proto/wire.js'
 import { malformed, readId } from './read-fields.js'
 
-export interface TextLifetime {
+export interface MessageLifetime {
   /** The lifetime in seconds, or 0 if messages never disappear. */
   readonly seconds: number
   /**
@@ -20,7 +20,7 @@ export interface LifetimeContent {
   readonly kind: 'lifetime'
   /** The id of this content, by which a receipt confirms it: 16 random bytes. */
   readonly id: Uint8Array
-  readonly lifetime: TextLifetime
+  readonly lifetime: MessageLifetime
   /** True if this is no change, but repeats the existing setting for a member who has just joined. */
   readonly isKnown: boolean
 }
@@ -32,21 +32,21 @@ export const lifetimeSecondsMax = 4 * 7 * 86_400
  * Whether a lifetime setting supersedes the previous one. The later one wins, then the shorter one, so all members
  * reach the same setting in any order of arrival.
  */
-export function isLater(one: TextLifetime, before: TextLifetime | undefined): boolean {
-  if (before === undefined || one.setAtMs !== before.setAtMs) {
-    return one.setAtMs > (before?.setAtMs ?? -1)
+export function isLaterLifetime(lifetime: MessageLifetime, before: MessageLifetime | undefined): boolean {
+  if (before === undefined || lifetime.setAtMs !== before.setAtMs) {
+    return lifetime.setAtMs > (before?.setAtMs ?? -1)
   }
-  return (one.seconds || Number.POSITIVE_INFINITY) < (before.seconds || Number.POSITIVE_INFINITY)
+  return (lifetime.seconds || Number.POSITIVE_INFINITY) < (before.seconds || Number.POSITIVE_INFINITY)
 }
 
-export function writeLifetime({ seconds, setAtMs }: TextLifetime): wire.TextLifetime.$Properties {
+export function writeLifetime({ seconds, setAtMs }: MessageLifetime): wire.TextLifetime.$Properties {
   return { ...(seconds > 0 && { seconds }), setAtMs }
 }
 
-export function readLifetime(message: wire.TextLifetime.$Properties): TextLifetime {
+export function readLifetime(message: wire.TextLifetime.$Properties): MessageLifetime {
   const seconds = message.seconds ?? 0
-  const isOne = seconds >= lifetimeSecondsMin && seconds <= lifetimeSecondsMax
-  if (seconds !== 0 && !isOne) throw malformed(`Lifetime: of ${seconds} seconds.`)
+  const isInRange = seconds >= lifetimeSecondsMin && seconds <= lifetimeSecondsMax
+  if (seconds !== 0 && !isInRange) throw malformed(`Lifetime: of ${seconds} seconds.`)
   return { seconds, setAtMs: expectTime(message.setAtMs, 'Lifetime set at') }
 }
 

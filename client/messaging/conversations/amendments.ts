@@ -5,48 +5,48 @@
  */
 import { messageIdBytes } from '../../../proto/limits.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import type { TextLifetime } from '../content/text-lifetime.js'
-import { type MessengerParts, textKey } from '../runtime/messenger-parts.js'
-import { amendmentsShelf } from '../store/amendment-shelf.js'
-import type { AmendedText, Delivery, HistoryRow } from '../store/message-store.js'
+import type { MessageLifetime } from '../content/text-lifetime.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-parts.js'
+import { updatesPartitionOf } from '../store/amendment-shelf.js'
+import type { UpdateTarget, Delivery, HistoryRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { putEnding } from './endings.js'
-import { placeOf } from './history.js'
+import { putWithExpiry } from './endings.js'
+import { historyPositionOf } from './history.js'
 
-export interface Amendment {
+export interface MessageUpdate {
   readonly conversation: string
   /** The recipients. */
   readonly names: readonly string[]
-  readonly amends: AmendedText
+  readonly amends: UpdateTarget
   readonly text: string
   readonly replyTo?: Uint8Array | undefined
   readonly file?: AttachedFile | undefined
   readonly atMs: number
   /** The lifetime of the updated message. The update expires together with that message. */
-  readonly lifetime?: TextLifetime | undefined
+  readonly lifetime?: MessageLifetime | undefined
   readonly endsAtMs?: number | undefined
 }
 
-export function putAmendment(
-  parts: MessengerParts,
+export function putMessageUpdate(
+  deps: MessengerDeps,
   transaction: Transaction,
-  amendment: Amendment,
+  update: MessageUpdate,
 ): HistoryRow {
-  const { conversation, names, amends, text, replyTo, file, atMs, lifetime, endsAtMs } = amendment
-  const id = parts.random(messageIdBytes)
+  const { conversation, names, amends, text, replyTo, file, atMs, lifetime, endsAtMs } = update
+  const id = deps.random(messageIdBytes)
   const waiting: Delivery = { state: 'waiting' }
   const row: HistoryRow = {
-    key: textKey(conversation, parts.name, id),
-    shelf: amendmentsShelf(conversation),
-    place: placeOf(atMs, parts.timeMs(), transaction.nextNumber()),
+    key: messageKeyOf(conversation, deps.name, id),
+    shelf: updatesPartitionOf(conversation),
+    place: historyPositionOf(atMs, deps.timeMs(), transaction.nextNumber()),
     kind: 'text',
     direction: 'out',
     conversation,
-    sender: parts.name,
+    sender: deps.name,
     id,
     text,
     sentAtMs: atMs,
-    arrivedAtMs: parts.timeMs(),
+    arrivedAtMs: deps.timeMs(),
     deliveries: Object.fromEntries(names.map((name) => [name, waiting])),
     amends,
     ...(replyTo && { replyTo }),
@@ -54,7 +54,7 @@ export function putAmendment(
     ...(lifetime && { lifetime }),
   }
   if (endsAtMs === undefined) transaction.put('history', row)
-  else putEnding(transaction, row, endsAtMs)
+  else putWithExpiry(transaction, row, endsAtMs)
   return row
 }
 

@@ -1,12 +1,12 @@
 /** Handles conversations that the user has archived or deleted. A new message makes them visible again. */
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { conversationOf } from './views.js'
 
 /**
  * Restores a deleted or archived conversation after a message was received or written in it. One archived with `always`
  * stays archived.
  */
-export function bringBack(transaction: Transaction, key: string, ownName: string): void {
+export function unhideConversation(transaction: Transaction, key: string, ownName: string): void {
   const row = transaction.find('conversations', key)
   if (row === undefined || !(row.archived === 'until-text' || row.isDeleted)) return
   const { archived, isDeleted: _, ...others } = row
@@ -20,7 +20,7 @@ export function bringBack(transaction: Transaction, key: string, ownName: string
  * Whether the user has deleted this group. It is kept only until another member commits our removal, and nothing in it
  * is shown.
  */
-export function isLeftForGood(reading: Reading, key: string): boolean {
+export function isDeletedGroup(reading: RowReader, key: string): boolean {
   const row = reading.find('conversations', key)
   return row?.kind === 'group' && row.isDeleted === true
 }

@@ -13,7 +13,7 @@ export type Reporter = 'node' | 'recipient' | 'user'
  * The delivery states in order of progress. The other states are final, unless the user retries or the recipient itself
  * reports.
  */
-const steps: readonly DeliveryState[] = ['waiting', 'sent', 'queued', 'stored', 'held', 'delivered']
+const progressOrder: readonly DeliveryState[] = ['waiting', 'sent', 'queued', 'stored', 'held', 'delivered']
 
 /**
  * Returns the delivery state after a report. A node's report never moves the state back, because answers overtake each
@@ -23,31 +23,31 @@ const steps: readonly DeliveryState[] = ['waiting', 'sent', 'queued', 'stored', 
  */
 export function nextDelivery(
   before: Delivery,
-  told: Delivery,
+  reported: Delivery,
   reporter: Reporter,
 ): Delivery | undefined {
-  const next = reporter === 'user' ? told : counted(before, told, reporter)
+  const next = reporter === 'user' ? reported : mergeReport(before, reported, reporter)
   const isSame = next.state === before.state && next.reason === before.reason
   return isSame ? undefined : next
 }
 
-function counted(before: Delivery, told: Delivery, reporter: Reporter): Delivery {
+function mergeReport(before: Delivery, reported: Delivery, reporter: Reporter): Delivery {
   const isProven = before.state === 'delivered' && before.reason === undefined
   if (isProven) return before
-  if (reporter === 'recipient' || told.state === 'delivered') return told
+  if (reporter === 'recipient' || reported.state === 'delivered') return reported
   if (before.state === 'delivered') return before
-  const [from, to] = [steps.indexOf(before.state), steps.indexOf(told.state)]
+  const [from, to] = [progressOrder.indexOf(before.state), progressOrder.indexOf(reported.state)]
   if (from === -1) return before
-  if (to === -1 || to >= from) return told
+  if (to === -1 || to >= from) return reported
   // The state stays as it is, but takes the reason that the message is waiting for.
-  return told.reason === undefined ? before : { state: before.state, reason: told.reason }
+  return reported.reason === undefined ? before : { state: before.state, reason: reported.reason }
 }
 
 /** All delivery states, from the one that needs the most attention to the one that needs none. */
-export const deliveryStates: readonly DeliveryState[] = ['failed', 'expired', ...steps]
+export const deliveryStates: readonly DeliveryState[] = ['failed', 'expired', ...progressOrder]
 
 /** Returns the overall state of a message: the least advanced one among its recipients. */
-export function stateOf(deliveries: Readonly<Record<string, Delivery>>): DeliveryState {
+export function overallDeliveryState(deliveries: Readonly<Record<string, Delivery>>): DeliveryState {
   const states = Object.values(deliveries).map(({ state }) => state)
   return deliveryStates.find((state) => states.includes(state)) ?? 'delivered'
 }

@@ -2,11 +2,11 @@
  * Keeps reactions and deletions that arrive before the message they refer to. They wait in the table `seen`, beside the
  * ids of handled envelopes.
  */
-import { rememberedTextsMax } from '../runtime/limits.js'
+import { deletedMessageIdsMax } from '../runtime/limits.js'
 import type { HistoryRow, SeenRow } from '../store/message-store.js'
-import { seenShelf, type Transaction } from '../store/transactions.js'
+import { seenPartition, type Transaction } from '../store/transactions.js'
 
-export type EarlyAmendments = Pick<SeenRow, 'reactions' | 'isDeleted'>
+export type EarlyUpdates = Pick<SeenRow, 'reactions' | 'isDeleted'>
 
 const keyOf = (text: string) => `amended ${text}`
 
@@ -14,10 +14,10 @@ const keyOf = (text: string) => `amended ${text}`
  * Returns the reactions and the deletion that have arrived for a message that is not stored.
  * @param text The key that the message's history row would have.
  */
-export async function earlyAmendments(
+export async function findEarlyUpdates(
   transaction: Transaction,
   text: string,
-): Promise<EarlyAmendments> {
+): Promise<EarlyUpdates> {
   const { reactions, isDeleted } = (await transaction.get('seen', keyOf(text))) ?? {}
   return { ...(reactions && { reactions }), ...(isDeleted && { isDeleted }) }
 }
@@ -26,22 +26,22 @@ export async function earlyAmendments(
  * Like `findEarlyUpdates`, but for a message that is being stored. The reactions are removed here, because its history
  * row holds them from then on.
  */
-export async function takeEarlyAmendments(
+export async function consumeEarlyUpdates(
   transaction: Transaction,
   text: string,
-): Promise<EarlyAmendments> {
-  const early = await earlyAmendments(transaction, text)
+): Promise<EarlyUpdates> {
+  const early = await findEarlyUpdates(transaction, text)
   if (early.reactions && !early.isDeleted) transaction.remove('seen', keyOf(text))
   return early
 }
 
-export function keepAmendments(
+export function storeEarlyUpdates(
   transaction: Transaction,
   text: string,
-  amendments: EarlyAmendments,
+  updates: EarlyUpdates,
 ): void {
   const place = transaction.nextNumber()
-  transaction.put('seen', { key: keyOf(text), shelf: seenShelf, place, ...amendments })
+  transaction.put('seen', { key: keyOf(text), shelf: seenPartition, place, ...updates })
 }
 
 /**
@@ -51,7 +51,7 @@ export function keepAmendments(
  */
 export function rememberDeleted(transaction: Transaction, rows: readonly HistoryRow[]): void {
   const texts = rows.filter(({ kind }) => kind === 'text')
-  for (const { key } of texts.slice(0, rememberedTextsMax)) {
-    keepAmendments(transaction, key, { isDeleted: true })
+  for (const { key } of texts.slice(0, deletedMessageIdsMax)) {
+    storeEarlyUpdates(transaction, key, { isDeleted: true })
   }
 }

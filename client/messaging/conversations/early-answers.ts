@@ -6,41 +6,41 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import type { Delivery } from '../store/message-store.js'
-import { seenShelf, type Transaction } from '../store/transactions.js'
+import { seenPartition, type Transaction } from '../store/transactions.js'
 
-const answers = ['delivered', 'held', 'refused'] as const
-export type Answer = (typeof answers)[number]
+const receiptKinds = ['delivered', 'held', 'refused'] as const
+export type ReceiptKind = (typeof receiptKinds)[number]
 
-const keyOf = (text: string, name: string, answer: Answer) => `${answer} ${text}>${name}`
+const keyOf = (text: string, name: string, answer: ReceiptKind) => `${answer} ${text}>${name}`
 
 /**
  * Stores a recipient's receipt for a message of ours that is not stored yet.
  * @param text The key that the message's history row will have.
  */
-export function keepAnswer(
+export function storeEarlyReceipt(
   transaction: Transaction,
   text: string,
   name: string,
-  answer: Answer,
+  answer: ReceiptKind,
 ): void {
   const place = transaction.nextNumber()
-  transaction.put('seen', { key: keyOf(text, name, answer), shelf: seenShelf, place })
+  transaction.put('seen', { key: keyOf(text, name, answer), shelf: seenPartition, place })
 }
 
 /** Returns the initial delivery state for a copy of our own message: that of an early receipt, or else `sent`. */
-export async function answerBefore(
+export async function deliveryFromEarlyReceipt(
   transaction: Transaction,
   text: string,
   name: string,
 ): Promise<Delivery> {
-  for (const answer of answers) {
+  for (const answer of receiptKinds) {
     const row = await transaction.get('seen', keyOf(text, name, answer))
-    if (row !== undefined) return deliveryBy(answer, name)
+    if (row !== undefined) return deliveryFromReceipt(answer, name)
   }
   return { state: 'sent' }
 }
 
-export function deliveryBy(answer: Answer, name: string): Delivery {
+export function deliveryFromReceipt(answer: ReceiptKind, name: string): Delivery {
   switch (answer) {
     case 'delivered':
       return { state: 'delivered' }

@@ -4,12 +4,12 @@
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { HistoryContent } from '../content/content.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import { queueContent } from '../send/outgoing-messages.js'
-import { type Reached, reachDevice, tellDevice } from '../send/own-devices.js'
+import { type Reachability, checkReachability, sendTransferMessage } from '../send/own-devices.js'
 import type { GroupRow, TransferRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import type { OldMessages } from './old-messages.js'
+import type { TransferredHistory } from './old-messages.js'
 import { endedTransfer, putTransfer, transferKey } from './transfers.js'
 
 export interface TransferChange {
@@ -24,7 +24,7 @@ export interface TransferChange {
 export interface Transfers {
   list(): readonly TransferRow[]
   /** Checks whether a control message can be sent to another of our devices now. */
-  reach(device: Uint8Array): Promise<Reached>
+  reach(device: Uint8Array): Promise<Reachability>
   /**
    * Updates a transfer in one transaction.
    * @param decide Receives the stored row and returns the change, or undefined to change nothing.
@@ -33,37 +33,37 @@ export interface Transfers {
   change(
     key: string,
     decide: (now: TransferRow | undefined) => TransferChange | undefined,
-  ): Promise<Reached | undefined>
+  ): Promise<Reachability | undefined>
   /** Imports history from another of our devices. Messages that are already stored are not duplicated. */
-  add(messages: OldMessages): Promise<void>
+  add(messages: TransferredHistory): Promise<void>
 }
 
 /**
  * The part of a messenger that only `client/library/history` uses. Applications call `devices.bring` of a Rookery
  * instead.
  */
-export interface BringsMessages {
+export interface HasTransfers {
   readonly transfers: Transfers
 }
 
-export function transfersOf(parts: MessengerParts): Transfers {
-  const { transactions } = parts
+export function transfersOf(deps: MessengerDeps): Transfers {
+  const { transactions } = deps
   return {
     list: () => transactions.list('transfers'),
-    reach: (device) => transactions.step((transaction) => reachDevice(parts, transaction, device)),
+    reach: (device) => transactions.step((transaction) => checkReachability(deps, transaction, device)),
     change: (key, decide) =>
       transactions.step(async (transaction) => {
         const change = decide(transaction.find('transfers', key))
         if (change === undefined) return undefined
         const { row, content, isOnlyIfTold = false } = change
         const times = row.rounds?.toldTimes
-        const reached =
-          content && (await tellDevice(parts, transaction, row.device, content, times))
-        if (reached === 'told' || !isOnlyIfTold) putTransfer(transaction, row)
-        return reached
+        const reachability =
+          content && (await sendTransferMessage(deps, transaction, row.device, content, times))
+        if (reachability === 'told' || !isOnlyIfTold) putTransfer(transaction, row)
+        return reachability
       }),
     // The module is loaded on demand, because most devices never import history.
-    add: async (messages) => (await import('./old-messages.js')).addOldMessages(parts, messages),
+    add: async (messages) => (await import('./old-messages.js')).importHistory(deps, messages),
   }
 }
 
@@ -72,8 +72,8 @@ export function transfersOf(parts: MessengerParts): Transfers {
  * @param group The group in which it arrived.
  * @param device The key of our device that sent it.
  */
-export async function takeHistoryStep(
-  parts: MessengerParts,
+export async function handleTransferMessage(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   device: Uint8Array,
@@ -106,7 +106,7 @@ export async function takeHistoryStep(
   // The answer uses the group that the message arrived in. The sender tries several groups in turn, because some may be
   // broken.
   const answer = (step: HistoryContent) =>
-    queueContent(parts, transaction, group, step, { names: [parts.name], devices: [device] })
+    queueContent(deps, transaction, group, step, { names: [deps.name], devices: [device] })
   const { kind, step: _, transfer: __, ...part } = content
   if (known && part.number <= known.number) {
     // This part was imported before, and the other device has missed our confirmation.

@@ -4,20 +4,20 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes, timeMsMax } from '../../../proto/limits.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import { harmlessFileName } from '../content/harmless-name.js'
-import type { TextLifetime } from '../content/text-lifetime.js'
+import { sanitiseFileName } from '../content/harmless-name.js'
+import type { MessageLifetime } from '../content/text-lifetime.js'
 import type { EditedText, Message } from '../events.js'
 import { historyPageMax } from '../runtime/limits.js'
-import { type MessengerParts, textKey } from '../runtime/messenger-parts.js'
-import type { Delivery, HistoryRow, NoteKind, TextVersion, Upload } from '../store/message-store.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-parts.js'
+import type { Delivery, HistoryRow, NoteKind, MessageVersion, Upload } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { bringBack, isLeftForGood } from './conversations-put-away.js'
-import { nextDelivery, type Reporter, stateOf } from './delivery-states.js'
-import { takeEarlyAmendments } from './early-amendments.js'
-import { applyEarlyRead, copyEndMs, putEnding, unreadEndMs } from './endings.js'
+import { unhideConversation, isDeletedGroup } from './conversations-put-away.js'
+import { nextDelivery, type Reporter, overallDeliveryState } from './delivery-states.js'
+import { consumeEarlyUpdates } from './early-amendments.js'
+import { applyEarlyRead, copyExpiryMs, putWithExpiry, unreadExpiryMs } from './endings.js'
 import { shownReactions } from './reactions.js'
 import { lastEdit } from './text-versions.js'
-import { newsRowOf } from './unread-messages.js'
+import { unreadRowOf } from './unread-messages.js'
 
 /**
  * The limit on how long before its arrival a message was written, and on how long ago it arrived. No mailbox keeps a
@@ -26,13 +26,13 @@ import { newsRowOf } from './unread-messages.js'
 const ageMaxMs = 30 * 86_400_000
 
 /** The latest time, in the year 2255, that positions can encode. Later ones would not be exact integers. */
-const placedMsMax = 9_000_000_000_000
+const positionTimeMsMax = 9_000_000_000_000
 
 /** The most that a sender's clock may be ahead. Beyond that, our next message is dated by the arrival time instead. */
-const followedMsMax = 86_400_000
+const clockAheadMsMax = 86_400_000
 
 /** The number of recent messages that a new message of ours is dated after. */
-const heardMax = 20
+const recentMessagesMax = 20
 
 /** The maximum number of rows that are read to find the position of a message. */
 const neighboursMax = 200
@@ -50,9 +50,9 @@ export function arrivalOf(storedAtMs: number | undefined, nowMs: number): number
  * arrival, and at most 30 days before it, where the user would not see it. `number` keeps messages of the same
  * millisecond in their order of arrival.
  */
-export function placeOf(sentAtMs: number, arrivedAtMs: number, number: number): number {
+export function historyPositionOf(sentAtMs: number, arrivedAtMs: number, number: number): number {
   const timeMs = Math.max(0, arrivedAtMs - ageMaxMs, Math.min(sentAtMs, arrivedAtMs))
-  return Math.floor(Math.min(timeMs, placedMsMax)) * 1_000 + (number % 1_000)
+  return Math.floor(Math.min(timeMs, positionTimeMsMax)) * 1_000 + (number % 1_000)
 }
 
 /**
@@ -60,17 +60,17 @@ export function placeOf(sentAtMs: number, arrivedAtMs: number, number: number): 
  * message after them even if clocks differ. It is also later than the last deletion of the conversation, or our other
  * devices would drop the copy.
  */
-export async function writingTimeMs(
-  parts: MessengerParts,
+export async function nextSendTimeMs(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
 ): Promise<number> {
-  const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, heardMax)
-  const heardMs = last.map(({ sentAtMs, arrivedAtMs }) => {
-    return sentAtMs <= arrivedAtMs + followedMsMax ? sentAtMs : arrivedAtMs
+  const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, recentMessagesMax)
+  const recentTimesMs = last.map(({ sentAtMs, arrivedAtMs }) => {
+    return sentAtMs <= arrivedAtMs + clockAheadMsMax ? sentAtMs : arrivedAtMs
   })
   const { deletedUntilMs = 0 } = transaction.find('conversations', conversation) ?? {}
-  const nextMs = Math.max(parts.timeMs(), deletedUntilMs + 1, ...heardMs.map((ms) => ms + 1))
+  const nextMs = Math.max(deps.timeMs(), deletedUntilMs + 1, ...recentTimesMs.map((ms) => ms + 1))
   // A received message may carry the largest valid time, which must not be exceeded.
   return Math.min(nextMs, timeMsMax)
 }
@@ -79,18 +79,18 @@ export async function writingTimeMs(
  * Returns the position of a new message: the one that its times give it, but after every message that its author had
  * seen. A position never changes afterwards.
  */
-async function placeAmong(
+async function findPosition(
   transaction: Transaction,
   conversation: string,
   byTimes: number,
-  hadWriter: (row: HistoryRow) => boolean,
+  wasSeenByAuthor: (row: HistoryRow) => boolean,
 ): Promise<number> {
   const below: number[] = []
   let place = byTimes
   let before = Number.MAX_SAFE_INTEGER
   for (let rows = 1; rows > 0; rows = Math.min(4 * rows, neighboursMax - below.length)) {
     const page = await transaction.page(conversation, before, rows)
-    const end = page.findIndex((row) => (row.place ?? 0) < byTimes || hadWriter(row))
+    const end = page.findIndex((row) => (row.place ?? 0) < byTimes || wasSeenByAuthor(row))
     below.push(...page.slice(0, end === -1 ? page.length : end).map((row) => row.place ?? 0))
     const last = page[end]
     if (last !== undefined) place = Math.max(byTimes, (last.place ?? 0) + 1)
@@ -102,7 +102,7 @@ async function placeAmong(
   return place
 }
 
-export interface Said {
+export interface NewMessage {
   readonly conversation: string
   readonly sender: string
   readonly id: Uint8Array
@@ -116,16 +116,16 @@ export interface Said {
   readonly isDoubtful?: boolean
   readonly isAfterRemoval?: boolean
   /** Set if the message first arrives in an edit. */
-  readonly versions?: readonly TextVersion[]
-  readonly lifetime?: TextLifetime | undefined
+  readonly versions?: readonly MessageVersion[]
+  readonly lifetime?: MessageLifetime | undefined
   /** True if the user has just written the message on this device. */
   readonly isWrittenHere?: boolean
 }
 
-export async function putText(
-  parts: MessengerParts,
+export async function putMessage(
+  deps: MessengerDeps,
   transaction: Transaction,
-  said: Said,
+  input: NewMessage,
 ): Promise<HistoryRow> {
   const {
     conversation,
@@ -139,32 +139,32 @@ export async function putText(
     lifetime,
     isWrittenHere,
     ...others
-  } = said
-  const { sentAtMs, arrivedAtMs } = said
-  const byTimes = placeOf(sentAtMs, arrivedAtMs, transaction.nextNumber())
-  const nowMs = parts.timeMs()
+  } = input
+  const { sentAtMs, arrivedAtMs } = input
+  const byTimes = historyPositionOf(sentAtMs, arrivedAtMs, transaction.nextNumber())
+  const nowMs = deps.timeMs()
   // A join note precedes all messages, because a new member cannot read earlier ones. A row dated in the future got its
   // position from a wrong clock, and also precedes this message.
-  const hadWriter = (row: HistoryRow) =>
+  const wasSeenByAuthor = (row: HistoryRow) =>
     isWrittenHere ||
     row.note === 'joined' ||
     row.note === 'unknown-members' ||
     row.sentAtMs < sentAtMs ||
     (row.place ?? 0) >= (nowMs + 1) * 1_000
-  const key = textKey(conversation, sender, id)
-  const { reactions } = isWrittenHere ? {} : await takeEarlyAmendments(transaction, key)
+  const key = messageKeyOf(conversation, sender, id)
+  const { reactions } = isWrittenHere ? {} : await consumeEarlyUpdates(transaction, key)
   const row: HistoryRow = {
     key,
     shelf: conversation,
-    place: await placeAmong(transaction, conversation, byTimes, hadWriter),
+    place: await findPosition(transaction, conversation, byTimes, wasSeenByAuthor),
     kind: 'text',
-    direction: sender === parts.name ? 'out' : 'in',
+    direction: sender === deps.name ? 'out' : 'in',
     conversation,
     sender,
     id,
     ...others,
     ...(replyTo && { replyTo }),
-    ...(file && { file: { ...file, name: harmlessFileName(file.name) } }),
+    ...(file && { file: { ...file, name: sanitiseFileName(file.name) } }),
     ...(upload && { upload }),
     ...(deliveries && { deliveries }),
     ...(isDoubtful && { isDoubtful }),
@@ -173,32 +173,32 @@ export async function putText(
   }
   putNew(transaction, row)
   // The timer of our own message starts only when it has been sent, unless it has no recipients.
-  const isLeaving = isWrittenHere && Object.keys(deliveries ?? {}).length > 0
-  const endsAtMs = isLeaving
+  const isUnsent = isWrittenHere && Object.keys(deliveries ?? {}).length > 0
+  const endsAtMs = isUnsent
     ? undefined
-    : (row.direction === 'in' ? unreadEndMs : copyEndMs)(parts, row)
+    : (row.direction === 'in' ? unreadExpiryMs : copyExpiryMs)(deps, row)
   if (endsAtMs !== undefined) {
-    putEnding(transaction, row, endsAtMs)
+    putWithExpiry(transaction, row, endsAtMs)
     if (row.direction === 'in') await applyEarlyRead(transaction, { ...row, endsAtMs })
   }
-  bringBack(transaction, conversation, parts.name)
+  unhideConversation(transaction, conversation, deps.name)
   return row
 }
 
 function putNew(transaction: Transaction, row: HistoryRow): void {
   transaction.put('history', row)
-  if (row.direction === 'in') transaction.put('news', newsRowOf(row))
+  if (row.direction === 'in') transaction.put('news', unreadRowOf(row))
   transaction.tell({ kind: 'message', message: messageOf(row) })
 }
 
 /** Stores a changed version of an existing message, and emits `message-changed`. */
-export function putAmended(transaction: Transaction, row: HistoryRow): void {
+export function putChangedMessage(transaction: Transaction, row: HistoryRow): void {
   transaction.put('history', row)
   const { conversation } = row
   transaction.tell({ kind: 'message-changed', conversation, message: messageOf(row) })
 }
 
-export interface Noted {
+export interface NewNote {
   readonly conversation: string
   readonly note: NoteKind
   readonly sender: string
@@ -208,17 +208,17 @@ export interface Noted {
   readonly atMs?: number
 }
 
-export function putNote(parts: MessengerParts, transaction: Transaction, noted: Noted): void {
-  const { conversation, note, sender, names, text = '' } = noted
-  if (isLeftForGood(transaction, conversation)) return
-  const atMs = noted.atMs ?? parts.timeMs()
-  const id = parts.random(messageIdBytes)
+export function putNote(deps: MessengerDeps, transaction: Transaction, newNote: NewNote): void {
+  const { conversation, note, sender, names, text = '' } = newNote
+  if (isDeletedGroup(transaction, conversation)) return
+  const atMs = newNote.atMs ?? deps.timeMs()
+  const id = deps.random(messageIdBytes)
   const row: HistoryRow = {
-    key: textKey(conversation, sender, id),
+    key: messageKeyOf(conversation, sender, id),
     shelf: conversation,
-    place: placeOf(atMs, atMs, transaction.nextNumber()),
+    place: historyPositionOf(atMs, atMs, transaction.nextNumber()),
     kind: 'note',
-    direction: sender === parts.name ? 'out' : 'in',
+    direction: sender === deps.name ? 'out' : 'in',
     conversation,
     sender,
     id,
@@ -239,16 +239,16 @@ export async function putDelivery(
   transaction: Transaction,
   key: string,
   name: string,
-  told: Delivery,
+  reported: Delivery,
   reporter: Reporter = 'node',
 ): Promise<void> {
   const row = await transaction.get('history', key)
   const before = row?.deliveries?.[name]
-  const next = before && nextDelivery(before, told, reporter)
+  const next = before && nextDelivery(before, reported, reporter)
   if (row === undefined || next === undefined) return
   const changed: HistoryRow = { ...row, deliveries: { ...row.deliveries, [name]: next } }
   transaction.put('history', changed)
-  if (row.amends !== undefined) return followEdit(transaction, changed)
+  if (row.amends !== undefined) return copyEditDeliveries(transaction, changed)
   const message = messageOf(changed)
   transaction.tell({ kind: 'state-change', conversation: row.conversation, message })
 }
@@ -272,12 +272,12 @@ export async function putUpload(
 }
 
 /** Copies the delivery states of an edit to the edited message, if it is that message's latest edit. */
-async function followEdit(
+async function copyEditDeliveries(
   transaction: Transaction,
   { id, sender, conversation, amends, deliveries }: HistoryRow,
 ): Promise<void> {
   if (amends?.what !== 'edit' || deliveries === undefined) return
-  const text = await transaction.get('history', textKey(conversation, sender, amends.id))
+  const text = await transaction.get('history', messageKeyOf(conversation, sender, amends.id))
   const last = text && lastEdit(text)
   if (text === undefined || last === undefined || !equalBytes(last.id, id)) return
   const changed = { ...text, editDeliveries: deliveries }
@@ -289,16 +289,16 @@ async function followEdit(
  * Returns all matching rows of a conversation, oldest first, however long its history is.
  * @param conversation The key of the conversation, or the partition that holds its message updates.
  */
-export async function rowsOf(
+export async function readHistoryRows(
   transaction: Transaction,
   conversation: string,
-  isMeant: (row: HistoryRow) => boolean = () => true,
+  matches: (row: HistoryRow) => boolean = () => true,
 ): Promise<HistoryRow[]> {
   const rows: HistoryRow[] = []
   let before = Number.MAX_SAFE_INTEGER
   for (let count = historyPageMax; count === historyPageMax; ) {
     const page = await transaction.page(conversation, before, historyPageMax)
-    rows.push(...page.filter(isMeant))
+    rows.push(...page.filter(matches))
     before = page.at(-1)?.place ?? 0
     count = page.length
   }
@@ -334,7 +334,7 @@ export function messageOf(row: HistoryRow): Message {
     ...(isBrought && { isBrought }),
     ...(edited && { edited }),
     ...(reactions.length > 0 && { reactions }),
-    ...(deliveries && { state: stateOf(deliveries), deliveries }),
+    ...(deliveries && { state: overallDeliveryState(deliveries), deliveries }),
   }
 }
 
@@ -345,6 +345,6 @@ function editedOf(row: HistoryRow): EditedText | undefined {
   return {
     atMs: last.atMs,
     earlier: versions.slice(0, -1).map(({ text, atMs }) => ({ text, atMs })),
-    ...(deliveries && { state: stateOf(deliveries), deliveries }),
+    ...(deliveries && { state: overallDeliveryState(deliveries), deliveries }),
   }
 }

@@ -1,13 +1,13 @@
 /** Removes messages together with every row that belongs to them. All kinds of deletion and expiry go through this file. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { historyPageMax, textVersionsMax } from '../runtime/limits.js'
-import { type MessengerParts, textKey } from '../runtime/messenger-parts.js'
-import { amendmentsShelf, targetKeyOf } from '../store/amendment-shelf.js'
+import { historyPageMax, messageVersionsMax } from '../runtime/limits.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-parts.js'
+import { updatesPartitionOf, targetKeyOf } from '../store/amendment-shelf.js'
 import type { HistoryRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 
-const allPlaces = Number.MAX_SAFE_INTEGER
-const placesPerMs = 1_000
+const allPositions = Number.MAX_SAFE_INTEGER
+const positionsPerMs = 1_000
 
 /** Removes the rows that have this key. Envelopes that are encrypted already are still sent. */
 export function removeRows(transaction: Transaction, key: string): void {
@@ -22,7 +22,7 @@ export function removeRows(transaction: Transaction, key: string): void {
  * @returns the keys of the removed edits and reactions
  */
 export async function removeDependents(
-  { name }: MessengerParts,
+  { name }: MessengerDeps,
   transaction: Transaction,
   messages: readonly HistoryRow[],
 ): Promise<string[]> {
@@ -30,15 +30,15 @@ export async function removeDependents(
   for (const { key, conversation, sender, file, versions = [] } of messages) {
     if (file !== undefined) removeFile(transaction, key)
     if (sender !== name) continue
-    for (const { id } of versions) keys.add(textKey(conversation, sender, id))
+    for (const { id } of versions) keys.add(messageKeyOf(conversation, sender, id))
     keys.delete(key)
   }
   // A message lists only its latest edits, and does not name the rows of our reactions.
   const searched = messages.filter(({ sender, versions = [], reactions = {} }) => {
-    return Object.hasOwn(reactions, name) || (sender === name && versions.length >= textVersionsMax)
+    return Object.hasOwn(reactions, name) || (sender === name && versions.length >= messageVersionsMax)
   })
   const targets = new Set(searched.map(({ key }) => key))
-  for (const row of searched[0] ? await amendmentsOf(transaction, searched[0].conversation) : []) {
+  for (const row of searched[0] ? await readUpdateRows(transaction, searched[0].conversation) : []) {
     if (targets.has(targetKeyOf(row) ?? '')) keys.add(row.key)
   }
   for (const key of keys) removeRows(transaction, key)
@@ -47,16 +47,16 @@ export async function removeDependents(
 
 /** Erases a message that was deleted for everyone, and stops sending it. The caller then stores its tombstone. */
 export async function eraseContent(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   row: HistoryRow,
 ): Promise<void> {
-  const keys = new Set([row.key, ...(await removeDependents(parts, transaction, [row]))])
+  const keys = new Set([row.key, ...(await removeDependents(deps, transaction, [row]))])
   transaction.remove('news', row.key)
   dropUnsent(transaction, (key) => keys.has(key))
 }
 
-export interface Clearing {
+export interface ClearHistoryOptions {
   /** The messages and notes to remove, as far as the caller has read them. */
   readonly gone: readonly HistoryRow[]
   /** The rows to keep, because they are newer than a deletion on another device. */
@@ -71,7 +71,7 @@ export interface Clearing {
 export async function clearHistory(
   transaction: Transaction,
   conversation: string,
-  { gone, staying, below, untilMs }: Clearing,
+  { gone, staying, below, untilMs }: ClearHistoryOptions,
 ): Promise<void> {
   const kept = new Set(staying.map(({ key }) => key))
   const isGone = (key: string) => key.startsWith(`${conversation}/`) && !kept.has(key)
@@ -82,17 +82,17 @@ export async function clearHistory(
   for (const { key } of gone) removeRows(transaction, key)
   transaction.removeBelow('history', conversation, below)
   if (staying.length === 0) {
-    transaction.removeBelow('history', amendmentsShelf(conversation), allPlaces)
+    transaction.removeBelow('history', updatesPartitionOf(conversation), allPositions)
   }
-  for (const row of staying.length === 0 ? [] : await amendmentsOf(transaction, conversation)) {
+  for (const row of staying.length === 0 ? [] : await readUpdateRows(transaction, conversation)) {
     const target = targetKeyOf(row)
-    const isLater = (row.place ?? 0) >= Math.floor(untilMs) * placesPerMs
+    const isLater = (row.place ?? 0) >= Math.floor(untilMs) * positionsPerMs
     if (target === undefined ? isLater : kept.has(target)) kept.add(row.key)
     else transaction.remove('history', row.key)
   }
   for (const table of ['news', 'endings'] as const) {
     const rows = await Promise.all([...kept].map((key) => transaction.get(table, key)))
-    transaction.removeBelow(table, conversation, allPlaces)
+    transaction.removeBelow(table, conversation, allPositions)
     for (const row of rows) if (row !== undefined) transaction.put(table, row)
   }
   dropUnsent(transaction, isGone)
@@ -104,7 +104,7 @@ export function emitRemoved(transaction: Transaction, { key, id, conversation }:
 
 function removeFile(transaction: Transaction, message: string): void {
   transaction.remove('files', message)
-  transaction.removeBelow('pieces', message, allPlaces)
+  transaction.removeBelow('pieces', message, allPositions)
 }
 
 function dropUnsent(transaction: Transaction, isGone: (message: string) => boolean): void {
@@ -116,12 +116,12 @@ function dropUnsent(transaction: Transaction, isGone: (message: string) => boole
   }
 }
 
-async function amendmentsOf(transaction: Transaction, conversation: string): Promise<HistoryRow[]> {
+async function readUpdateRows(transaction: Transaction, conversation: string): Promise<HistoryRow[]> {
   const rows: HistoryRow[] = []
   for (;;) {
-    const before = rows.at(-1)?.place ?? allPlaces
+    const before = rows.at(-1)?.place ?? allPositions
     // A page is short if this transaction has removed some of its rows, so only an empty one ends the search.
-    const page = await transaction.page(amendmentsShelf(conversation), before, historyPageMax)
+    const page = await transaction.page(updatesPartitionOf(conversation), before, historyPageMax)
     if (page.length === 0) return rows
     rows.push(...page)
   }

@@ -4,7 +4,7 @@
  * show the text and accept the reactions.
  */
 import { choicesMax } from '../../../proto/limits.js'
-import { choicesFault, questionFault } from '../../../proto/polls/poll-file.js'
+import { describeChoicesProblem, describeQuestionProblem } from '../../../proto/polls/poll-file.js'
 import { ClientError } from '../../core/errors.js'
 import type { Reaction } from '../events.js'
 
@@ -21,7 +21,7 @@ export interface OpenChoice {
   readonly text: string
 }
 
-const mark = '📊'
+const pollMarker = '📊'
 const tenth = '🔟'
 const emojis = Array.from({ length: choicesMax }, (_, i) =>
   i < 9 ? `${i + 1}\ufe0f\u20e3` : tenth,
@@ -33,9 +33,9 @@ const emojis = Array.from({ length: choicesMax }, (_, i) =>
  */
 export function openPollText(question: string, choices: readonly string[]): string {
   const [first, ...others] = [question, ...choices].map(inOneLine)
-  const fault = questionFault(first ?? '') ?? choicesFault(others)
+  const fault = describeQuestionProblem(first ?? '') ?? describeChoicesProblem(others)
   if (fault !== undefined) throw new ClientError('invalid-input', fault)
-  return [`${mark} ${first}`, ...others.map((one, i) => `${emojis[i]} ${one}`)].join('\n')
+  return [`${pollMarker} ${first}`, ...others.map((one, i) => `${emojis[i]} ${one}`)].join('\n')
 }
 
 /** Trims a question or a choice and collapses its white space, so that it fits on one line. */
@@ -49,16 +49,16 @@ export function inOneLine(typed: string): string {
  */
 export function readOpenPoll(text: string): OpenPoll | undefined {
   const [first = '', ...lines] = text.trimEnd().split('\n')
-  if (!first.startsWith(mark)) return undefined
-  const question = first.slice(mark.length).trim()
+  if (!first.startsWith(pollMarker)) return undefined
+  const question = first.slice(pollMarker.length).trim()
   const choices = lines.map((line, i): OpenChoice => {
     const emoji = emojis[i] ?? ''
     // Some keyboards omit the variation selector (U+FE0F) of a keycap emoji.
-    const begin = [emoji, plain(emoji)].find((one) => one !== '' && line.startsWith(one)) ?? line
+    const begin = [emoji, withoutVariationSelector(emoji)].find((one) => one !== '' && line.startsWith(one)) ?? line
     return { emoji, text: line.slice(begin.length).trim() }
   })
   const texts = choices.map((one) => one.text)
-  const fault = questionFault(question) ?? choicesFault(texts)
+  const fault = describeQuestionProblem(question) ?? describeChoicesProblem(texts)
   return fault === undefined ? { question, choices } : undefined
 }
 
@@ -72,12 +72,12 @@ export function openPollVotes(
   reactions: readonly Reaction[] = [],
 ): readonly (readonly string[])[] {
   return choices.map(({ emoji }) => {
-    const those = reactions.filter((one) => plain(one.emoji) === plain(emoji))
+    const those = reactions.filter((one) => withoutVariationSelector(one.emoji) === withoutVariationSelector(emoji))
     return those.map(({ name }) => name)
   })
 }
 
-function plain(emoji: string): string {
+function withoutVariationSelector(emoji: string): string {
   return emoji.replace('\ufe0f', '')
 }
 

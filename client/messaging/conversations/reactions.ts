@@ -1,6 +1,6 @@
 /** Pure functions that merge and list the reactions to a message. */
 import type { Reaction } from '../events.js'
-import type { ReactionPart, Reactions } from '../store/message-store.js'
+import type { StoredReaction, Reactions } from '../store/message-store.js'
 
 /**
  * Merges in a reaction. The latest reaction of each name wins, regardless of the order of arrival.
@@ -9,7 +9,7 @@ import type { ReactionPart, Reactions } from '../store/message-store.js'
 export function withReaction(
   before: Reactions | undefined,
   name: string,
-  reaction: ReactionPart,
+  reaction: StoredReaction,
 ): Reactions | undefined {
   const known = before?.[name]
   const isOlder =

@@ -5,10 +5,10 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import { randomDelayMs } from '../runtime/timings.js'
 import type { HistoryRow } from '../store/message-store.js'
-import { seenShelf, type Transaction } from '../store/transactions.js'
+import { seenPartition, type Transaction } from '../store/transactions.js'
 
 /**
  * Returns the id by which a read receipt names a message. The hashed key includes the sender, so a member who reuses
@@ -19,8 +19,8 @@ export function readIdOf(messageKey: string): Uint8Array {
 }
 
 /** Schedules a read receipt. It is delayed and batched like any receipt. */
-export function oweReadReceipt(
-  { name, clock, random, timings }: MessengerParts,
+export function scheduleReadReceipt(
+  { name, clock, random, timings }: MessengerDeps,
   transaction: Transaction,
   { key: messageKey, conversation }: HistoryRow,
 ): void {
@@ -46,9 +46,9 @@ export function flushReadReceipts(transaction: Transaction): void {
  * Remembers a read receipt that has overtaken its message.
  * @param readId The result of `readIdOf`, in hex.
  */
-export function keepEarlyRead(transaction: Transaction, readId: string, readAtMs: number): void {
+export function storeEarlyRead(transaction: Transaction, readId: string, readAtMs: number): void {
   const place = transaction.nextNumber()
-  transaction.put('seen', { key: `read ${readId}`, shelf: seenShelf, place, readAtMs })
+  transaction.put('seen', { key: `read ${readId}`, shelf: seenPartition, place, readAtMs })
 }
 
 /** Returns when another device read a message that arrives only now, if one did. */

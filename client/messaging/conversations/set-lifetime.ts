@@ -4,39 +4,39 @@
  */
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
-import { isChanged } from '../contacts/contacts.js'
+import { hasKeyChanged } from '../contacts/contacts.js'
 import {
-  isLater,
+  isLaterLifetime,
   type LifetimeContent,
   lifetimeSecondsMax,
   lifetimeSecondsMin,
-  type TextLifetime,
+  type MessageLifetime,
 } from '../content/text-lifetime.js'
-import { hasKey, openGroup, writingGroup } from '../groups/group-states.js'
-import { expectAllowed } from '../groups/roles/permissions.js'
+import { hasKey, loadGroup, activeGroupOf } from '../groups/group-states.js'
+import { assertPermission } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
-import { announcesReactions } from '../mls/versions.js'
-import { admit, type Scene } from '../receive/scene.js'
-import { isFromFuture, type MessengerParts } from '../runtime/messenger-parts.js'
-import { expectOthers } from '../send/amend-text.js'
-import { queueAmendment } from '../send/outgoing-amendments.js'
+import { announcesMessageUpdates } from '../mls/versions.js'
+import { admitUpdate, type MessageContext } from '../receive/scene.js'
+import { isFromFuture, type MessengerDeps } from '../runtime/messenger-parts.js'
+import { requireRecipients } from '../send/amend-text.js'
+import { queueMessageUpdate } from '../send/outgoing-amendments.js'
 import { queueContent } from '../send/outgoing-messages.js'
 import { retryNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { putAmendment } from './amendments.js'
-import { endThoseSince } from './endings.js'
-import { putNote, writingTimeMs } from './history.js'
+import { putMessageUpdate } from './amendments.js'
+import { applyLifetimeSince } from './endings.js'
+import { putNote, nextSendTimeMs } from './history.js'
 import { conversationOf } from './views.js'
 
 /**
  * Validates a lifetime in milliseconds and returns it in seconds.
  * @throws ClientError `invalid-input`
  */
-export function expectLifetime(ms: number): number {
+export function validateLifetime(ms: number): number {
   const seconds = ms / 1_000
-  const isOne = seconds >= lifetimeSecondsMin && seconds <= lifetimeSecondsMax
-  if (Number.isInteger(seconds) && (seconds === 0 || isOne)) return seconds
+  const isInRange = seconds >= lifetimeSecondsMin && seconds <= lifetimeSecondsMax
+  if (Number.isInteger(seconds) && (seconds === 0 || isInRange)) return seconds
   const sentence = 'The time must be 0 (off), or whole seconds from a minute to four weeks.'
   throw new ClientError('invalid-input', sentence)
 }
@@ -46,11 +46,11 @@ export function expectLifetime(ms: number): number {
  * @throws ClientError `unknown-name`, `refused`, `key-changed`
  */
 export async function setLifetime(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   key: string,
   seconds: number,
 ): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
+  await deps.transactions.step(async (transaction) => {
     const row = transaction.find('conversations', key)
     if (row === undefined || row.isDeleted) {
       throw new ClientError('unknown-name', 'Conversation not found.')
@@ -58,41 +58,41 @@ export async function setLifetime(
     if (row.standing !== 'open') {
       throw new ClientError('refused', { code: 'not-in-conversation' })
     }
-    const group = writingGroup(transaction, row)
-    if (group) expectAllowed(group, parts.name, 'timer', 'set how long messages stay')
+    const group = activeGroupOf(transaction, row)
+    if (group) assertPermission(group, deps.name, 'timer', 'set how long messages stay')
     const before = row.lifetime
     if (seconds === (before?.seconds ?? 0)) return
-    const names = expectOthers(parts, transaction, key)
+    const names = requireRecipients(deps, transaction, key)
     // The setting is dated after all known messages and settings, even if the clocks disagree, so that earlier messages
     // stay.
-    const isKnown = before !== undefined && !isFromFuture(parts, before.setAtMs)
+    const isKnown = before !== undefined && !isFromFuture(deps, before.setAtMs)
     const setAtMs = Math.max(
-      await writingTimeMs(parts, transaction, key),
+      await nextSendTimeMs(deps, transaction, key),
       isKnown ? before.setAtMs + 1 : 0,
     )
-    adopt(parts, transaction, row, { seconds, setAtMs }, parts.name, 'set')
+    adoptLifetime(deps, transaction, row, { seconds, setAtMs }, deps.name, 'set')
     // Without an MLS group there is no recipient yet. The first message will carry the lifetime.
     if (row.groups.length === 0) return
     const amends = {
       what: 'lifetime',
-      writer: parts.name,
-      id: parts.random(messageIdBytes),
+      writer: deps.name,
+      id: deps.random(messageIdBytes),
       sentAtMs: setAtMs,
     } as const
-    const said = { conversation: key, names, amends, text: `${seconds}`, atMs: setAtMs }
-    await queueAmendment(parts, transaction, putAmendment(parts, transaction, said))
-    retryNow(parts, transaction, key)
+    const update = { conversation: key, names, amends, text: `${seconds}`, atMs: setAtMs }
+    await queueMessageUpdate(deps, transaction, putMessageUpdate(deps, transaction, update))
+    retryNow(deps, transaction, key)
   })
 }
 
 /** `set`: the sender says that it has set the lifetime. `reported`: the sender only passes it on. */
 type Source = 'set' | 'reported'
 
-function adopt(
-  parts: MessengerParts,
+function adoptLifetime(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: ConversationRow,
-  lifetime: TextLifetime,
+  lifetime: MessageLifetime,
   sender: string,
   source: Source,
 ): void {
@@ -101,7 +101,7 @@ function adopt(
   transaction.put('conversations', after)
   // A report that changes nothing needs no note.
   if (source === 'set' || lifetime.seconds !== (row.lifetime?.seconds ?? 0)) {
-    putNote(parts, transaction, {
+    putNote(deps, transaction, {
       conversation: row.key,
       note: 'lifetime',
       text: `${lifetime.seconds}`,
@@ -109,30 +109,30 @@ function adopt(
       ...(source === 'set' && { names: [sender] }),
     })
   }
-  const conversation = conversationOf(transaction, after, parts.name)
+  const conversation = conversationOf(transaction, after, deps.name)
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
-export async function takeLifetime(
-  parts: MessengerParts,
+export async function handleLifetime(
+  deps: MessengerDeps,
   transaction: Transaction,
-  scene: Scene,
+  scene: MessageContext,
   { id, lifetime, isKnown }: LifetimeContent,
 ): Promise<void> {
   const { sender } = scene
   const contact = transaction.find('contacts', sender.name)
   // After a key change the sender may be a different person. No receipt is sent, so the sender repeats the setting.
-  if (contact && isChanged(contact)) return
-  if (!admit(parts, transaction, scene, id, '')) return
-  await learnLifetime(parts, transaction, scene, lifetime, isKnown ? 'reported' : 'set')
+  if (contact && hasKeyChanged(contact)) return
+  if (!admitUpdate(deps, transaction, scene, id, '')) return
+  await applyLifetime(deps, transaction, scene, lifetime, isKnown ? 'reported' : 'set')
 }
 
 /** Handles the lifetime that a member with the right to set it has stated, or its statement that there is none. */
-export async function learnLifetime(
-  parts: MessengerParts,
+export async function applyLifetime(
+  deps: MessengerDeps,
   transaction: Transaction,
-  { conversation: { key }, sender, arrivedAtMs }: Scene,
-  lifetime: TextLifetime | undefined,
+  { conversation: { key }, sender, arrivedAtMs }: MessageContext,
+  lifetime: MessageLifetime | undefined,
   source: Source,
 ): Promise<void> {
   const stored = transaction.find('conversations', key)
@@ -142,26 +142,26 @@ export async function learnLifetime(
   if (lifetime === undefined) return
   const { setAtMs, seconds } = row.lifetime ?? {}
   // A message that reported the lifetime has overtaken its announcement.
-  const isNamed =
+  const revealsSetter =
     setAtMs === lifetime.setAtMs &&
     seconds === lifetime.seconds &&
     source === 'set' &&
     row.lifetimeBy === undefined
-  const isImpossible = row.lifetime !== undefined && isFromFuture(parts, row.lifetime.setAtMs)
-  const isNext = isImpossible && !isFromFuture(parts, lifetime.setAtMs)
-  if (!isNamed && !isNext && !isLater(lifetime, row.lifetime)) return
-  adopt(parts, transaction, row, lifetime, sender.name, source)
+  const isImpossible = row.lifetime !== undefined && isFromFuture(deps, row.lifetime.setAtMs)
+  const replacesFutureSetting = isImpossible && !isFromFuture(deps, lifetime.setAtMs)
+  if (!revealsSetter && !replacesFutureSetting && !isLaterLifetime(lifetime, row.lifetime)) return
+  adoptLifetime(deps, transaction, row, lifetime, sender.name, source)
   // Our own devices send their copies late on purpose, and are trusted to give the right time.
-  const announcedAtMs = sender.name === parts.name ? lifetime.setAtMs : arrivedAtMs
-  await endThoseSince(parts, transaction, key, lifetime, announcedAtMs)
+  const announcedAtMs = sender.name === deps.name ? lifetime.setAtMs : arrivedAtMs
+  await applyLifetimeSince(deps, transaction, key, lifetime, announcedAtMs)
 }
 
 /**
  * Sends the current lifetime to newly added devices, so that their first messages disappear like those of the other
  * members.
  */
-export async function tellLifetime(
-  parts: MessengerParts,
+export async function sendLifetime(
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   added: readonly Pick<Member, 'name' | 'deviceKey'>[],
@@ -169,17 +169,17 @@ export async function tellLifetime(
   const group = transaction.find('groups', key)
   const lifetime = group && transaction.find('conversations', group.conversation)?.lifetime
   if (group === undefined || lifetime === undefined || added.length === 0) return
-  const opened = await openGroup(parts, transaction, key)
+  const opened = await loadGroup(deps, transaction, key)
   const keys = added.map(({ deviceKey }) => deviceKey)
-  const knowing = group.members.filter(
-    ({ deviceKey, leafIndex }) => hasKey(keys, deviceKey) && announcesReactions(opened, leafIndex),
+  const supporting = group.members.filter(
+    ({ deviceKey, leafIndex }) => hasKey(keys, deviceKey) && announcesMessageUpdates(opened, leafIndex),
   )
-  if (knowing.length === 0) return
-  const id = parts.random(messageIdBytes)
+  if (supporting.length === 0) return
+  const id = deps.random(messageIdBytes)
   const content = { kind: 'lifetime', id, lifetime, isKnown: true } as const
-  await queueContent(parts, transaction, group, content, {
-    names: [...new Set(knowing.map(({ name }) => name))],
-    devices: knowing.map(({ deviceKey }) => deviceKey),
+  await queueContent(deps, transaction, group, content, {
+    names: [...new Set(supporting.map(({ name }) => name))],
+    devices: supporting.map(({ deviceKey }) => deviceKey),
     isExpendable: true,
   })
 }

@@ -3,34 +3,34 @@
  * the order of arrival.
  */
 import { compareBytes, equalBytes } from '../../../proto/basics/bytes.js'
-import { textVersionsMax } from '../runtime/limits.js'
-import type { HistoryRow, TextVersion } from '../store/message-store.js'
+import { messageVersionsMax } from '../runtime/limits.js'
+import type { HistoryRow, MessageVersion } from '../store/message-store.js'
 
 /** Returns the versions of a message, oldest first. The original may be missing, because an edit can overtake it. */
-export function versionsOf({ versions, id, text, sentAtMs }: HistoryRow): readonly TextVersion[] {
+export function versionsOf({ versions, id, text, sentAtMs }: HistoryRow): readonly MessageVersion[] {
   return versions ?? [{ id, text, atMs: sentAtMs }]
 }
 
 /** Returns the latest edit, or undefined if the message was never edited. */
-export function lastEdit({ versions }: HistoryRow): TextVersion | undefined {
+export function lastEdit({ versions }: HistoryRow): MessageVersion | undefined {
   return versions?.at(-1)
 }
 
 /** Returns the row with a version added, or undefined if the version is known already or the message was deleted. */
-export function withVersion(row: HistoryRow, version: TextVersion): HistoryRow | undefined {
+export function withVersion(row: HistoryRow, version: MessageVersion): HistoryRow | undefined {
   const before = versionsOf(row)
   if (row.isDeleted || before.some(({ id }) => equalBytes(id, version.id))) return undefined
-  const isFirst = ({ id }: TextVersion) => equalBytes(id, row.id)
+  const isOriginal = ({ id }: MessageVersion) => equalBytes(id, row.id)
   const all = [...before, version].sort((a, b) => {
-    if (isFirst(a) !== isFirst(b)) return isFirst(a) ? -1 : 1
+    if (isOriginal(a) !== isOriginal(b)) return isOriginal(a) ? -1 : 1
     return a.atMs - b.atMs || compareBytes(a.id, b.id)
   })
-  const versions = all.length > textVersionsMax ? all.toSpliced(1, 1) : all
+  const versions = all.length > messageVersionsMax ? all.toSpliced(1, 1) : all
   return { ...row, text: versions.at(-1)?.text ?? row.text, versions }
 }
 
 /** Returns the tombstone that replaces a deleted message. */
-export function withoutText(row: HistoryRow): HistoryRow {
+export function tombstoneOf(row: HistoryRow): HistoryRow {
   const { key, shelf, place, kind, direction, conversation, sender, id } = row
   const { sentAtMs, arrivedAtMs, lifetime, endsAtMs } = row
   return {

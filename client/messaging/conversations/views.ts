@@ -1,24 +1,24 @@
 /** Converts a stored conversation row to the public `Conversation`. */
 
 import type { Conversation } from '../events.js'
-import { leavesOf, namesOf, olderNames, writingGroup } from '../groups/group-states.js'
+import { memberDevicesOf, memberNamesOf, namesWithOlderClients, activeGroupOf } from '../groups/group-states.js'
 import type { ConversationRow } from '../store/message-store.js'
-import type { Reading } from '../store/transactions.js'
+import type { RowReader } from '../store/transactions.js'
 
 export function conversationOf(
-  reading: Reading,
+  reading: RowReader,
   row: ConversationRow,
   ownName: string,
 ): Conversation {
   const { key, kind, title, creator, inviter, standing, successor, archived, lifetime, door } = row
   const { isAwaited } = row
-  const group = writingGroup(reading, row)
-  const members = group === undefined ? [] : namesOf(group).filter((name) => name !== ownName)
+  const group = activeGroupOf(reading, row)
+  const members = group === undefined ? [] : memberNamesOf(group).filter((name) => name !== ownName)
   const changes = reading.list('wishes').filter((change) => change.group === group?.key)
-  const isComing = (name: string) => changes.some((one) => one.want === 'add' && one.name === name)
+  const isBeingAdded = (name: string) => changes.some((one) => one.want === 'add' && one.name === name)
   const knocks = (standing === 'open' ? (door?.knocks ?? []) : [])
     .filter(({ state, name }) => state === 'waiting' && !reading.find('contacts', name)?.isBlocked)
-    .map(({ name, atMs }) => ({ name, atMs, isComing: isComing(name) }))
+    .map(({ name, atMs }) => ({ name, atMs, isComing: isBeingAdded(name) }))
   return {
     key,
     kind,
@@ -28,7 +28,7 @@ export function conversationOf(
     standing,
     ...(isAwaited && standing === 'removed' && { isAwaited }),
     members: kind === 'pair' ? [key.slice(1)] : members,
-    ownDevices: group === undefined ? 0 : leavesOf(group, ownName).length,
+    ownDevices: group === undefined ? 0 : memberDevicesOf(group, ownName).length,
     ...(successor !== undefined && { successor }),
     changesWaiting: changes.filter(({ want }) => want !== 'refresh').length,
     isArchived: archived !== undefined,
@@ -41,7 +41,7 @@ export function conversationOf(
       roles: {
         admins: group.roles.admins,
         rights: group.roles.rights,
-        olderClients: olderNames(group),
+        olderClients: namesWithOlderClients(group),
       },
     }),
   }

@@ -24,14 +24,14 @@ export type { Opener } from '../../core/hpke.js'
  * The recipient of an envelope. The HPKE info includes both fields, so the envelope cannot be opened for another name
  * or federation.
  */
-export interface Recipient {
+export interface EnvelopeRecipient {
   /** The id of the federation: 32 bytes. */
   readonly federationId: Uint8Array
   /** The recipient's name, in normal form. */
   readonly name: string
 }
 
-export interface Sealing extends Recipient {
+export interface SealOptions extends EnvelopeRecipient {
   /** The 1 to 8 device keys of the name's certified registration, SEC1 compressed. */
   readonly deviceKeys: readonly Uint8Array[]
   readonly inner: Uint8Array
@@ -64,8 +64,8 @@ function overheadBytes(devices: number): number {
  *   range
  * @throws RefusedError if the name, the federation id or a device key is malformed
  */
-export async function seal(sealing: Sealing): Promise<Uint8Array> {
-  const { deviceKeys, inner, random } = sealing
+export async function sealEnvelope(options: SealOptions): Promise<Uint8Array> {
+  const { deviceKeys, inner, random } = options
   if (deviceKeys.length === 0 || deviceKeys.length > devicesMax) {
     throw new RangeError(`An envelope is for 1 to ${devicesMax} devices, not ${deviceKeys.length}.`)
   }
@@ -75,7 +75,7 @@ export async function seal(sealing: Sealing): Promise<Uint8Array> {
       `An envelope for ${deviceKeys.length} devices holds 1 to ${innerMax} bytes, not ${inner.length}.`,
     )
   }
-  const info = infoBytes(sealing)
+  const info = infoBytes(options)
   const contentKey = random(contentKeyBytes)
   const slots = await Promise.all(deviceKeys.map((key) => sealKey(key, contentKey, info)))
   const header = concatBytes(Uint8Array.of(envelopeVersion, slots.length), ...slots)
@@ -94,18 +94,18 @@ export async function seal(sealing: Sealing): Promise<Uint8Array> {
  *   modified.
  * @throws any error of an opener
  */
-export async function open(
+export async function openEnvelope(
   envelope: Uint8Array,
-  recipient: Recipient,
+  recipient: EnvelopeRecipient,
   openers: readonly Opener[],
 ): Promise<Uint8Array | undefined> {
   const devices = envelope[1] ?? 0
-  const isWhole =
+  const isWellFormed =
     envelope[0] === envelopeVersion &&
     devices >= 1 &&
     devices <= devicesMax &&
     envelopeBuckets.includes(envelope.length)
-  if (!isWhole) return undefined
+  if (!isWellFormed) return undefined
   const header = envelope.subarray(0, 2 + devices * slotBytes)
   const ciphertext = envelope.subarray(header.length)
   const info = infoBytes(recipient)
@@ -116,13 +116,13 @@ export async function open(
       const contentKey = await opener(encapsulated, sealedKey, info)
       if (contentKey?.length !== contentKeyBytes) continue
       const padded = await decryptOnce(contentKey, header, ciphertext)
-      return padded && unpadded(padded)
+      return padded && removePadding(padded)
     }
   }
   return undefined
 }
 
-function unpadded(padded: Uint8Array): Uint8Array | undefined {
+function removePadding(padded: Uint8Array): Uint8Array | undefined {
   const view = new DataView(padded.buffer, padded.byteOffset, padded.length)
   const end = lengthBytes + view.getUint32(0)
   if (end === lengthBytes || end > padded.length) return undefined
@@ -130,7 +130,7 @@ function unpadded(padded: Uint8Array): Uint8Array | undefined {
   return padded.subarray(lengthBytes, end)
 }
 
-function infoBytes({ federationId, name }: Recipient): Uint8Array {
+function infoBytes({ federationId, name }: EnvelopeRecipient): Uint8Array {
   expectLength(federationId, hashBytes, 'Federation id')
   return concatBytes(domain, federationId, asciiBytes(expectNormalName(name)))
 }

@@ -1,30 +1,30 @@
 import { ClientError } from '../../core/errors.js'
-import { expectGoingOn } from '../../core/waiting.js'
+import { throwIfAborted } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { Message } from '../events.js'
-import { sentenceOf } from '../runtime/messenger-parts.js'
-import type { FileNodes, FileTransfersParts } from './file-nodes.js'
-import { inOrder } from './in-order.js'
-import type { KeptFiles } from './kept-files.js'
+import { errorMessageOf } from '../runtime/messenger-parts.js'
+import type { FileNodes, FileTransfersDeps } from './file-nodes.js'
+import { runInOrder } from './in-order.js'
+import type { LocalFiles } from './kept-files.js'
 import { downloadWindow } from './limits.js'
-import { PieceTaker } from './piece-taker.js'
-import type { FileProgress, ProgressTeller } from './progress.js'
-import { openPiece } from './sealed-pieces.js'
+import { ChunkFetcher } from './piece-taker.js'
+import type { FileProgress, ProgressTracker } from './progress.js'
+import { decryptChunk } from './sealed-pieces.js'
 
 export class FileDownloader {
-  readonly #parts: FileTransfersParts
-  readonly #kept: KeptFiles
+  readonly #deps: FileTransfersDeps
+  readonly #localFiles: LocalFiles
   readonly #nodes: FileNodes
-  readonly #progress: ProgressTeller
+  readonly #progress: ProgressTracker
 
   constructor(
-    parts: FileTransfersParts,
-    kept: KeptFiles,
+    deps: FileTransfersDeps,
+    localFiles: LocalFiles,
     nodes: FileNodes,
-    progress: ProgressTeller,
+    progress: ProgressTracker,
   ) {
-    this.#parts = parts
-    this.#kept = kept
+    this.#deps = deps
+    this.#localFiles = localFiles
     this.#nodes = nodes
     this.#progress = progress
   }
@@ -39,66 +39,66 @@ export class FileDownloader {
     message: Message & { readonly file: AttachedFile },
     stopping: AbortController,
     ended: AbortSignal,
-    patienceMs: number,
+    timeoutMs: number,
   ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
     const { key, file } = message
-    const told = this.#progress.of(message, file, 'down')
-    const taker = new PieceTaker({
-      clock: this.#parts.clock,
+    const reporter = this.#progress.of(message, file, 'down')
+    const fetcher = new ChunkFetcher({
+      clock: this.#deps.clock,
       signal: ended,
       file,
-      patienceMs,
+      patienceMs: timeoutMs,
       open: () => this.#nodes.openLane('down', ended),
       others: () => this.#nodes.otherNodesOf(message, ended),
-      onWaiting: () => told.waiting(),
+      onWaiting: () => reporter.waiting(),
     })
-    let isAsking = false
-    const take = async (number: number) => {
-      const here = await this.#kept.piece(key, number)
-      const known = here && openPiece(file, number, here)
-      if (known !== undefined) return known
-      if (!isAsking) {
-        isAsking = true
-        told.waiting()
+    let isDownloading = false
+    const readChunk = async (number: number) => {
+      const stored = await this.#localFiles.piece(key, number)
+      const decrypted = stored && decryptChunk(file, number, stored)
+      if (decrypted !== undefined) return decrypted
+      if (!isDownloading) {
+        isDownloading = true
+        reporter.waiting()
         // A listener that wants only local content aborts in response to the `waiting` event above.
-        expectGoingOn(ended)
-        await this.#keep(key, file)
+        throwIfAborted(ended)
+        await this.#addToLocalFiles(key, file)
       }
-      const { sealed, content } = await taker.take(number)
-      await this.#kept.addPiece(key, number, sealed).catch(expectNoRoom)
+      const { sealed, content } = await fetcher.take(number)
+      await this.#localFiles.addPiece(key, number, sealed).catch(ignoreFullDisk)
       return content
     }
     let outcome: FileProgress['state'] = 'stopped'
     let reason: string | undefined
     try {
       let doneBytes = 0
-      for await (const content of inOrder(file.pieces, downloadWindow, take)) {
+      for await (const content of runInOrder(file.pieces, downloadWindow, readChunk)) {
         doneBytes += content.length
-        if (isAsking) told.going(doneBytes)
+        if (isDownloading) reporter.going(doneBytes)
         yield new Uint8Array(content)
       }
       outcome = 'done'
     } catch (error) {
       if (!ended.aborted) {
         outcome = 'failed'
-        reason = sentenceOf(error)
+        reason = errorMessageOf(error)
       }
       throw error
     } finally {
       stopping.abort()
-      taker.close()
-      if (isAsking) told.end(outcome, reason)
+      fetcher.close()
+      if (isDownloading) reporter.end(outcome, reason)
     }
   }
 
   /** Adds the file to the local store. If the disk is full, the download continues without saving it. */
-  async #keep(key: string, { pieces }: AttachedFile): Promise<void> {
-    if (this.#kept.get(key) !== undefined) return
-    const row = { key, pieces, keptAtMs: this.#parts.clock.nowMs(), isLeaving: false }
-    await this.#kept.put(row).catch(expectNoRoom)
+  async #addToLocalFiles(key: string, { pieces }: AttachedFile): Promise<void> {
+    if (this.#localFiles.get(key) !== undefined) return
+    const row = { key, pieces, keptAtMs: this.#deps.clock.nowMs(), isLeaving: false }
+    await this.#localFiles.put(row).catch(ignoreFullDisk)
   }
 }
 
-function expectNoRoom(error: unknown): void {
+function ignoreFullDisk(error: unknown): void {
   if (!(error instanceof ClientError) || error.code !== 'memory') throw error
 }

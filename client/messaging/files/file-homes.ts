@@ -6,12 +6,12 @@ import type { Conversation, Message } from '../events.js'
  * In a group it is the creator, or the sender if the creator has left.
  * @param group Undefined if the conversation is not a group, or is unknown to this device.
  */
-export function roomOwner(
+export function quotaOwnerOf(
   { conversation, sender }: Pick<Message, 'conversation' | 'sender'>,
   group: Pick<Conversation, 'creator' | 'members'> | undefined,
   ownName: string,
 ): string {
   if (conversation.startsWith('@')) return sender === ownName ? conversation.slice(1) : ownName
-  const isThere = group?.creator === ownName || group?.members.includes(group.creator)
-  return group !== undefined && isThere ? group.creator : sender
+  const isCreatorMember = group?.creator === ownName || group?.members.includes(group.creator)
+  return group !== undefined && isCreatorMember ? group.creator : sender
 }

@@ -1,28 +1,28 @@
-import type { Context, FreshClient } from '../../core/context.js'
+import type { Context, DedicatedLane } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock, RandomBytes } from '../../core/ports.js'
 import { backgroundDeadline, deadlineIn } from '../../core/waiting.js'
 import type { Message } from '../events.js'
-import { withNodeOf } from '../mail/home-nodes.js'
+import { withNodeByKey } from '../mail/home-nodes.js'
 import type { Messenger } from '../messenger.js'
-import type { MessageMemory } from '../store/message-store.js'
-import { roomOwner } from './file-homes.js'
+import type { MessageStore } from '../store/message-store.js'
+import { quotaOwnerOf } from './file-homes.js'
 import { chooseNodeTimeoutMs, openLaneTimeoutMs, transfersMax } from './limits.js'
-import { placesFree } from './places-free.js'
-import { type Ending, isPassing } from './shelf.js'
+import { createSemaphore } from './places-free.js'
+import { type Cancellation, isTransientError } from './shelf.js'
 
-export interface FileTransfersParts {
+export interface FileTransfersDeps {
   readonly name: string
   readonly messenger: Pick<Messenger, 'conversation' | 'noteUpload' | 'onEvent'>
   /** The same store that the messenger uses. */
-  readonly memory: MessageMemory
+  readonly memory: MessageStore
   /** The network context. Undefined while offline: outgoing files then stay queued on this device. */
   readonly context: Context | undefined
   /**
    * Returns the keys of a name's home nodes, in order of preference. While offline, it answers from the locally known
    * registration.
    */
-  readonly homesOf: (name: string, ending: Ending) => Promise<readonly Uint8Array[]>
+  readonly homesOf: (name: string, ending: Cancellation) => Promise<readonly Uint8Array[]>
   readonly clock: Clock
   readonly random: RandomBytes
   /** Whether small pictures from accepted contacts are downloaded before the user opens them. */
@@ -30,36 +30,36 @@ export interface FileTransfersParts {
 }
 
 export class FileNodes {
-  readonly #parts: FileTransfersParts
-  readonly #places = { up: placesFree(transfersMax), down: placesFree(transfersMax) }
+  readonly #deps: FileTransfersDeps
+  readonly #semaphores = { up: createSemaphore(transfersMax), down: createSemaphore(transfersMax) }
 
-  constructor(parts: FileTransfersParts) {
-    this.#parts = parts
+  constructor(deps: FileTransfersDeps) {
+    this.#deps = deps
   }
 
   /** Returns the name whose quota a message's file uses, and the home nodes of that name. */
-  async roomOf(
+  async locateFile(
     message: Pick<Message, 'conversation' | 'sender'>,
     signal: AbortSignal | undefined,
   ): Promise<{ readonly owner: string; readonly nodes: readonly Uint8Array[] }> {
-    const { messenger, name, clock, homesOf } = this.#parts
-    const roomAt = async (owner: string) => ({
+    const { messenger, name, clock, homesOf } = this.#deps
+    const locationOf = async (owner: string) => ({
       owner,
       nodes: await homesOf(owner, { clock, signal }),
     })
     try {
-      return await roomAt(roomOwner(message, messenger.conversation(message.conversation), name))
+      return await locationOf(quotaOwnerOf(message, messenger.conversation(message.conversation), name))
     } catch (error) {
       if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
       // A group's creator stays a member for a while after retiring the name.
-      return roomAt(roomOwner(message, undefined, name))
+      return locationOf(quotaOwnerOf(message, undefined, name))
     }
   }
 
   /** Returns the nodes that may also have a message's file. A retired name has none. */
   async otherNodesOf(message: Message, signal: AbortSignal): Promise<readonly Uint8Array[]> {
     try {
-      return (await this.roomOf(message, signal)).nodes
+      return (await this.locateFile(message, signal)).nodes
     } catch (error) {
       if (error instanceof ClientError && error.code === 'unknown-name') return []
       throw error
@@ -75,7 +75,7 @@ export class FileNodes {
     nodes: readonly Uint8Array[],
     signal: AbortSignal | undefined,
   ): Promise<Uint8Array> {
-    const { context, clock } = this.#parts
+    const { context, clock } = this.#deps
     const deadline = backgroundDeadline(clock, chooseNodeTimeoutMs, signal)
     let silent: Uint8Array | undefined
     for (const node of nodes) {
@@ -83,11 +83,11 @@ export class FileNodes {
       try {
         // This uses the same lane as the envelope to that name, so the node learns nothing new from the request.
         const { hasShelf } = await context.apart(owner, deadline, (about) =>
-          withNodeOf(about, node, deadline, nodes.length, async (one) => one),
+          withNodeByKey(about, node, deadline, nodes.length, async (one) => one),
         )
         if (hasShelf) return node
       } catch (error) {
-        if (!isPassing(error)) throw error
+        if (!isTransientError(error)) throw error
         silent ??= node
       }
     }
@@ -102,12 +102,12 @@ export class FileNodes {
    * Opens a lane (a connection with new sender tags) for one transfer, once fewer than `transfersMax` are open in that
    * direction.
    */
-  async openLane(direction: 'up' | 'down', signal: AbortSignal): Promise<FreshClient> {
-    const { context, clock } = this.#parts
+  async openLane(direction: 'up' | 'down', signal: AbortSignal): Promise<DedicatedLane> {
+    const { context, clock } = this.#deps
     if (context === undefined) {
       throw new ClientError('refused', { code: 'file-not-downloaded' })
     }
-    const giveBack = await this.#places[direction](signal)
+    const release = await this.#semaphores[direction](signal)
     try {
       const { federation, close } = await context.openFresh(
         deadlineIn(clock, openLaneTimeoutMs, signal),
@@ -115,12 +115,12 @@ export class FileNodes {
       return {
         federation,
         async close() {
-          giveBack()
+          release()
           await close()
         },
       }
     } catch (error) {
-      giveBack()
+      release()
       throw error
     }
   }

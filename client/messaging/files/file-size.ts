@@ -2,7 +2,7 @@ import { ClientError } from '../../core/errors.js'
 import { fileSizeMax } from './sealed-pieces.js'
 
 /** Checks the size of a file, in bytes. @throws ClientError `invalid-input` if the file is too large to send */
-export function expectSize(size: number): void {
+export function expectFileSize(size: number): void {
   if (size <= fileSizeMax) return
   throw new ClientError('invalid-input', {
     code: 'file-too-large',

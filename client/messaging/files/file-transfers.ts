@@ -12,21 +12,21 @@ import type { AttachedFile } from '../content/attached-file.js'
 import { messageOf } from '../conversations/history.js'
 import type { Message, MessengerEvent } from '../events.js'
 import type { WriteOptions } from '../messenger.js'
-import { textKey } from '../runtime/messenger-parts.js'
+import { messageKeyOf } from '../runtime/messenger-parts.js'
 import type { Upload } from '../store/message-store.js'
 import { FileDownloader } from './file-downloader.js'
-import { FileNodes, type FileTransfersParts } from './file-nodes.js'
-import { expectSize } from './file-size.js'
+import { FileNodes, type FileTransfersDeps } from './file-nodes.js'
+import { expectFileSize } from './file-size.js'
 import { FileUploader } from './file-uploader.js'
-import { KeptFiles, orMemoryError } from './kept-files.js'
+import { LocalFiles, withStoreErrors } from './kept-files.js'
 import { downloadTimeoutMs, prefetchBytesMax, prefetchDelayMs } from './limits.js'
 import { mediaTypeOf } from './media-type.js'
-import { type FileProgress, ProgressTeller } from './progress.js'
-import { countPieces, fileSizeMax, sealPiece } from './sealed-pieces.js'
+import { type FileProgress, ProgressTracker } from './progress.js'
+import { countChunks, fileSizeMax, encryptChunk } from './sealed-pieces.js'
 
-export type { FileTransfersParts }
+export type { FileTransfersDeps }
 
-export interface GivenFile
+export interface OutgoingFile
   extends Pick<AttachedFile, 'name' | 'preview' | 'width' | 'height' | 'durationMs'> {
   readonly content: Uint8Array
 }
@@ -38,22 +38,22 @@ export interface PreparedFile {
   readonly options: Pick<WriteOptions, 'id' | 'file' | 'upload'>
 }
 
-export interface FetchOptions {
+export interface DownloadOptions {
   readonly signal?: AbortSignal | undefined
   /** The download fails if no chunk arrives for this long. The default is five minutes. */
   readonly patienceMs?: number | undefined
 }
 
-interface UnderWay {
+interface ActiveTransfer {
   readonly message: string
   readonly stopping: AbortController
 }
 
 export class FileTransfers {
-  readonly #parts: FileTransfersParts
-  readonly #kept: KeptFiles
-  readonly #progress: ProgressTeller
-  readonly #underWay = new Set<UnderWay>()
+  readonly #deps: FileTransfersDeps
+  readonly #localFiles: LocalFiles
+  readonly #progress: ProgressTracker
+  readonly #activeTransfers = new Set<ActiveTransfer>()
   /** The keys of messages whose file is prepared, but which have not been sent yet. */
   readonly #prepared = new Set<string>()
   /** The running uploads, by message key. */
@@ -66,25 +66,25 @@ export class FileTransfers {
   readonly #stopListening: () => void
   #resuming: Promise<void> | undefined
 
-  static async open(parts: FileTransfersParts): Promise<FileTransfers> {
-    const memory = orMemoryError(parts.memory)
-    return new FileTransfers({ ...parts, memory }, await KeptFiles.open(memory))
+  static async open(deps: FileTransfersDeps): Promise<FileTransfers> {
+    const memory = withStoreErrors(deps.memory)
+    return new FileTransfers({ ...deps, memory }, await LocalFiles.open(memory))
   }
 
-  private constructor(parts: FileTransfersParts, kept: KeptFiles) {
-    this.#parts = parts
-    this.#kept = kept
-    this.#progress = new ProgressTeller(parts.clock)
-    this.#nodes = new FileNodes(parts)
+  private constructor(deps: FileTransfersDeps, localFiles: LocalFiles) {
+    this.#deps = deps
+    this.#localFiles = localFiles
+    this.#progress = new ProgressTracker(deps.clock)
+    this.#nodes = new FileNodes(deps)
     this.#uploader = new FileUploader(
-      parts,
-      kept,
+      deps,
+      localFiles,
       this.#nodes,
       this.#progress,
       this.#closing.signal,
     )
-    this.#downloader = new FileDownloader(parts, kept, this.#nodes, this.#progress)
-    this.#stopListening = parts.messenger.onEvent((event) => this.#follow(event))
+    this.#downloader = new FileDownloader(deps, localFiles, this.#nodes, this.#progress)
+    this.#stopListening = deps.messenger.onEvent((event) => this.#handleEvent(event))
   }
 
   /** Registers a listener for progress events, and returns a function that removes it. */
@@ -115,12 +115,12 @@ export class FileTransfers {
    */
   async prepare(
     conversation: string,
-    { content, ...facts }: GivenFile,
+    { content, ...metadata }: OutgoingFile,
     signal?: AbortSignal,
   ): Promise<PreparedFile> {
-    expectSize(content.length)
-    const { name, memory, random, clock } = this.#parts
-    const { owner, nodes } = await this.#nodes.roomOf({ conversation, sender: name }, signal)
+    expectFileSize(content.length)
+    const { name, memory, random, clock } = this.#deps
+    const { owner, nodes } = await this.#nodes.locateFile({ conversation, sender: name }, signal)
     const node = await this.#nodes.chooseNode(owner, nodes, signal)
     const [token] = (await memory.get('words', owner))?.words ?? []
     const [messageId, id, key] = [
@@ -128,39 +128,39 @@ export class FileTransfers {
       contactFileId(random(32), owner, token),
       random(32),
     ]
-    const pieces = countPieces(content.length)
+    const pieces = countChunks(content.length)
     const type = mediaTypeOf(content)
-    const file: AttachedFile = { ...facts, id, key, node, pieces, type, size: content.length }
-    const message = textKey(conversation, name, messageId)
+    const file: AttachedFile = { ...metadata, id, key, node, pieces, type, size: content.length }
+    const message = messageKeyOf(conversation, name, messageId)
     this.#prepared.add(message)
     const row = { key: message, pieces, keptAtMs: clock.nowMs(), isLeaving: true }
-    await this.#kept.addWhole(row, (number) => sealPiece(file, number, content))
+    await this.#localFiles.addCompleteFile(row, (number) => encryptChunk(file, number, content))
     const options = { id: bytesToHex(messageId), file, upload: { state: 'waiting' } } as const
     return { key: message, options }
   }
 
   /** Deletes a prepared file, unless its message was sent. */
   async discard(message: string): Promise<void> {
-    if (this.#prepared.delete(message)) await this.#kept.remove(message)
+    if (this.#prepared.delete(message)) await this.#localFiles.remove(message)
   }
 
   /** Deletes all cached files, but no pending uploads. Returns whether any were deleted. */
-  makeRoom(): Promise<boolean> {
-    return this.#kept.makeRoom()
+  clearCache(): Promise<boolean> {
+    return this.#localFiles.clearCache()
   }
 
   /** Resumes the uploads that an earlier run did not finish. */
-  goOn(): void {
-    if (this.#parts.context !== undefined) this.#resuming = this.#task(() => this.#goOn())
+  resumeUploads(): void {
+    if (this.#deps.context !== undefined) this.#resuming = this.#runTask(() => this.#resumeUploads())
   }
 
-  async #goOn(): Promise<void> {
-    for (const { key, isLeaving } of this.#kept.list()) {
+  async #resumeUploads(): Promise<void> {
+    for (const { key, isLeaving } of this.#localFiles.list()) {
       if (this.#prepared.has(key) || this.#closing.signal.aborted) continue
       const message = await this.#messageOf(key)
       // The file's message was never sent, or has been deleted.
-      if (message?.file === undefined) await this.#kept.remove(key)
-      else if (isLeaving || message.upload?.state === 'waiting') this.#begin(message, message.file)
+      if (message?.file === undefined) await this.#localFiles.remove(key)
+      else if (isLeaving || message.upload?.state === 'waiting') this.#startUpload(message, message.file)
     }
   }
 
@@ -170,18 +170,18 @@ export class FileTransfers {
    */
   async retry(key: string): Promise<void> {
     const message = await this.#expectFile(key)
-    const row = this.#kept.get(key)
+    const row = this.#localFiles.get(key)
     if (row === undefined || message.direction === 'in') {
       throw new ClientError('refused', { code: 'file-not-on-device' })
     }
-    await this.#kept.put({ ...row, keptAtMs: this.#parts.clock.nowMs(), isLeaving: true })
-    await this.#parts.messenger.noteUpload(key, { state: 'waiting' })
-    this.#begin(message, message.file)
+    await this.#localFiles.put({ ...row, keptAtMs: this.#deps.clock.nowMs(), isLeaving: true })
+    await this.#deps.messenger.noteUpload(key, { state: 'waiting' })
+    this.#startUpload(message, message.file)
   }
 
   /** Cancels the transfers of a message's file. */
   stop(key: string): void {
-    for (const { message, stopping } of this.#underWay) if (message === key) stopping.abort()
+    for (const { message, stopping } of this.#activeTransfers) if (message === key) stopping.abort()
   }
 
   /**
@@ -192,7 +192,7 @@ export class FileTransfers {
    */
   async *contentOf(
     key: string,
-    { signal, patienceMs = downloadTimeoutMs }: FetchOptions = {},
+    { signal, patienceMs: timeoutMs = downloadTimeoutMs }: DownloadOptions = {},
   ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
     const message = await this.#expectFile(key)
     expectReadable(message.file)
@@ -202,12 +202,12 @@ export class FileTransfers {
       this.#closing.signal,
       ...(signal === undefined ? [] : [signal]),
     ])
-    const underWay: UnderWay = { message: key, stopping }
-    this.#underWay.add(underWay)
+    const underWay: ActiveTransfer = { message: key, stopping }
+    this.#activeTransfers.add(underWay)
     try {
-      yield* this.#downloader.download(message, stopping, ended, patienceMs)
+      yield* this.#downloader.download(message, stopping, ended, timeoutMs)
     } finally {
-      this.#underWay.delete(underWay)
+      this.#activeTransfers.delete(underWay)
     }
   }
 
@@ -218,38 +218,38 @@ export class FileTransfers {
     await Promise.all(this.#tasks)
   }
 
-  #follow(event: MessengerEvent): void {
+  #handleEvent(event: MessengerEvent): void {
     if (event.kind === 'message') {
       const { message } = event
       this.#prepared.delete(message.key)
       if (message.file === undefined) return
-      if (this.#kept.get(message.key)?.isLeaving) this.#begin(message, message.file)
-      else if (this.#parts.fetchesPictures) this.#fetchLater(message, message.file)
+      if (this.#localFiles.get(message.key)?.isLeaving) this.#startUpload(message, message.file)
+      else if (this.#deps.fetchesPictures) this.#schedulePrefetch(message, message.file)
     }
     if (event.kind === 'message-changed' && event.message.note === 'deleted') {
-      this.#forget(event.message.key)
+      this.#deleteFile(event.message.key)
     }
     if (event.kind === 'conversation-deleted' || event.kind === 'message-removed') {
-      this.#task(() => this.#forgetOf(event.conversation))
+      this.#runTask(() => this.#deleteOrphanedFiles(event.conversation))
     }
   }
 
-  #forget(key: string): void {
+  #deleteFile(key: string): void {
     this.stop(key)
-    if (this.#kept.get(key) !== undefined) this.#task(() => this.#kept.remove(key))
+    if (this.#localFiles.get(key) !== undefined) this.#runTask(() => this.#localFiles.remove(key))
   }
 
   /**
    * Deletes the files of a conversation whose messages no longer exist. Others stay: their messages may have arrived
    * since, or be hidden only for a while.
    */
-  async #forgetOf(conversation: string): Promise<void> {
-    const begin = `${conversation}/`
-    const underWay = [...this.#underWay].map(({ message }) => message)
-    const keys = new Set([...this.#kept.list().map(({ key }) => key), ...underWay])
+  async #deleteOrphanedFiles(conversation: string): Promise<void> {
+    const keyPrefix = `${conversation}/`
+    const underWay = [...this.#activeTransfers].map(({ message }) => message)
+    const keys = new Set([...this.#localFiles.list().map(({ key }) => key), ...underWay])
     for (const key of keys) {
-      const isGone = key.startsWith(begin) && !this.#prepared.has(key)
-      if (isGone && (await this.#messageOf(key)) === undefined) this.#forget(key)
+      const isGone = key.startsWith(keyPrefix) && !this.#prepared.has(key)
+      if (isGone && (await this.#messageOf(key)) === undefined) this.#deleteFile(key)
     }
   }
 
@@ -257,15 +257,15 @@ export class FileTransfers {
    * Downloads a small picture after a random delay, unless the user has not accepted the conversation or the sender's
    * key.
    */
-  #fetchLater(message: Message, { type, size }: AttachedFile): void {
-    const { clock, random, messenger, context } = this.#parts
+  #schedulePrefetch(message: Message, { type, size }: AttachedFile): void {
+    const { clock, random, messenger, context } = this.#deps
     const isWanted = type.startsWith('image/') && size <= prefetchBytesMax
     const { standing } = messenger.conversation(message.conversation) ?? {}
     if (!isWanted || message.isDoubtful || standing !== 'open' || context === undefined) return
-    const [drawn = 0] = random(1)
+    const [randomByte = 0] = random(1)
     const delayMs =
-      prefetchDelayMs.min + ((prefetchDelayMs.max - prefetchDelayMs.min) * drawn) / 255
-    this.#task(async () => {
+      prefetchDelayMs.min + ((prefetchDelayMs.max - prefetchDelayMs.min) * randomByte) / 255
+    this.#runTask(async () => {
       await pause(delayMs, { clock, signal: this.#closing.signal })
       for await (const _ of this.contentOf(message.key)) {
         // Reading the chunks saves them locally, so the picture appears at once when the user opens it.
@@ -273,25 +273,25 @@ export class FileTransfers {
     })
   }
 
-  #begin(message: Message, file: AttachedFile): void {
-    const { context } = this.#parts
+  #startUpload(message: Message, file: AttachedFile): void {
+    const { context } = this.#deps
     const { key } = message
     if (context === undefined || this.#uploading.has(key)) return
-    const underWay: UnderWay = { message: key, stopping: new AbortController() }
-    this.#underWay.add(underWay)
-    const sending = this.#task(async () => {
+    const underWay: ActiveTransfer = { message: key, stopping: new AbortController() }
+    this.#activeTransfers.add(underWay)
+    const sending = this.#runTask(async () => {
       try {
         await this.#uploader.send(message, file, underWay.stopping.signal)
       } finally {
         this.#uploading.delete(key)
-        this.#underWay.delete(underWay)
+        this.#activeTransfers.delete(underWay)
       }
     })
     this.#uploading.set(key, sending)
   }
 
   async #messageOf(key: string): Promise<Message | undefined> {
-    const row = await this.#parts.memory.get('history', key)
+    const row = await this.#deps.memory.get('history', key)
     return row && messageOf(row)
   }
 
@@ -301,7 +301,7 @@ export class FileTransfers {
     throw new ClientError('unknown-name', 'File not found.')
   }
 
-  #task(work: () => Promise<void>): Promise<void> {
+  #runTask(work: () => Promise<void>): Promise<void> {
     const task = work()
       .catch((error: unknown) => {
         if (!(error instanceof ClientError)) throw error
@@ -318,6 +318,6 @@ export class FileTransfers {
  * @throws ClientError `refused`
  */
 function expectReadable({ size, pieces }: AttachedFile): void {
-  if (size >= 0 && size <= fileSizeMax && pieces === countPieces(size)) return
+  if (size >= 0 && size <= fileSizeMax && pieces === countChunks(size)) return
   throw new ClientError('refused', { code: 'file-needs-newer-version' })
 }

@@ -1,39 +1,39 @@
 /** Uploads a message's file, retries after temporary failures, and records the outcome in the message. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import type { FreshClient } from '../../core/context.js'
+import type { DedicatedLane } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import { pause } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { Message } from '../events.js'
-import { sentenceOf } from '../runtime/messenger-parts.js'
+import { errorMessageOf } from '../runtime/messenger-parts.js'
 import { backoffMs, defaultTimings } from '../runtime/timings.js'
 import type { Upload } from '../store/message-store.js'
-import { isForNow } from '../store/transactions.js'
-import type { FileNodes, FileTransfersParts } from './file-nodes.js'
-import type { KeptFiles } from './kept-files.js'
+import { isDiskFullError } from '../store/transactions.js'
+import type { FileNodes, FileTransfersDeps } from './file-nodes.js'
+import type { LocalFiles } from './kept-files.js'
 import { uploadRetryMs, uploadTimeoutMs } from './limits.js'
-import type { ProgressTeller, Told } from './progress.js'
-import { pieceBytes } from './sealed-pieces.js'
-import { isPassing } from './shelf.js'
-import { upload } from './upload.js'
+import type { ProgressTracker, TransferReporter } from './progress.js'
+import { chunkBytes } from './sealed-pieces.js'
+import { isTransientError } from './shelf.js'
+import { uploadChunks } from './upload.js'
 
 export class FileUploader {
-  readonly #parts: FileTransfersParts
-  readonly #kept: KeptFiles
+  readonly #deps: FileTransfersDeps
+  readonly #localFiles: LocalFiles
   readonly #nodes: FileNodes
-  readonly #progress: ProgressTeller
+  readonly #progress: ProgressTracker
   readonly #closing: AbortSignal
 
   /** @param closing Aborts when the program ends. The upload then resumes in the next run. */
   constructor(
-    parts: FileTransfersParts,
-    kept: KeptFiles,
+    deps: FileTransfersDeps,
+    localFiles: LocalFiles,
     nodes: FileNodes,
-    progress: ProgressTeller,
+    progress: ProgressTracker,
     closing: AbortSignal,
   ) {
-    this.#parts = parts
-    this.#kept = kept
+    this.#deps = deps
+    this.#localFiles = localFiles
     this.#nodes = nodes
     this.#progress = progress
     this.#closing = closing
@@ -41,24 +41,24 @@ export class FileUploader {
 
   async send(message: Message, file: AttachedFile, stopped: AbortSignal): Promise<void> {
     const { key } = message
-    const told = this.#progress.of(message, file, 'up')
-    told.waiting()
+    const reporter = this.#progress.of(message, file, 'up')
+    reporter.waiting()
     let failure: unknown
     try {
       const ended = AbortSignal.any([stopped, this.#closing])
-      await this.#sendUntilThere(message, file, ended, told)
+      await this.#uploadWithRetries(message, file, ended, reporter)
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
       failure = error
     }
-    if (this.#closing.aborted) return told.end('stopped')
+    if (this.#closing.aborted) return reporter.end('stopped')
     const upload: Upload | undefined =
-      failure === undefined ? undefined : { state: 'failed', reason: sentenceOf(failure) }
+      failure === undefined ? undefined : { state: 'failed', reason: errorMessageOf(failure) }
     const outcome = stopped.aborted ? 'stopped' : 'failed'
     try {
       await this.#saveOutcome(key, upload)
     } finally {
-      told.end(upload === undefined ? 'done' : outcome, upload?.reason)
+      reporter.end(upload === undefined ? 'done' : outcome, upload?.reason)
     }
   }
 
@@ -67,50 +67,50 @@ export class FileUploader {
    * waiting for ever.
    */
   async #saveOutcome(key: string, upload: Upload | undefined): Promise<void> {
-    const { clock, messenger } = this.#parts
+    const { clock, messenger } = this.#deps
     for (;;) {
       try {
-        const row = this.#kept.get(key)
-        if (row !== undefined) await this.#kept.put({ ...row, isLeaving: false })
+        const row = this.#localFiles.get(key)
+        if (row !== undefined) await this.#localFiles.put({ ...row, isLeaving: false })
         return await messenger.noteUpload(key, upload)
       } catch (error) {
-        if (!isForNow(error)) throw error
+        if (!isDiskFullError(error)) throw error
       }
       await pause(defaultTimings.noRoomMs, { clock, signal: this.#closing })
     }
   }
 
-  async #sendUntilThere(
+  async #uploadWithRetries(
     message: Message,
     file: AttachedFile,
     signal: AbortSignal,
-    told: Told,
+    reporter: TransferReporter,
   ): Promise<void> {
-    const { clock, random } = this.#parts
-    for (let attempt = 1, most = 0; ; attempt++) {
-      let client: FreshClient | undefined
+    const { clock, random } = this.#deps
+    for (let attempt = 1, mostChunks = 0; ; attempt++) {
+      let client: DedicatedLane | undefined
       try {
         client = await this.#nodes.openLane('up', signal)
-        const { owner: name, nodes } = await this.#nodes.roomOf(message, signal)
-        await upload(client, {
+        const { owner: name, nodes } = await this.#nodes.locateFile(message, signal)
+        await uploadChunks(client, {
           clock,
           signal,
           name,
           fileId: file.id,
           pieces: file.pieces,
           nodes: distinct([file.node, ...nodes]),
-          piece: (number) => this.#expectPiece(message.key, number),
+          piece: (number) => this.#readChunk(message.key, number),
           onPieces(count) {
-            if (count > most) attempt = 0
-            most = Math.max(most, count)
-            told.going(Math.min(file.size, count * pieceBytes))
+            if (count > mostChunks) attempt = 0
+            mostChunks = Math.max(mostChunks, count)
+            reporter.going(Math.min(file.size, count * chunkBytes))
           },
         })
         return
       } catch (error) {
-        const { keptAtMs = 0 } = this.#kept.get(message.key) ?? {}
-        if (!isPassing(error) || clock.nowMs() - keptAtMs > uploadTimeoutMs) throw error
-        told.waiting(error.message)
+        const { keptAtMs = 0 } = this.#localFiles.get(message.key) ?? {}
+        if (!isTransientError(error) || clock.nowMs() - keptAtMs > uploadTimeoutMs) throw error
+        reporter.waiting(error.message)
       } finally {
         client?.close().catch(() => {})
       }
@@ -119,9 +119,9 @@ export class FileUploader {
     }
   }
 
-  async #expectPiece(key: string, number: number): Promise<Uint8Array> {
-    const piece = await this.#kept.piece(key, number)
-    if (piece !== undefined) return piece
+  async #readChunk(key: string, number: number): Promise<Uint8Array> {
+    const chunk = await this.#localFiles.piece(key, number)
+    if (chunk !== undefined) return chunk
     throw new ClientError('refused', { code: 'file-gone' })
   }
 }

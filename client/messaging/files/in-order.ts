@@ -1,6 +1,6 @@
 /** Runs numbered tasks concurrently, and yields their results in order. */
 
-export interface Width {
+export interface ConcurrencyWindow {
   readonly atOnce: number
   /**
    * The maximum number of tasks that may be started from the one whose result is awaited. This bounds the buffered
@@ -13,22 +13,22 @@ export interface Width {
  * Yields the results of `work(0)` to `work(count - 1)` in order. It starts no further task once the consumer stops or
  * reaches a failed one.
  */
-export async function* inOrder<Result>(
+export async function* runInOrder<Result>(
   count: number,
-  { atOnce, ahead }: Width,
+  { atOnce, ahead }: ConcurrencyWindow,
   work: (number: number) => Promise<Result>,
 ): AsyncGenerator<Result, void, undefined> {
   const results = new Map<number, Promise<Result>>()
-  let wanted = 0
+  let nextToYield = 0
   let next = 0
   let running = 0
-  let isOver = false
-  const begin = () => {
-    while (!isOver && running < atOnce && next < Math.min(count, wanted + ahead)) {
+  let isStopped = false
+  const startTasks = () => {
+    while (!isStopped && running < atOnce && next < Math.min(count, nextToYield + ahead)) {
       running += 1
       const result = work(next).finally(() => {
         running -= 1
-        begin()
+        startTasks()
       })
       // The rejection is thrown when the consumer reaches this result.
       result.catch(() => {})
@@ -37,13 +37,13 @@ export async function* inOrder<Result>(
     }
   }
   try {
-    for (; wanted < count; wanted++) {
-      begin()
-      const result = results.get(wanted)
-      results.delete(wanted)
+    for (; nextToYield < count; nextToYield++) {
+      startTasks()
+      const result = results.get(nextToYield)
+      results.delete(nextToYield)
       if (result !== undefined) yield await result
     }
   } finally {
-    isOver = true
+    isStopped = true
   }
 }

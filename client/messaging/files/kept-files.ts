@@ -4,27 +4,27 @@
  */
 import { ClientError } from '../../core/errors.js'
 import {
-  type Change,
+  type RowChange,
   type FileRow,
-  type MessageMemory,
+  type MessageStore,
   NothingSavedError,
 } from '../store/message-store.js'
-import { sealedPieceBytes } from './sealed-pieces.js'
+import { encryptedChunkBytes } from './sealed-pieces.js'
 
 /**
  * The maximum size of the cache. Nodes keep files for two weeks, and afterwards only the cache has them. Pending
  * uploads are stored in addition.
  */
-export const keptBytesMax = 256 * 1_024 * 1_024
+export const cacheBytesMax = 256 * 1_024 * 1_024
 /** The number of chunks that are written in one transaction. */
-const writtenAtOnce = 16
+const chunksPerCommit = 16
 
 /**
  * Wraps a store so that its failures become ClientError `memory`. The caller is not at fault and only gets that error;
  * the messenger tells the user what to do.
  */
-export function orMemoryError(memory: MessageMemory): MessageMemory {
-  const told = async <Value>(work: Promise<Value>): Promise<Value> => {
+export function withStoreErrors(store: MessageStore): MessageStore {
+  const wrapErrors = async <Value>(work: Promise<Value>): Promise<Value> => {
     try {
       return await work
     } catch (cause) {
@@ -33,24 +33,24 @@ export function orMemoryError(memory: MessageMemory): MessageMemory {
     }
   }
   return {
-    all: (table) => told(memory.all(table)),
-    get: (table, key) => told(memory.get(table, key)),
-    page: (table, shelf, before, limit) => told(memory.page(table, shelf, before, limit)),
-    commit: (changes) => told(memory.commit(changes)),
+    all: (table) => wrapErrors(store.all(table)),
+    get: (table, key) => wrapErrors(store.get(table, key)),
+    page: (table, shelf, before, limit) => wrapErrors(store.page(table, shelf, before, limit)),
+    commit: (changes) => wrapErrors(store.commit(changes)),
   }
 }
 
-export class KeptFiles {
-  readonly #memory: MessageMemory
+export class LocalFiles {
+  readonly #store: MessageStore
   /** The stored files, by message key. */
   readonly #rows: Map<string, FileRow>
 
-  static async open(memory: MessageMemory): Promise<KeptFiles> {
-    return new KeptFiles(memory, await memory.all('files'))
+  static async open(store: MessageStore): Promise<LocalFiles> {
+    return new LocalFiles(store, await store.all('files'))
   }
 
-  private constructor(memory: MessageMemory, rows: readonly FileRow[]) {
-    this.#memory = memory
+  private constructor(store: MessageStore, rows: readonly FileRow[]) {
+    this.#store = store
     this.#rows = new Map(rows.map((row) => [row.key, row]))
   }
 
@@ -67,37 +67,37 @@ export class KeptFiles {
    * more.
    * @throws ClientError `memory` if the disk is still full. No part of the file remains then.
    */
-  async addWhole(row: FileRow, piece: (number: number) => Uint8Array): Promise<void> {
+  async addCompleteFile(row: FileRow, piece: (number: number) => Uint8Array): Promise<void> {
     try {
-      await this.#addWhole(row, piece)
+      await this.#addCompleteFile(row, piece)
     } catch (error) {
       const isFull = error instanceof ClientError && error.code === 'memory'
-      if (!isFull || !(await this.makeRoom())) throw error
-      await this.#addWhole(row, piece)
+      if (!isFull || !(await this.clearCache())) throw error
+      await this.#addCompleteFile(row, piece)
     }
   }
 
   /** Deletes all cached files, but no pending uploads. Returns true if there were any and all were deleted. */
-  async makeRoom(): Promise<boolean> {
-    const kept = this.list().filter(({ isLeaving }) => !isLeaving)
+  async clearCache(): Promise<boolean> {
+    const cached = this.list().filter(({ isLeaving }) => !isLeaving)
     try {
-      for (const { key } of kept) await this.remove(key)
-      return kept.length > 0
+      for (const { key } of cached) await this.remove(key)
+      return cached.length > 0
     } catch (error) {
       if (error instanceof ClientError) return false
       throw error
     }
   }
 
-  async #addWhole(row: FileRow, piece: (number: number) => Uint8Array): Promise<void> {
+  async #addCompleteFile(row: FileRow, piece: (number: number) => Uint8Array): Promise<void> {
     try {
       await this.put(row)
-      for (let from = 0; from < row.pieces; from += writtenAtOnce) {
-        const count = Math.min(writtenAtOnce, row.pieces - from)
+      for (let from = 0; from < row.pieces; from += chunksPerCommit) {
+        const count = Math.min(chunksPerCommit, row.pieces - from)
         const numbers = Array.from({ length: count }, (_, i) => from + i)
         await this.#commit(
           numbers.map((number) => {
-            return { table: 'pieces', put: pieceRow(row.key, number, piece(number)) }
+            return { table: 'pieces', put: chunkRow(row.key, number, piece(number)) }
           }),
         )
       }
@@ -112,7 +112,7 @@ export class KeptFiles {
    * @throws ClientError `memory`
    */
   async put(row: FileRow): Promise<void> {
-    await this.#makeRoom(row)
+    await this.#evictFor(row)
     await this.#commit([{ table: 'files', put: row }])
     this.#rows.set(row.key, row)
   }
@@ -123,12 +123,12 @@ export class KeptFiles {
    */
   async addPiece(message: string, number: number, sealed: Uint8Array): Promise<void> {
     if (!this.#rows.has(message)) return
-    await this.#commit([{ table: 'pieces', put: pieceRow(message, number, sealed) }])
+    await this.#commit([{ table: 'pieces', put: chunkRow(message, number, sealed) }])
   }
 
   async piece(message: string, number: number): Promise<Uint8Array | undefined> {
     if (!this.#rows.has(message)) return undefined
-    return (await this.#memory.get('pieces', pieceKey(message, number)))?.piece
+    return (await this.#store.get('pieces', chunkKey(message, number)))?.piece
   }
 
   async remove(message: string): Promise<void> {
@@ -139,9 +139,9 @@ export class KeptFiles {
     ])
   }
 
-  async #commit(changes: readonly Change[]): Promise<void> {
+  async #commit(changes: readonly RowChange[]): Promise<void> {
     try {
-      await this.#memory.commit(changes)
+      await this.#store.commit(changes)
     } catch (cause) {
       if (!(cause instanceof NothingSavedError)) throw cause
       throw new ClientError(
@@ -154,37 +154,37 @@ export class KeptFiles {
   }
 
   /** Evicts cached files, oldest first, until the added file fits within `cacheBytesMax`. */
-  async #makeRoom(added: FileRow): Promise<void> {
+  async #evictFor(added: FileRow): Promise<void> {
     const others = this.list().filter(({ key, isLeaving }) => key !== added.key && !isLeaving)
     others.sort((a, b) => a.keptAtMs - b.keptAtMs)
-    let taken = [added, ...others].reduce((sum, { pieces }) => sum + pieces * sealedPieceBytes, 0)
+    let usedBytes = [added, ...others].reduce((sum, { pieces }) => sum + pieces * encryptedChunkBytes, 0)
     for (const { key, pieces } of others) {
-      if (taken <= keptBytesMax) return
+      if (usedBytes <= cacheBytesMax) return
       await this.remove(key)
-      taken -= pieces * sealedPieceBytes
+      usedBytes -= pieces * encryptedChunkBytes
     }
   }
 }
 
-const pieceKey = (message: string, number: number) => `${message} ${number}`
+const chunkKey = (message: string, number: number) => `${message} ${number}`
 
-function pieceRow(message: string, number: number, piece: Uint8Array) {
-  return { key: pieceKey(message, number), shelf: message, place: number, piece }
+function chunkRow(message: string, number: number, piece: Uint8Array) {
+  return { key: chunkKey(message, number), shelf: message, place: number, piece }
 }
 
 /**
  * Wraps a store so that messages have priority: if a commit finds the disk full, the file cache is cleared and the
  * commit is retried.
  */
-export function textsFirst(memory: MessageMemory, makeRoom: () => Promise<boolean>): MessageMemory {
+export function withCacheEviction(store: MessageStore, clearCache: () => Promise<boolean>): MessageStore {
   return {
-    ...memory,
+    ...store,
     async commit(changes) {
       try {
-        await memory.commit(changes)
+        await store.commit(changes)
       } catch (error) {
-        if (!(error instanceof NothingSavedError) || !(await makeRoom())) throw error
-        await memory.commit(changes)
+        if (!(error instanceof NothingSavedError) || !(await clearCache())) throw error
+        await store.commit(changes)
       }
     },
   }

@@ -4,7 +4,7 @@ import { asciiBytes } from '../../../proto/basics/bytes.js'
 export const unknownMediaType = 'application/octet-stream'
 
 /** File signatures: the bytes at an offset that identify a type. */
-const marks: readonly (readonly [type: string, at: number, mark: string])[] = [
+const signatures: readonly (readonly [type: string, at: number, mark: string])[] = [
   ['image/jpeg', 0, '\xff\xd8\xff'],
   ['image/png', 0, '\x89PNG\r\n\x1a\n'],
   ['image/gif', 0, 'GIF8'],
@@ -32,33 +32,33 @@ const headBytes = 65_536
  * `text/plain`, including HTML and SVG.
  */
 export function mediaTypeOf(content: Uint8Array): string {
-  const known = marks.find(([, at, mark]) => hasAt(content, at, mark))
+  const known = signatures.find(([, at, signature]) => matchesAt(content, at, signature))
   if (known !== undefined) return known[0]
   const head = content.subarray(0, headBytes)
-  if (hasAt(head, 0, '\x1a\x45\xdf\xa3')) {
+  if (matchesAt(head, 0, '\x1a\x45\xdf\xa3')) {
     // The prefix `V_` alone would occur by chance in most audio files.
-    const isFilm = ['V_VP', 'V_AV', 'V_MP'].some((codec) => has(head, codec))
-    return isFilm ? 'video/webm' : 'audio/webm'
+    const isVideo = ['V_VP', 'V_AV', 'V_MP'].some((codec) => containsAscii(head, codec))
+    return isVideo ? 'video/webm' : 'audio/webm'
   }
-  if (hasAt(head, 0, 'OggS')) return has(head, 'theora') ? 'video/ogg' : 'audio/ogg'
-  if (hasAt(head, 4, 'ftyp')) {
-    return has(head, 'soun') && !has(head, 'vide') ? 'audio/mp4' : 'video/mp4'
+  if (matchesAt(head, 0, 'OggS')) return containsAscii(head, 'theora') ? 'video/ogg' : 'audio/ogg'
+  if (matchesAt(head, 4, 'ftyp')) {
+    return containsAscii(head, 'soun') && !containsAscii(head, 'vide') ? 'audio/mp4' : 'video/mp4'
   }
   const isMpegAudio = content[0] === 0xff && ((content[1] ?? 0) & 0xe6) === 0xe2
   if (isMpegAudio) return 'audio/mpeg'
   return isText(content) ? 'text/plain' : unknownMediaType
 }
 
-function bytesOf(mark: string): Uint8Array {
-  return Uint8Array.from(mark, (character) => character.charCodeAt(0))
+function bytesOf(signature: string): Uint8Array {
+  return Uint8Array.from(signature, (character) => character.charCodeAt(0))
 }
 
-function hasAt(content: Uint8Array, at: number, mark: string): boolean {
-  return bytesOf(mark).every((byte, i) => content[at + i] === byte)
+function matchesAt(content: Uint8Array, at: number, signature: string): boolean {
+  return bytesOf(signature).every((byte, i) => content[at + i] === byte)
 }
 
-function has(content: Uint8Array, mark: string): boolean {
-  const [first = 0, ...others] = asciiBytes(mark)
+function containsAscii(content: Uint8Array, signature: string): boolean {
+  const [first = 0, ...others] = asciiBytes(signature)
   for (let at = content.indexOf(first); at !== -1; at = content.indexOf(first, at + 1)) {
     if (others.every((byte, i) => content[at + 1 + i] === byte)) return true
   }

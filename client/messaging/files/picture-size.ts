@@ -6,7 +6,7 @@
  * It does not measure AVIF and HEIC, whose containers need not state the size of the video frames inside.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { wordAt } from './picture-details/plain-picture.js'
+import { asciiAt } from './picture-details/plain-picture.js'
 
 /** The format and dimensions that a picture's header states. */
 export interface PictureSize {
@@ -69,7 +69,7 @@ function include(found: Measurement, width: number, height: number): void {
 }
 
 function nameAt({ buffer, byteOffset, byteLength }: DataView, at: number): string {
-  return wordAt(new Uint8Array(buffer, byteOffset, byteLength), at, 4)
+  return asciiAt(new Uint8Array(buffer, byteOffset, byteLength), at, 4)
 }
 
 /**

@@ -3,20 +3,20 @@
  * is authenticated, and a node that returns a wrong one is not asked again.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import type { FreshClient } from '../../core/context.js'
+import type { DedicatedLane } from '../../core/context.js'
 import { ClientError, misbehaviour } from '../../core/errors.js'
-import { expectOtherHomeHelps, worstOf } from '../../core/requests/failures.js'
+import { rethrowUnlessNextNodeHelps, mostInformativeError } from '../../core/requests/failures.js'
 import { deadlineIn, pause, remainingMs } from '../../core/waiting.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import { downloadRetryMs, stalledMs } from './limits.js'
-import { openPiece, sealedPieceBytes } from './sealed-pieces.js'
-import { askShelf, type Ending, isPassing, isWayLost, type Shelf, shelfAt } from './shelf.js'
+import { decryptChunk, encryptedChunkBytes } from './sealed-pieces.js'
+import { askBlobStore, type Cancellation, isTransientError, isConnectionLost, type RemoteBlobStore, findBlobStore } from './shelf.js'
 
-export interface PieceTakerParts extends Ending {
+export interface ChunkFetcherDeps extends Cancellation {
   readonly signal: AbortSignal
   readonly file: AttachedFile
   /** Opens a lane with new sender tags. The fetcher closes it. */
-  readonly open: () => Promise<FreshClient>
+  readonly open: () => Promise<DedicatedLane>
   /** Returns the keys of other nodes that may have the file. */
   readonly others: () => Promise<readonly Uint8Array[]>
   /** The download fails if no chunk arrives for this long. */
@@ -25,46 +25,46 @@ export interface PieceTakerParts extends Ending {
   readonly onWaiting: () => void
 }
 
-export interface TakenPiece {
+export interface FetchedChunk {
   readonly sealed: Uint8Array
   readonly content: Uint8Array
 }
 
-export class PieceTaker {
-  readonly #parts: PieceTakerParts
-  #client: Promise<FreshClient> | undefined
-  #shelf: Promise<Shelf> | undefined
+export class ChunkFetcher {
+  readonly #deps: ChunkFetcherDeps
+  #client: Promise<DedicatedLane> | undefined
+  #blobStore: Promise<RemoteBlobStore> | undefined
   /** The nodes that returned a wrong chunk or refused for good, by node key (hex), each with its error. */
   readonly #excluded = new Map<string, ClientError>()
   /** True until the first search, which asks only the node that the sender has named. */
-  #isFirst = true
-  #lastMs: number | undefined
+  #isFirstSearch = true
+  #lastProgressMs: number | undefined
 
-  constructor(parts: PieceTakerParts) {
-    this.#parts = parts
+  constructor(deps: ChunkFetcherDeps) {
+    this.#deps = deps
   }
 
   /**
    * Downloads and decrypts one chunk, retrying temporary failures.
    * @throws ClientError `timeout`, `misbehaviour`, `refused`, `aborted`
    */
-  async take(number: number): Promise<TakenPiece> {
+  async take(number: number): Promise<FetchedChunk> {
     for (let attempt = 0; ; attempt++) {
-      this.#shelf ??= this.#find()
-      const finding = this.#shelf
-      let shelf: Shelf | undefined
+      this.#blobStore ??= this.#findBlobStore()
+      const finding = this.#blobStore
+      let blobStore: RemoteBlobStore | undefined
       try {
-        shelf = await finding
-        const taken = await this.#takeAt(shelf, number)
-        this.#lastMs = this.#parts.clock.elapsedMs()
-        return taken
+        blobStore = await finding
+        const chunk = await this.#fetchFrom(blobStore, number)
+        this.#lastProgressMs = this.#deps.clock.elapsedMs()
+        return chunk
       } catch (error) {
-        if (this.#shelf === finding) this.#shelf = undefined
-        if (!isPassing(error)) {
-          if (shelf === undefined) throw error
-          this.#excluded.set(bytesToHex(shelf.node), expectOtherHomeHelps(error))
+        if (this.#blobStore === finding) this.#blobStore = undefined
+        if (!isTransientError(error)) {
+          if (blobStore === undefined) throw error
+          this.#excluded.set(bytesToHex(blobStore.node), rethrowUnlessNextNodeHelps(error))
         }
-        if (isWayLost(error) && shelf !== undefined) this.#leave(shelf.client)
+        if (isConnectionLost(error) && blobStore !== undefined) this.#dropLane(blobStore.client)
         await this.#pause(attempt, error)
       }
     }
@@ -78,24 +78,24 @@ export class PieceTaker {
     client?.then((one) => one.close()).catch(() => {})
   }
 
-  async #takeAt(shelf: Shelf, number: number): Promise<TakenPiece> {
-    const { file, clock, signal, onWaiting } = this.#parts
+  async #fetchFrom(blobStore: RemoteBlobStore, number: number): Promise<FetchedChunk> {
+    const { file, clock, signal, onWaiting } = this.#deps
     const stalled = deadlineIn(clock, stalledMs, signal)
     const body = {
       kind: 'take-piece',
       fileId: file.id,
       number,
-      bytesMax: sealedPieceBytes,
+      bytesMax: encryptedChunkBytes,
     } as const
     for (;;) {
-      const { piece: sealed } = await askShelf(shelf, body, this.#parts)
+      const { piece: sealed } = await askBlobStore(blobStore, body, this.#deps)
       if (sealed !== undefined) {
-        const content = openPiece(file, number, sealed)
+        const content = decryptChunk(file, number, sealed)
         if (content !== undefined) return { sealed, content }
-        throw misbehaviour(shelf.address, 'answer', 'this is not the piece that was sent.')
+        throw misbehaviour(blobStore.address, 'answer', 'this is not the piece that was sent.')
       }
       onWaiting()
-      if (remainingMs(stalled) === 0) throw notThere()
+      if (remainingMs(stalled) === 0) throw notAvailableError()
       await pause(downloadRetryMs.first, stalled)
     }
   }
@@ -104,45 +104,45 @@ export class PieceTaker {
    * Finds the node that has the most chunks: the one that the sender has named or, if that has none, another home node
    * of the same name.
    */
-  async #find(): Promise<Shelf> {
-    const { file, others, onWaiting } = this.#parts
+  async #findBlobStore(): Promise<RemoteBlobStore> {
+    const { file, others, onWaiting } = this.#deps
     const client = await this.#connect()
-    const isFirst = this.#isFirst
-    this.#isFirst = false
+    const isFirst = this.#isFirstSearch
+    this.#isFirstSearch = false
     const named = bytesToHex(file.node)
     const further = isFirst ? [] : (await others()).filter((node) => bytesToHex(node) !== named)
     const asked = [file.node, ...further].filter((node) => !this.#excluded.has(bytesToHex(node)))
     const failures: ClientError[] = []
-    let best: { readonly shelf: Shelf; readonly count: number } | undefined
+    let best: { readonly shelf: RemoteBlobStore; readonly count: number } | undefined
     for (const node of asked) {
       try {
-        const shelf = await shelfAt(client, node, this.#parts)
-        const count = shelf === undefined ? 0 : await this.#countAt(shelf)
-        if (shelf !== undefined && count > (best?.count ?? 0)) best = { shelf, count }
+        const blobStore = await findBlobStore(client, node, this.#deps)
+        const count = blobStore === undefined ? 0 : await this.#countChunksAt(blobStore)
+        if (blobStore !== undefined && count > (best?.count ?? 0)) best = { shelf: blobStore, count }
         if (count === file.pieces) break
       } catch (error) {
-        failures.push(expectOtherHomeHelps(error))
+        failures.push(rethrowUnlessNextNodeHelps(error))
       }
     }
     if (best !== undefined) return best.shelf
-    if (asked.length === 0 && !isFirst) throw worstOf([...this.#excluded.values()])
+    if (asked.length === 0 && !isFirst) throw mostInformativeError([...this.#excluded.values()])
     onWaiting()
-    if (failures.length === asked.length && failures.every(isWayLost)) this.#leave(client)
-    throw failures.find(isPassing) ?? notThere()
+    if (failures.length === asked.length && failures.every(isConnectionLost)) this.#dropLane(client)
+    throw failures.find(isTransientError) ?? notAvailableError()
   }
 
-  async #countAt(shelf: Shelf): Promise<number> {
-    const body = { kind: 'shelf-state', fileId: this.#parts.file.id } as const
-    const { file } = await askShelf(shelf, body, this.#parts)
+  async #countChunksAt(blobStore: RemoteBlobStore): Promise<number> {
+    const body = { kind: 'shelf-state', fileId: this.#deps.file.id } as const
+    const { file } = await askBlobStore(blobStore, body, this.#deps)
     return file?.isThere.filter((isThere) => isThere).length ?? 0
   }
 
-  async #connect(): Promise<FreshClient> {
-    const opening = this.#client ?? this.#parts.open()
+  async #connect(): Promise<DedicatedLane> {
+    const opening = this.#client ?? this.#deps.open()
     this.#client = opening
     try {
       const client = await opening
-      this.#lastMs ??= this.#parts.clock.elapsedMs()
+      this.#lastProgressMs ??= this.#deps.clock.elapsedMs()
       return client
     } catch (error) {
       if (this.#client === opening) this.#client = undefined
@@ -151,8 +151,8 @@ export class PieceTaker {
   }
 
   /** Closes a lane that seems broken, so that the next request opens a new one. */
-  #leave(client: FreshClient): void {
-    const { signal } = this.#parts
+  #dropLane(client: DedicatedLane): void {
+    const { signal } = this.#deps
     if (signal.aborted) return
     const current = this.#client
     void current?.then((one) => {
@@ -166,20 +166,20 @@ export class PieceTaker {
    * @throws ClientError `timeout` if no chunk has arrived for too long
    */
   async #pause(attempt: number, cause: unknown): Promise<void> {
-    const { clock, patienceMs } = this.#parts
+    const { clock, patienceMs } = this.#deps
     const nowMs = clock.elapsedMs()
-    this.#lastMs ??= nowMs
-    const leftMs = this.#lastMs + patienceMs - nowMs
+    this.#lastProgressMs ??= nowMs
+    const leftMs = this.#lastProgressMs + patienceMs - nowMs
     if (leftMs <= 0) {
       const reason =
         cause instanceof Error ? cause.message : ({ code: 'file-download-failed' } as const)
       throw new ClientError('timeout', reason, {}, { cause })
     }
     const pauseMs = Math.min(downloadRetryMs.max, downloadRetryMs.first * 2 ** attempt)
-    await pause(Math.min(pauseMs, leftMs), this.#parts)
+    await pause(Math.min(pauseMs, leftMs), this.#deps)
   }
 }
 
-function notThere(): ClientError {
+function notAvailableError(): ClientError {
   return new ClientError('pending', { code: 'file-not-available' })
 }

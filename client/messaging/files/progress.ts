@@ -27,7 +27,7 @@ export interface FileProgress {
 }
 
 /** The time and the progress at which a transfer started or resumed. */
-export interface Departure {
+export interface TransferStart {
   readonly atMs: number
   readonly doneBytes: number
 }
@@ -39,8 +39,8 @@ export interface Departure {
 const measuredMsMin = 1_000
 
 /** Estimates the remaining time from the mean speed since the start. Returns undefined if there is too little data. */
-export function remainingMs(
-  { atMs, doneBytes: before }: Departure,
+export function estimateRemainingMs(
+  { atMs, doneBytes: before }: TransferStart,
   nowMs: number,
   { doneBytes, bytes }: Pick<FileProgress, 'doneBytes' | 'bytes'>,
 ): number | undefined {
@@ -50,24 +50,24 @@ export function remainingMs(
   return Math.round(((bytes - doneBytes) * tookMs) / moved)
 }
 
-export interface Told {
+export interface TransferReporter {
   waiting(reason?: string): void
   going(doneBytes: number): void
   end(state: FileProgress['state'], reason?: string): void
 }
 
 /** Emits progress events to listeners, and tracks the active transfers. */
-export class ProgressTeller {
+export class ProgressTracker {
   readonly #clock: Pick<Clock, 'elapsedMs'>
   readonly #listeners = new Set<(progress: FileProgress) => void>()
-  readonly #underWay = new Map<string, FileProgress>()
+  readonly #activeTransfers = new Map<string, FileProgress>()
 
   constructor(clock: Pick<Clock, 'elapsedMs'>) {
     this.#clock = clock
   }
 
   get underWay(): readonly FileProgress[] {
-    return [...this.#underWay.values()]
+    return [...this.#activeTransfers.values()]
   }
 
   /** Registers a listener, and returns a function that removes it. */
@@ -81,36 +81,36 @@ export class ProgressTeller {
     { key, conversation }: Pick<Message, 'key' | 'conversation'>,
     { size }: Pick<AttachedFile, 'size'>,
     direction: FileProgress['direction'],
-  ): Told {
+  ): TransferReporter {
     const clock = this.#clock
     const common = { kind: 'file-progress', message: key, conversation, direction } as const
     let doneBytes = 0
-    let departure: Departure | undefined
-    let isOver = false
-    const tell = (state: FileProgress['state'], more: Partial<FileProgress> = {}) => {
+    let start: TransferStart | undefined
+    let hasEnded = false
+    const emit = (state: FileProgress['state'], more: Partial<FileProgress> = {}) => {
       // A chunk may still arrive just after the user has stopped the transfer.
-      if (isOver) return
+      if (hasEnded) return
       const progress: FileProgress = { ...common, state, doneBytes, bytes: size, ...more }
       const name = `${direction} ${key}`
-      if (state === 'waiting' || state === 'going') this.#underWay.set(name, progress)
-      else this.#underWay.delete(name)
+      if (state === 'waiting' || state === 'going') this.#activeTransfers.set(name, progress)
+      else this.#activeTransfers.delete(name)
       for (const listener of [...this.#listeners]) listener(progress)
     }
     return {
       waiting(reason) {
-        departure = undefined
-        tell('waiting', reason === undefined ? {} : { reason })
+        start = undefined
+        emit('waiting', reason === undefined ? {} : { reason })
       },
       going(bytes) {
         doneBytes = bytes
         const nowMs = clock.elapsedMs()
-        departure ??= { atMs: nowMs, doneBytes }
-        const leftMs = remainingMs(departure, nowMs, { doneBytes, bytes: size })
-        tell('going', leftMs === undefined ? {} : { remainingMs: leftMs })
+        start ??= { atMs: nowMs, doneBytes }
+        const leftMs = estimateRemainingMs(start, nowMs, { doneBytes, bytes: size })
+        emit('going', leftMs === undefined ? {} : { remainingMs: leftMs })
       },
       end(state, reason) {
-        tell(state, reason === undefined ? {} : { reason })
-        isOver = true
+        emit(state, reason === undefined ? {} : { reason })
+        hasEnded = true
       },
     }
   }

@@ -3,32 +3,32 @@
  * priority over files, and networks are slow.
  */
 import type { FileRequestBody } from '../../../proto/requests/files.js'
-import type { FreshClient } from '../../core/context.js'
+import type { DedicatedLane } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
-import { isOutOfReach } from '../../core/requests/failures.js'
+import { isUnreachableError } from '../../core/requests/failures.js'
 import {
   backgroundDeadline,
   type Deadline,
   pause,
   remainingMs,
-  sooner,
+  narrowDeadline,
 } from '../../core/waiting.js'
-import { withNodeOf } from '../mail/home-nodes.js'
+import { withNodeByKey } from '../mail/home-nodes.js'
 
-export interface Shelf {
-  readonly client: FreshClient
+export interface RemoteBlobStore {
+  readonly client: DedicatedLane
   /** The key of the node. */
   readonly node: Uint8Array
   readonly address: string
 }
 
-export type Ending = Pick<Deadline, 'clock' | 'signal'>
+export type Cancellation = Pick<Deadline, 'clock' | 'signal'>
 
 /** The timeout for a node to introduce itself. */
-const findingMs = 30_000
+const introductionTimeoutMs = 30_000
 /** The timeout for transferring one chunk. The request is repeated during this time. */
-const answerMsMax = 60_000
+const chunkTimeoutMs = 60_000
 /** The maximum time for which a request is retried while the node answers that it is busy. */
 const busyMsMax = 180_000
 const pauseMsMin = 1_000
@@ -37,13 +37,13 @@ const pauseMsMin = 1_000
  * Contacts a node and returns its blob store, or undefined if the node does not store files.
  * @throws ClientError the errors of node requests
  */
-export async function shelfAt(
-  client: FreshClient,
+export async function findBlobStore(
+  client: DedicatedLane,
   node: Uint8Array,
-  { clock, signal }: Ending,
-): Promise<Shelf | undefined> {
-  const deadline = backgroundDeadline(clock, findingMs, signal)
-  const { address, hasShelf } = await withNodeOf(client, node, deadline, 1, async (one) => one)
+  { clock, signal }: Cancellation,
+): Promise<RemoteBlobStore | undefined> {
+  const deadline = backgroundDeadline(clock, introductionTimeoutMs, signal)
+  const { address, hasShelf } = await withNodeByKey(client, node, deadline, 1, async (one) => one)
   return hasShelf ? { client, node, address } : undefined
 }
 
@@ -51,21 +51,21 @@ export async function shelfAt(
  * Sends a request to a blob store, and retries it while the node is busy.
  * @throws ClientError the errors of node requests; `refused` if waiting would not help, or would take too long
  */
-export async function askShelf<Body extends FileRequestBody>(
-  { client, address }: Shelf,
+export async function askBlobStore<Body extends FileRequestBody>(
+  { client, address }: RemoteBlobStore,
   body: Body,
-  { clock, signal }: Ending,
+  { clock, signal }: Cancellation,
 ): Promise<AnswerTo<Body>> {
-  const patience = backgroundDeadline(clock, busyMsMax, signal)
+  const busyDeadline = backgroundDeadline(clock, busyMsMax, signal)
   for (;;) {
     try {
-      const answer = await client.federation.ask(address, body, sooner(patience, answerMsMax))
+      const answer = await client.federation.ask(address, body, narrowDeadline(busyDeadline, chunkTimeoutMs))
       return answer.body
     } catch (error) {
-      if (!isForNow(error)) throw error
+      if (!isBusyRefusal(error)) throw error
       const pauseMs = Math.max(pauseMsMin, error.details.refusal?.retryAfterMs ?? 0)
-      if (pauseMs >= remainingMs(patience)) throw error
-      await pause(pauseMs, patience)
+      if (pauseMs >= remainingMs(busyDeadline)) throw error
+      await pause(pauseMs, busyDeadline)
     }
   }
 }
@@ -74,20 +74,20 @@ export async function askShelf<Body extends FileRequestBody>(
  * Whether a node has refused a request that it will probably accept soon. A full blob store does not count, since
  * freeing space takes hours.
  */
-function isForNow(error: unknown): error is ClientError {
+function isBusyRefusal(error: unknown): error is ClientError {
   if (!(error instanceof ClientError)) return false
   const { refusal } = error.details
   return error.code === 'refused' && refusal?.retry === true && refusal.code !== 'mailbox-full'
 }
 
 /** Whether an error means that our connection to the node is lost, or that the node is down. */
-export function isWayLost(error: unknown): error is ClientError {
-  return isOutOfReach(error) || (error instanceof ClientError && error.code === 'closed')
+export function isConnectionLost(error: unknown): error is ClientError {
+  return isUnreachableError(error) || (error instanceof ClientError && error.code === 'closed')
 }
 
 /** Whether an error is temporary, so that a later attempt may succeed without any action by the user. */
-export function isPassing(error: unknown): error is ClientError {
-  if (isWayLost(error) || isForNow(error)) return true
+export function isTransientError(error: unknown): error is ClientError {
+  if (isConnectionLost(error) || isBusyRefusal(error)) return true
   const codes = ['pending', 'outdated', 'unsettled', 'clock']
   return error instanceof ClientError && codes.includes(error.code)
 }

@@ -1,11 +1,11 @@
 /** Uploads the chunks of a file to a node that stores them for the recipient. */
-import type { FreshClient } from '../../core/context.js'
+import type { DedicatedLane } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
-import { expectOtherHomeHelps, worstOf } from '../../core/requests/failures.js'
+import { rethrowUnlessNextNodeHelps, mostInformativeError } from '../../core/requests/failures.js'
 import { uploadChunksMax } from './limits.js'
-import { askShelf, type Ending, isPassing, type Shelf, shelfAt } from './shelf.js'
+import { askBlobStore, type Cancellation, isTransientError, type RemoteBlobStore, findBlobStore } from './shelf.js'
 
-export interface Upload extends Ending {
+export interface ChunkUpload extends Cancellation {
   /** The name whose quota the file uses. */
   readonly name: string
   /** The keys of the nodes that may store the file, in order of preference. */
@@ -22,43 +22,43 @@ export interface Upload extends Ending {
  * Uploads the missing chunks to the first node that accepts the file. Calling it again resumes the upload.
  * @throws ClientError; `isTransientError` tells whether to try again
  */
-export async function upload(client: FreshClient, file: Upload): Promise<void> {
+export async function uploadChunks(client: DedicatedLane, file: ChunkUpload): Promise<void> {
   const failures: ClientError[] = []
   for (const node of file.nodes) {
     let hasAnswered = false
     try {
-      const shelf = await shelfAt(client, node, file)
-      if (shelf === undefined) {
+      const blobStore = await findBlobStore(client, node, file)
+      if (blobStore === undefined) {
         failures.push(
           new ClientError('refused', 'The home nodes of this name do not support files.'),
         )
         continue
       }
-      const state = await askShelf(shelf, { kind: 'shelf-state', fileId: file.fileId }, file)
+      const state = await askBlobStore(blobStore, { kind: 'shelf-state', fileId: file.fileId }, file)
       hasAnswered = true
-      return await sendMissing(shelf, file, state.file?.isThere ?? [])
+      return await sendMissing(blobStore, file, state.file?.isThere ?? [])
     } catch (error) {
       // This node may have some chunks already, so it gets the rest once it is reachable again.
-      if (hasAnswered && isPassing(error)) throw error
-      failures.push(expectOtherHomeHelps(error))
+      if (hasAnswered && isTransientError(error)) throw error
+      failures.push(rethrowUnlessNextNodeHelps(error))
     }
   }
-  throw failures.find(isPassing) ?? worstOf(failures)
+  throw failures.find(isTransientError) ?? mostInformativeError(failures)
 }
 
-async function sendMissing(shelf: Shelf, file: Upload, isThere: readonly boolean[]): Promise<void> {
+async function sendMissing(blobStore: RemoteBlobStore, file: ChunkUpload, isStored: readonly boolean[]): Promise<void> {
   const { name, fileId, pieces, onPieces } = file
   const missing = Array.from({ length: pieces }, (_, number) => number).filter(
-    (number) => isThere[number] !== true,
+    (number) => isStored[number] !== true,
   )
-  let there = pieces - missing.length
-  onPieces(there)
+  let storedCount = pieces - missing.length
+  onPieces(storedCount)
   const sendNext = async () => {
     for (let number = missing.shift(); number !== undefined; number = missing.shift()) {
       const piece = await file.piece(number)
-      await askShelf(shelf, { kind: 'shelve', name, fileId, number, pieces, piece }, file)
-      there += 1
-      onPieces(there)
+      await askBlobStore(blobStore, { kind: 'shelve', name, fileId, number, pieces, piece }, file)
+      storedCount += 1
+      onPieces(storedCount)
     }
   }
   try {

@@ -1,15 +1,15 @@
 /** Implements the user's group operations, such as inviting and leaving. `roles/permissions.ts` checks the user's role. */
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
-import { expectTrusted } from '../contacts/contacts.js'
+import { assertKeysTrusted } from '../contacts/contacts.js'
 import { formerNamesMax } from '../content/group-door.js'
 import { putNote } from '../conversations/history.js'
-import { tellLifetime } from '../conversations/set-lifetime.js'
+import { sendLifetime } from '../conversations/set-lifetime.js'
 import { conversationOf } from '../conversations/views.js'
-import { answerAll } from '../receive/receipts.js'
-import { callDeadline, type MessengerParts } from '../runtime/messenger-parts.js'
-import { stepAsking } from '../runtime/step-asking.js'
-import { expectWriting, queueContent } from '../send/outgoing-messages.js'
+import { flushReceipts } from '../receive/receipts.js'
+import { callDeadline, type MessengerDeps } from '../runtime/messenger-parts.js'
+import { stepWithLookups } from '../runtime/step-asking.js'
+import { requireWritableGroup, queueContent } from '../send/outgoing-messages.js'
 import type { ConversationRow, GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { notifyRemoved, removeName } from './announced-removals.js'
@@ -20,14 +20,14 @@ import {
   sequencerGoneReason,
 } from './commits/successors.js'
 import { awaitReturn } from './departures.js'
-import { expectGroup, namesOf, writingGroup } from './group-states.js'
-import { tellLink } from './join-links/group-link.js'
-import { queueLeftNote } from './left-notes.js'
+import { requireGroupConversation, memberNamesOf, activeGroupOf } from './group-states.js'
+import { sendLinkState } from './join-links/group-link.js'
+import { queueLeaveNote } from './left-notes.js'
 import { activeNames, currentGroupOf, isAwaited } from './membership.js'
-import { foundGroup, gatherPackages } from './new-group.js'
-import { foundPair } from './new-pair.js'
-import { putChange } from './pending-changes.js'
-import { expectAllowed, isAdmin, mayRecreate } from './roles/permissions.js'
+import { createMlsGroup, gatherKeyPackages } from './new-group.js'
+import { createDirectGroup } from './new-pair.js'
+import { queueGroupChange } from './pending-changes.js'
+import { assertPermission, isAdmin, mayRecreate } from './roles/permissions.js'
 import { firstClaim } from './roles/role-changes.js'
 
 /** Options for creating a group. */
@@ -44,24 +44,24 @@ export interface GroupOptions {
  * @returns The key of the new conversation.
  * @throws ClientError as `gatherKeyPackages`
  */
-export async function makeGroup(
-  parts: MessengerParts,
+export async function createGroupConversation(
+  deps: MessengerDeps,
   title: string,
   names: readonly string[],
   { hasAdmins = false }: GroupOptions = {},
 ): Promise<string> {
-  const others = [...new Set(names)].filter((name) => name !== parts.name)
-  expectTrusted(parts.transactions, others)
-  const members = await gatherPackages(parts, others, callDeadline(parts))
-  return stepAsking(parts, async (transaction) => {
-    expectTrusted(transaction, others)
-    const claim = hasAdmins ? firstClaim(parts.name) : undefined
-    const group = await foundGroup(parts, transaction, { kind: 'group', title, members, claim })
-    putConversation(parts, transaction, group, title)
-    putNote(parts, transaction, {
+  const others = [...new Set(names)].filter((name) => name !== deps.name)
+  assertKeysTrusted(deps.transactions, others)
+  const members = await gatherKeyPackages(deps, others, callDeadline(deps))
+  return stepWithLookups(deps, async (transaction) => {
+    assertKeysTrusted(transaction, others)
+    const claim = hasAdmins ? firstClaim(deps.name) : undefined
+    const group = await createMlsGroup(deps, transaction, { kind: 'group', title, members, claim })
+    putConversation(deps, transaction, group, title)
+    putNote(deps, transaction, {
       conversation: group.key,
       note: 'created',
-      sender: parts.name,
+      sender: deps.name,
       names: others,
       text: title,
     })
@@ -70,7 +70,7 @@ export async function makeGroup(
 }
 
 function putConversation(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   title: string,
@@ -79,7 +79,7 @@ function putConversation(
     key: group.key,
     kind: 'group',
     title,
-    creator: parts.name,
+    creator: deps.name,
     standing: 'open',
     groups: [group.key],
     requestTexts: 0,
@@ -87,20 +87,20 @@ function putConversation(
   transaction.put('conversations', conversation)
   transaction.tell({
     kind: 'group-changed',
-    conversation: conversationOf(transaction, conversation, parts.name),
+    conversation: conversationOf(transaction, conversation, deps.name),
   })
 }
 
-export async function invite(
-  parts: MessengerParts,
+export async function inviteMembers(
+  deps: MessengerDeps,
   key: string,
   names: readonly string[],
 ): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
-    const group = expectWriting(transaction, expectGroup(transaction, key))
-    expectAllowed(group, parts.name, 'invite', 'invite people')
-    expectTrusted(transaction, names)
-    for (const name of names) putChange(parts, transaction, group.key, { want: 'add', name })
+  await deps.transactions.step(async (transaction) => {
+    const group = requireWritableGroup(transaction, requireGroupConversation(transaction, key))
+    assertPermission(group, deps.name, 'invite', 'invite people')
+    assertKeysTrusted(transaction, names)
+    for (const name of names) queueGroupChange(deps, transaction, group.key, { want: 'add', name })
   })
 }
 
@@ -109,19 +109,19 @@ export async function invite(
  * @param name The member to remove, which must not be our own name.
  */
 export async function removeMember(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   key: string,
   name: string,
 ): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
-    const group = expectWriting(transaction, expectGroup(transaction, key))
-    if (name === parts.name)
+  await deps.transactions.step(async (transaction) => {
+    const group = requireWritableGroup(transaction, requireGroupConversation(transaction, key))
+    if (name === deps.name)
       throw new ClientError('invalid-input', 'You cannot remove yourself. Leave the group instead.')
-    expectAllowed(group, parts.name, 'manage', 'remove members')
-    if (!namesOf(group).includes(name) && !isAwaited(group, name)) {
+    assertPermission(group, deps.name, 'manage', 'remove members')
+    if (!memberNamesOf(group).includes(name) && !isAwaited(group, name)) {
       throw new ClientError('unknown-name', { code: 'name-not-in-group', name })
     }
-    await removeName(parts, transaction, group, name)
+    await removeName(deps, transaction, group, name)
   })
 }
 
@@ -129,15 +129,15 @@ export async function removeMember(
  * Leaves a group. This device stops writing in it at once, and another member later commits the removal of our devices.
  * Messages that arrive until then are not shown.
  */
-export async function leave(parts: MessengerParts, key: string): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
-    await leaveGroup(parts, transaction, expectGroup(transaction, key))
+export async function leave(deps: MessengerDeps, key: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
+    await leaveGroup(deps, transaction, requireGroupConversation(transaction, key))
   })
 }
 
 /** Leaves a group, and the groups that it has replaced automatically: a member may still write in those. */
 export async function leaveGroup(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   row: ConversationRow,
 ): Promise<void> {
@@ -145,59 +145,59 @@ export async function leaveGroup(
     .list('conversations')
     .filter(({ key, continuedIn }) => continuedIn && currentGroupOf(transaction, key) === row.key)
   for (const one of [row, ...replaced.filter(({ key }) => key !== row.key)])
-    await leaveOneGroup(parts, transaction, one)
+    await leaveOneGroup(deps, transaction, one)
 }
 
 /** Sends the leave note to one group and marks it as left, unless we are out of it already. */
 async function leaveOneGroup(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   before: ConversationRow,
 ): Promise<void> {
   const { key, standing } = before
   if (standing === 'left' || standing === 'removed') return
-  const group = writingGroup(transaction, before)
+  const group = activeGroupOf(transaction, before)
   // Pending receipts are sent first, while we can still write in the group.
-  await answerAll(parts, transaction, key)
-  if (group !== undefined) await queueLeftNote(parts, transaction, group)
+  await flushReceipts(deps, transaction, key)
+  if (group !== undefined) await queueLeaveNote(deps, transaction, group)
   for (const change of transaction.list('wishes')) {
     if (change.group === group?.key) transaction.remove('wishes', change.key)
   }
   const after: ConversationRow = { ...before, standing: 'left' }
   transaction.put('conversations', after)
-  putNote(parts, transaction, {
+  putNote(deps, transaction, {
     conversation: key,
     note: 'left',
-    sender: parts.name,
-    names: [parts.name],
+    sender: deps.name,
+    names: [deps.name],
   })
   transaction.tell({
     kind: 'group-changed',
-    conversation: conversationOf(transaction, after, parts.name),
+    conversation: conversationOf(transaction, after, deps.name),
   })
 }
 
-export async function rename(parts: MessengerParts, key: string, title: string): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
-    const before = expectGroup(transaction, key)
-    const group = expectWriting(transaction, before)
-    expectAllowed(group, parts.name, 'rename', 'rename it')
-    await queueContent(parts, transaction, group, {
+export async function setGroupTitle(deps: MessengerDeps, key: string, title: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
+    const before = requireGroupConversation(transaction, key)
+    const group = requireWritableGroup(transaction, before)
+    assertPermission(group, deps.name, 'rename', 'rename it')
+    await queueContent(deps, transaction, group, {
       kind: 'group-note',
       note: 'renamed',
       text: title,
     })
     const after = { ...before, title }
     transaction.put('conversations', after)
-    putNote(parts, transaction, {
+    putNote(deps, transaction, {
       conversation: key,
       note: 'renamed',
-      sender: parts.name,
+      sender: deps.name,
       text: title,
     })
     transaction.tell({
       kind: 'group-changed',
-      conversation: conversationOf(transaction, after, parts.name),
+      conversation: conversationOf(transaction, after, deps.name),
     })
   })
 }
@@ -208,31 +208,31 @@ export async function rename(parts: MessengerParts, key: string, title: string):
  * it.
  * @returns The key of the conversation that continues.
  */
-export async function recreate(
-  parts: MessengerParts,
+export async function recreateConversation(
+  deps: MessengerDeps,
   key: string,
   reason: string,
 ): Promise<string> {
-  const { transactions, name } = parts
+  const { transactions, name } = deps
   const row = transactions.find('conversations', key)
-  const old = writingGroup(transactions, row)
+  const old = activeGroupOf(transactions, row)
   if (row === undefined || old === undefined) {
     throw new ClientError('unknown-name', 'Conversation not found.')
   }
   if (
     old.roles &&
-    !(await stepAsking(parts, async (reading) => mayRecreate(parts, reading, old, name)))
+    !(await stepWithLookups(deps, async (reading) => mayRecreate(deps, reading, old, name)))
   ) {
-    expectAllowed(old, name, 'manage', 'recreate it')
+    assertPermission(old, name, 'manage', 'recreate it')
   }
   const others = activeNames(old).filter((one) => one !== name)
   const isAutomatic = reason === sequencerGoneReason
-  if (!isAutomatic) expectTrusted(transactions, others)
+  if (!isAutomatic) assertKeysTrusted(transactions, others)
   const gathered =
     row.kind === 'pair'
-      ? { members: await gatherPackages(parts, others, callDeadline(parts)), absent: [] }
-      : await gatherSuccessorMembers(parts, old)
-  return stepAsking(parts, async (transaction) => {
+      ? { members: await gatherKeyPackages(deps, others, callDeadline(deps)), absent: [] }
+      : await gatherSuccessorMembers(deps, old)
+  return stepWithLookups(deps, async (transaction) => {
     const before = transaction.find('conversations', key)
     const current = transaction.find('groups', old.key)
     if (before === undefined || current === undefined) {
@@ -240,7 +240,7 @@ export async function recreate(
     }
     if (row.kind === 'pair') {
       transaction.put('groups', { ...current, isSuperseded: true })
-      await foundPair(parts, transaction, others[0] ?? '', gathered.members)
+      await createDirectGroup(deps, transaction, others[0] ?? '', gathered.members)
       return key
     }
     // A successor or a removal may have arrived while we fetched key packages.
@@ -254,32 +254,32 @@ export async function recreate(
       admins: isAdmin(current, name) ? current.roles.admins : [name],
       rights: current.roles.rights,
     }
-    const group = await foundGroup(parts, transaction, { kind, title, members, claim })
-    putConversation(parts, transaction, group, title)
+    const group = await createMlsGroup(deps, transaction, { kind, title, members, claim })
+    putConversation(deps, transaction, group, title)
     const next = transaction.find('conversations', group.key)
     const { lifetime } = before
-    const gone = namesOf(current).filter((one) => !remaining.includes(one))
+    const gone = memberNamesOf(current).filter((one) => !remaining.includes(one))
     const former = [...(before.formerMembers ?? []), ...gone].slice(-formerNamesMax)
     const formerMembers = former.length > 0 ? former : undefined
     if (next && (lifetime || formerMembers)) {
       const kept = { ...(lifetime && { lifetime }), ...(formerMembers && { formerMembers }) }
       transaction.put('conversations', { ...next, ...kept })
-      await tellLifetime(parts, transaction, group.key, group.members)
-      await tellLink(parts, transaction, group, group.members)
+      await sendLifetime(deps, transaction, group.key, group.members)
+      await sendLinkState(deps, transaction, group, group.members)
     }
     const note = { kind: 'group-note', note: 'recreated', text: reason } as const
-    await queueContent(parts, transaction, current, { ...note, groupId: hexToBytes(group.key) })
+    await queueContent(deps, transaction, current, { ...note, groupId: hexToBytes(group.key) })
     for (const absent of gathered.absent.filter((one) => remaining.includes(one)))
-      awaitReturn(parts, transaction, group.key, absent)
+      awaitReturn(deps, transaction, group.key, absent)
     if (isAutomatic) {
-      await acceptSuccessor(parts, transaction, key, { key: group.key, by: name })
+      await acceptSuccessor(deps, transaction, key, { key: group.key, by: name })
       return group.key
     }
     for (const removal of current.removals ?? [])
-      if (removal.by === name) await notifyRemoved(parts, transaction, key, removal.name)
+      if (removal.by === name) await notifyRemoved(deps, transaction, key, removal.name)
     transaction.put('conversations', { ...before, successor: group.key })
     for (const conversation of [key, group.key]) {
-      putNote(parts, transaction, { conversation, note: 'recreated', sender: name, text: reason })
+      putNote(deps, transaction, { conversation, note: 'recreated', sender: name, text: reason })
     }
     return group.key
   })

@@ -3,24 +3,24 @@
  * a while.
  */
 
-import { callDeadline, type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
-import { hasKey, leavesOf, writingGroup } from './group-states.js'
+import { callDeadline, type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
+import { hasKey, memberDevicesOf, activeGroupOf } from './group-states.js'
 
 /**
  * Whether the direct conversation with `peer` contains exactly the devices that both registrations list. Looks up the
  * peer's registration.
  * @throws ClientError `unknown-name`, or an error of the lookup
  */
-export async function isPairCurrent(parts: MessengerParts, peer: string): Promise<boolean> {
-  const { transactions, nameCache, name } = parts
-  const conversation = transactions.find('conversations', pairKey(peer))
+export async function hasCurrentDevices(deps: MessengerDeps, peer: string): Promise<boolean> {
+  const { transactions, nameCache, name } = deps
+  const conversation = transactions.find('conversations', directConversationKey(peer))
   // The first message creates the conversation with the current devices.
   if (conversation === undefined) return true
-  await nameCache.ask(peer, callDeadline(parts))
-  const group = writingGroup(transactions, conversation)
+  await nameCache.ask(peer, callDeadline(deps))
+  const group = activeGroupOf(transactions, conversation)
   if (group === undefined) return false
   return [peer, name].every((one) => {
-    const leaves = leavesOf(group, one)
+    const leaves = memberDevicesOf(group, one)
     const listed = transactions.find('contacts', one)?.devices ?? leaves
     return listed.length === leaves.length && listed.every((key) => hasKey(leaves, key))
   })

@@ -9,13 +9,13 @@
 
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { putNote } from '../conversations/history.js'
-import type { Received } from '../mls/messages.js'
+import type { ReceiveResult } from '../mls/messages.js'
 import { announcesRemovals } from '../mls/versions.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { GroupRow, LeafRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { hasKey, leavesOf, namesOf } from './group-states.js'
-import { followRegistration, isRemovalQueued, unseenSequence } from './pending-changes.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
+import { syncGroupsWithRegistration, isRemovalQueued, unseenSequence } from './pending-changes.js'
 import { removedAtMs } from './removed-senders.js'
 
 /** The reason why a commit removed devices. */
@@ -27,18 +27,18 @@ export interface Departure {
 }
 
 /** Whether we remove a leaf only because its name no longer lists the device. */
-export function isOnlyUnlisted(reading: Reading, group: GroupRow, leaf: LeafRow): boolean {
+export function isOnlyUnlisted(reading: RowReader, group: GroupRow, leaf: LeafRow): boolean {
   const contact = reading.find('contacts', leaf.name)
   if (contact === undefined || contact.sequence === unseenSequence) return false
   return !hasKey(contact.devices, leaf.deviceKey) && !isLeaving(reading, group, leaf.name)
 }
 
-function isLeaving(reading: Reading, group: GroupRow, name: string): boolean {
+function isLeaving(reading: RowReader, group: GroupRow, name: string): boolean {
   return isAnnounced(reading, group, name) || isRemovalQueued(reading, group.key, name)
 }
 
 /** Whether the chat already shows that the name has left or was removed. */
-function isAnnounced(reading: Reading, group: GroupRow, name: string): boolean {
+function isAnnounced(reading: RowReader, group: GroupRow, name: string): boolean {
   return group.members.some(
     (leaf) => leaf.name === name && removedAtMs(reading, group, leaf) !== undefined,
   )
@@ -50,15 +50,15 @@ function isAnnounced(reading: Reading, group: GroupRow, name: string): boolean {
  * @throws LookupNeeded
  */
 export function departureOf(
-  { nameCache }: MessengerParts,
-  reading: Reading,
+  { nameCache }: MessengerDeps,
+  reading: RowReader,
   before: GroupRow,
   after: GroupRow,
-  { group, committer, removed, unlistedLeaves }: Extract<Received, { kind: 'commit' }>,
+  { group, committer, removed, unlistedLeaves }: Extract<ReceiveResult, { kind: 'commit' }>,
 ): Departure {
   const isMarking = announcesRemovals(group, committer.leafIndex)
   const unlisted = removed
-    .filter(({ name }) => leavesOf(after, name).length === 0 && !isLeaving(reading, before, name))
+    .filter(({ name }) => memberDevicesOf(after, name).length === 0 && !isLeaving(reading, before, name))
     .filter(({ leafIndex }) => !isMarking || unlistedLeaves.includes(leafIndex))
     .filter(({ name, deviceKey }) => nameCache.isUnlisted(name, deviceKey))
   // While our own leaf lacks support for announced removals, we would not be told if a member removed the name
@@ -71,19 +71,19 @@ export function departureOf(
  * Decides what becomes of each name that has no device left after a commit.
  * @returns the names whose departure the chat must not attribute to the committer
  */
-export function followDepartures(
-  parts: MessengerParts,
+export function handleDepartures(
+  deps: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
   after: GroupRow,
   { unlisted, mayReturn }: Departure,
 ): string[] {
   const explained: string[] = []
-  for (const name of namesOf(before).filter((one) => leavesOf(after, one).length === 0)) {
+  for (const name of memberNamesOf(before).filter((one) => memberDevicesOf(after, one).length === 0)) {
     const leaves = before.members.filter((leaf) => leaf.name === name)
     const isUnlisted = leaves.every(({ leafIndex }) => unlisted.includes(leafIndex))
     if (!isUnlisted || isLeaving(transaction, before, name)) {
-      forgetNewDevices(transaction, after.key, name)
+      dropDeviceAdditions(transaction, after.key, name)
       if (isAnnounced(transaction, before, name)) explained.push(name)
       continue
     }
@@ -91,19 +91,19 @@ export function followDepartures(
     const { conversation } = after
     if (conversation.startsWith('@')) continue
     const note = { conversation, note: 'left', sender: name, text: 'no-device' } as const
-    putNote(parts, transaction, { ...note, names: [name] })
+    putNote(deps, transaction, { ...note, names: [name] })
     // Any member can add a leaf under another name, so an unchecked leaf proves no membership.
     const wasMember = leaves.some(({ deviceKey }) => !hasKey(before.unchecked ?? [], deviceKey))
-    if (mayReturn && wasMember) awaitReturn(parts, transaction, after.key, name)
+    if (mayReturn && wasMember) awaitReturn(deps, transaction, after.key, name)
   }
   return explained
 }
 
 /** Drops the pending additions of a removed name's devices, so that it does not come back with a new device. */
-function forgetNewDevices(transaction: Transaction, group: string, name: string): void {
+function dropDeviceAdditions(transaction: Transaction, group: string, name: string): void {
   for (const change of transaction.list('wishes')) {
-    const isMeant = change.group === group && change.want === 'add' && change.name === name
-    if (isMeant && change.deviceKey !== undefined) transaction.remove('wishes', change.key)
+    const matches = change.group === group && change.want === 'add' && change.name === name
+    if (matches && change.deviceKey !== undefined) transaction.remove('wishes', change.key)
   }
 }
 
@@ -112,7 +112,7 @@ function forgetNewDevices(transaction: Transaction, group: string, name: string)
  * that is allowed.
  */
 export function awaitReturn(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   name: string,
@@ -122,5 +122,5 @@ export function awaitReturn(
   const awaited = [...(group.awaited ?? []), name].slice(-groupDevicesMax)
   transaction.put('groups', { ...group, awaited })
   const contact = transaction.find('contacts', name)
-  if (contact !== undefined) followRegistration(parts, transaction, contact)
+  if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
 }

@@ -5,35 +5,35 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { Engine } from '../mls/engine.js'
-import { decodeGroup, describe, encodeGroup, type Group, handedOn } from '../mls/group.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import { decodeGroup, describeGroup, encodeGroup, type Group, moveGroup } from '../mls/group.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { ConversationRow, GroupRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 /**
  * Caches the decoded group of the last message, with the bytes that were stored for it. Receipts for a message arrive
  * in quick succession, and decoding the state of a large group takes longer than decrypting a receipt.
  */
-const latest = new WeakMap<Engine, { readonly state: Uint8Array; readonly group: Group }>()
+const lastGroupCache = new WeakMap<Engine, { readonly state: Uint8Array; readonly group: Group }>()
 
 /**
  * Loads the MLS state of a group. The cached state is used at most once, and only if it matches the stored bytes. A
  * state that was consumed, or that a failed transaction did not store, is therefore decoded afresh.
  */
-export async function openGroup(
-  parts: MessengerParts,
+export async function loadGroup(
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
 ): Promise<Group> {
   const row = await transaction.get('states', key)
   if (row === undefined) throw new Error('A group without a state.')
-  const known = latest.get(parts.engine)
-  latest.delete(parts.engine)
+  const known = lastGroupCache.get(deps.engine)
+  lastGroupCache.delete(deps.engine)
   if (known !== undefined && equalBytes(known.state, row.state)) return known.group
-  return decodeGroup(parts.engine, row.state)
+  return decodeGroup(deps.engine, row.state)
 }
 
-export type GroupMarks = Pick<
+export type LocalGroupFields = Pick<
   GroupRow,
   | 'conversation'
   | 'isConfirmed'
@@ -48,19 +48,19 @@ export type GroupMarks = Pick<
  * Stores and caches a group after an application message, which has changed only its message keys. The caller must not
  * use `group` again.
  */
-export function keepAfterMessage(
-  { engine }: MessengerParts,
+export function saveGroupAfterMessage(
+  { engine }: MessengerDeps,
   transaction: Transaction,
   group: Group,
-  marks: GroupMarks,
+  marks: LocalGroupFields,
 ): GroupRow {
   const state = encodeGroup(group)
-  latest.set(engine, { state, group: handedOn(engine, group) })
+  lastGroupCache.set(engine, { state, group: moveGroup(engine, group) })
   return putGroup(transaction, group, state, marks)
 }
 
 /** Stores the MLS state of a group, and the public row that is derived from it. */
-export function keepGroup(transaction: Transaction, group: Group, marks: GroupMarks): GroupRow {
+export function saveGroup(transaction: Transaction, group: Group, marks: LocalGroupFields): GroupRow {
   return putGroup(transaction, group, encodeGroup(group), marks)
 }
 
@@ -68,10 +68,10 @@ function putGroup(
   transaction: Transaction,
   group: Group,
   state: Uint8Array,
-  marks: GroupMarks,
+  marks: LocalGroupFields,
 ): GroupRow {
   const { groupId, epoch, creatorName, sequencerNodeKey, members, ownLeaf, roles, olderDevices } =
-    describe(group)
+    describeGroup(group)
   const { conversation, isConfirmed, isSuperseded, encrypted } = marks
   const isIn = (key: Uint8Array) => members.some(({ deviceKey }) => equalBytes(deviceKey, key))
   const unchecked = marks.unchecked?.filter(isIn) ?? []
@@ -152,15 +152,15 @@ export function dropGroup(transaction: Transaction, key: string): void {
  * choose the one with the lower id. A direct conversation has none if the peer has lost all its devices in the group,
  * and then needs a new group with the peer's current devices.
  */
-export function writingGroup(
-  reading: Reading,
+export function activeGroupOf(
+  reading: RowReader,
   conversation: ConversationRow | undefined,
 ): GroupRow | undefined {
   const groups = (conversation?.groups ?? [])
     .map((key) => reading.find('groups', key))
     .filter((group) => group !== undefined)
   const current = groups.filter(
-    (group) => !group.isSuperseded && !isForsaken(reading, conversation, group),
+    (group) => !group.isSuperseded && !hasLostPeer(reading, conversation, group),
   )
   return current.sort((a, b) => (a.key < b.key ? -1 : 1))[0]
 }
@@ -169,14 +169,14 @@ export function writingGroup(
  * Whether the peer of a direct conversation has no listed device left in the group, so that no message there would be
  * read.
  */
-function isForsaken(
-  reading: Reading,
+function hasLostPeer(
+  reading: RowReader,
   conversation: ConversationRow | undefined,
   group: GroupRow,
 ): boolean {
   if (conversation?.kind !== 'pair') return false
   const peer = conversation.key.slice(1)
-  const leaves = leavesOf(group, peer)
+  const leaves = memberDevicesOf(group, peer)
   const listed = reading.find('contacts', peer)?.devices ?? leaves
   return !leaves.some((key) => hasKey(listed, key))
 }
@@ -185,31 +185,31 @@ function isForsaken(
  * Returns the keys of a conversation's MLS groups, oldest first. They outlive a deleted message request, so that the
  * stranger's later messages can still be read and answered.
  */
-export function groupsOf(reading: Reading, conversation: string): string[] {
+export function groupKeysOf(reading: RowReader, conversation: string): string[] {
   const known = reading.find('conversations', conversation)?.groups ?? []
   const all = reading.list('groups').filter((group) => group.conversation === conversation)
   return [...known, ...all.map(({ key }) => key).filter((key) => !known.includes(key))]
 }
 
 /** Returns the MLS group in which receipts for a conversation are sent, even if the conversation is deleted. */
-export function answeringGroup(reading: Reading, conversation: string): GroupRow | undefined {
+export function receiptGroupOf(reading: RowReader, conversation: string): GroupRow | undefined {
   const known = reading.find('conversations', conversation)
-  if (known !== undefined) return writingGroup(reading, known)
-  const groups = groupsOf(reading, conversation).flatMap((key) => reading.find('groups', key) ?? [])
+  if (known !== undefined) return activeGroupOf(reading, known)
+  const groups = groupKeysOf(reading, conversation).flatMap((key) => reading.find('groups', key) ?? [])
   return groups.findLast((group) => !group.isSuperseded)
 }
 
 /** Returns the sorted names of a group's members, including our own. */
-export function namesOf(group: Pick<GroupRow, 'members'>): string[] {
+export function memberNamesOf(group: Pick<GroupRow, 'members'>): string[] {
   return [...new Set(group.members.map(({ name }) => name))].sort()
 }
 
 /** Returns the members of a group with admins who have a device that may not enforce roles. */
-export function olderNames({ members, olderDevices = [] }: GroupRow): string[] {
-  return namesOf({ members: members.filter(({ deviceKey }) => hasKey(olderDevices, deviceKey)) })
+export function namesWithOlderClients({ members, olderDevices = [] }: GroupRow): string[] {
+  return memberNamesOf({ members: members.filter(({ deviceKey }) => hasKey(olderDevices, deviceKey)) })
 }
 
-export function leavesOf(group: Pick<GroupRow, 'members'>, name: string): Uint8Array[] {
+export function memberDevicesOf(group: Pick<GroupRow, 'members'>, name: string): Uint8Array[] {
   return group.members.filter((leaf) => leaf.name === name).map(({ deviceKey }) => deviceKey)
 }
 
@@ -221,7 +221,7 @@ export function hasKey(keys: readonly Uint8Array[], key: Uint8Array): boolean {
  * Returns the row of a group conversation.
  * @throws ClientError `unknown-name` if there is no such conversation, `invalid-input` if it is a direct one
  */
-export function expectGroup(transaction: Transaction, key: string): ConversationRow {
+export function requireGroupConversation(transaction: Transaction, key: string): ConversationRow {
   const row = transaction.find('conversations', key)
   if (row === undefined) throw new ClientError('unknown-name', 'Conversation not found.')
   if (row.kind === 'pair')

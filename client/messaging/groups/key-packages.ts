@@ -2,15 +2,15 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { KeyPackageSupply } from '../mail/mail.js'
 import {
-  endOfKeyPackageMs,
+  keyPackageExpiryMs,
   lastResortToleranceMs,
   makeKeyPackage,
   type OwnKeyPackage,
 } from '../mls/key-packages.js'
-import { lastResortsMax, packagesMax } from '../runtime/limits.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
-import type { PackageRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import { lastResortsMax, keyPackageSecretsMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { KeyPackageRow } from '../store/message-store.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 const dayMs = 86_400_000
 /**
@@ -23,13 +23,13 @@ const graceMs = 28 * dayMs
  * Deletes the secrets of a key package that a Welcome has used. A last-resort package is only marked as used, because
  * other inviters may have it too.
  */
-export function consumeKeyPackage(transaction: Transaction, row: PackageRow): void {
+export function consumeKeyPackage(transaction: Transaction, row: KeyPackageRow): void {
   if (!row.isLastResort) transaction.remove('packages', row.key)
   else if (!row.isUsed) transaction.put('packages', { ...row, isUsed: true })
 }
 
-export function keySupply(parts: MessengerParts): KeyPackageSupply {
-  const { engine, timings, transactions, timeMs } = parts
+export function createKeyPackageSupply(deps: MessengerDeps): KeyPackageSupply {
+  const { engine, timings, transactions, timeMs } = deps
   const makeOne = ({ isLastResort = false } = {}) => {
     const lifetimeMs = isLastResort ? timings.lastResortLifetimeMs : timings.keyPackageLifetimeMs
     return makeKeyPackage(engine, { nowMs: timeMs(), lifetimeMs, isLastResort })
@@ -41,11 +41,11 @@ export function keySupply(parts: MessengerParts): KeyPackageSupply {
     isNewAt: (node) => isNewDevice && !published.has(bytesToHex(node)),
     async notePublished(node, lastResort) {
       published.set(bytesToHex(node), lastResort)
-      if (newlyReplaced(parts, transactions, published).length === 0) return
+      if (newlyReplaced(deps, transactions, published).length === 0) return
       await transactions.step(async (transaction) => {
         // The later of the two clocks is used, so that a wrong clock can delay the deletion but not hasten it.
-        const replacedAtMs = Math.max(timeMs(), parts.clock.nowMs())
-        for (const row of newlyReplaced(parts, transaction, published)) {
+        const replacedAtMs = Math.max(timeMs(), deps.clock.nowMs())
+        for (const row of newlyReplaced(deps, transaction, published)) {
           transaction.put('packages', { ...row, replacedAtMs })
         }
       })
@@ -54,13 +54,13 @@ export function keySupply(parts: MessengerParts): KeyPackageSupply {
     async make(count, { withLastResort = false } = {}) {
       const packages: OwnKeyPackage[] = []
       for (let i = 0; i < count; i++) packages.push(await makeOne())
-      const known = withLastResort ? presentLastResort(parts, transactions) : undefined
+      const known = withLastResort ? reusableLastResort(deps, transactions) : undefined
       const made =
         withLastResort && known === undefined ? await makeOne({ isLastResort: true }) : undefined
       await transactions.step(async (transaction) => {
-        dropOld(parts, transaction)
-        for (const one of packages) put(transaction, one)
-        if (made !== undefined) put(transaction, made, { isLastResort: true })
+        pruneKeyPackages(deps, transaction)
+        for (const one of packages) putKeyPackage(transaction, one)
+        if (made !== undefined) putKeyPackage(transaction, made, { isLastResort: true })
       })
       const lastResort = (known ?? made)?.package
       return {
@@ -77,22 +77,22 @@ export function keySupply(parts: MessengerParts): KeyPackageSupply {
  * but not within a day of its creation: anyone can use it, and could otherwise push secrets that are still needed
  * beyond `lastResortsMax`.
  */
-function presentLastResort(
-  { timings, timeMs }: MessengerParts,
-  reading: Reading,
-): PackageRow | undefined {
+function reusableLastResort(
+  { timings, timeMs }: MessengerDeps,
+  reading: RowReader,
+): KeyPackageRow | undefined {
   const renewedMs = timings.lastResortLifetimeMs - timings.lastResortRenewalMs
-  const leftMs = (row: PackageRow) => endOfKeyPackageMs(row.package) - timeMs()
-  const isSpent = (row: PackageRow) =>
-    row.isUsed && leftMs(row) <= timings.lastResortLifetimeMs - dayMs
+  const remainingMs = (row: KeyPackageRow) => keyPackageExpiryMs(row.package) - timeMs()
+  const isSpent = (row: KeyPackageRow) =>
+    row.isUsed && remainingMs(row) <= timings.lastResortLifetimeMs - dayMs
   return currentLastResorts(reading).find(
     (row) =>
-      !isSpent(row) && leftMs(row) > renewedMs && leftMs(row) <= timings.lastResortLifetimeMs,
+      !isSpent(row) && remainingMs(row) > renewedMs && remainingMs(row) <= timings.lastResortLifetimeMs,
   )
 }
 
 /** Returns the last-resort packages that a home node may still give out, newest first. */
-function currentLastResorts(reading: Reading): PackageRow[] {
+function currentLastResorts(reading: RowReader): KeyPackageRow[] {
   return reading
     .list('packages')
     .filter(({ isLastResort, replacedAtMs }) => isLastResort && replacedAtMs === undefined)
@@ -104,10 +104,10 @@ function currentLastResorts(reading: Reading): PackageRow[] {
  * has not answered.
  */
 function newlyReplaced(
-  { homes }: MessengerParts,
-  reading: Reading,
+  { homes }: MessengerDeps,
+  reading: RowReader,
   published: ReadonlyMap<string, Uint8Array>,
-): PackageRow[] {
+): KeyPackageRow[] {
   const rows = currentLastResorts(reading)
   const positions = homes().map(({ node }) => {
     const bytes = published.get(bytesToHex(node))
@@ -118,13 +118,13 @@ function newlyReplaced(
 }
 
 /** Returns the time until which a Welcome for this key package may still arrive. */
-function usedUntilMs(keyPackage: Uint8Array, isLastResort: boolean): number {
-  return endOfKeyPackageMs(keyPackage) + graceMs + (isLastResort ? lastResortToleranceMs : 0)
+function usableUntilMs(keyPackage: Uint8Array, isLastResort: boolean): number {
+  return keyPackageExpiryMs(keyPackage) + graceMs + (isLastResort ? lastResortToleranceMs : 0)
 }
 
-function put(transaction: Transaction, one: OwnKeyPackage, { isLastResort = false } = {}): void {
+function putKeyPackage(transaction: Transaction, one: OwnKeyPackage, { isLastResort = false } = {}): void {
   const { package: bytes, ref, secrets } = one
-  const untilMs = usedUntilMs(bytes, isLastResort)
+  const untilMs = usableUntilMs(bytes, isLastResort)
   const row = { key: bytesToHex(ref), place: transaction.nextNumber(), package: bytes, secrets }
   transaction.put('packages', { ...row, isLastResort, untilMs })
 }
@@ -135,7 +135,7 @@ function put(transaction: Transaction, one: OwnKeyPackage, { isLastResort = fals
  * that was down may still give it out. A single wrong clock, on this device or at a home node, never deletes a secret
  * that a Welcome still needs.
  */
-function dropOld({ clock, homes }: MessengerParts, transaction: Transaction): void {
+function pruneKeyPackages({ clock, homes }: MessengerDeps, transaction: Transaction): void {
   const reads = transaction.list('homes').map(({ readAtMs }) => readAtMs)
   const nowMs = Math.min(clock.nowMs(), Math.max(0, ...reads))
   const readAtMsOf = (node: Uint8Array) =>
@@ -143,11 +143,11 @@ function dropOld({ clock, homes }: MessengerParts, transaction: Transaction): vo
   const allReadMs = Math.min(nowMs, ...homes().map(({ node }) => readAtMsOf(node)))
   const rows = transaction.list('packages').sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
   for (const isLastResort of [false, true]) {
-    const most = isLastResort ? lastResortsMax : packagesMax
+    const most = isLastResort ? lastResortsMax : keyPackageSecretsMax
     const alike = rows.filter((row) => row.isLastResort === isLastResort)
     for (const [i, row] of alike.entries()) {
       // The time is recomputed for last-resort packages, because older clients stored it without the extra tolerance.
-      const untilMs = isLastResort ? usedUntilMs(row.package, isLastResort) : row.untilMs
+      const untilMs = isLastResort ? usableUntilMs(row.package, isLastResort) : row.untilMs
       const isObsolete = row.replacedAtMs !== undefined && row.replacedAtMs + graceMs < allReadMs
       if (untilMs < nowMs || isObsolete || i >= most) transaction.remove('packages', row.key)
     }

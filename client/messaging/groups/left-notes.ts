@@ -4,34 +4,34 @@
  */
 
 import type { Member } from '../mls/group.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import { isOutdated } from '../send/outdated-messages.js'
 import { queueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 const keyOf = (group: string) => `${group}/left`
 
-function noteTold({ timeMs }: MessengerParts, transaction: Transaction, group: GroupRow): void {
+function recordLeaveNoteSent({ timeMs }: MessengerDeps, transaction: Transaction, group: GroupRow): void {
   const { key, epoch } = group
   transaction.put('returns', { key: keyOf(key), shelf: key, atMs: timeMs(), epoch })
 }
 
 /** Returns the groups that we have left after `sinceMs`, and that still contain this device. */
-export function groupsLeftSince(reading: Reading, sinceMs: number): GroupRow[] {
+export function groupsLeftSince(reading: RowReader, sinceMs: number): GroupRow[] {
   return reading.list('groups').filter(({ key, conversation }) => {
     const isLeft = reading.find('conversations', conversation)?.standing === 'left'
     return isLeft && (reading.find('returns', keyOf(key))?.atMs ?? sinceMs) > sinceMs
   })
 }
 
-export async function queueLeftNote(
-  parts: MessengerParts,
+export async function queueLeaveNote(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
 ): Promise<void> {
-  await queueContent(parts, transaction, group, { kind: 'group-note', note: 'left', text: '' })
-  noteTold(parts, transaction, group)
+  await queueContent(deps, transaction, group, { kind: 'group-note', note: 'left', text: '' })
+  recordLeaveNoteSent(deps, transaction, group)
 }
 
 /**
@@ -40,27 +40,27 @@ export async function queueLeftNote(
  * @param arrivedAtMs When that member's message reached our mailbox. A message that merely waited there proves nothing,
  *   because we may have been removed and invited again since.
  */
-export async function repeatLeftNote(
-  parts: MessengerParts,
+export async function repeatLeaveNote(
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   arrivedAtMs: number,
 ): Promise<void> {
   const group = transaction.find('groups', key)
   if (!group || transaction.find('conversations', group.conversation)?.standing !== 'left') return
-  const told = transaction.find('returns', keyOf(key))
+  const lastSent = transaction.find('returns', keyOf(key))
   // Another of our devices has sent the leave note.
-  if (told === undefined) return noteTold(parts, transaction, group)
-  if (isOutdated(group, told) || arrivedAtMs - told.atMs > parts.timings.awayMs)
-    await queueLeftNote(parts, transaction, group)
+  if (lastSent === undefined) return recordLeaveNoteSent(deps, transaction, group)
+  if (isOutdated(group, lastSent) || arrivedAtMs - lastSent.atMs > deps.timings.awayMs)
+    await queueLeaveNote(deps, transaction, group)
 }
 
 /**
  * Sends the leave note to newly added devices in a group with admins, where our devices stay until an admin removes
  * them. The new devices must know that we have left in order to accept an admin's successor.
  */
-export async function tellNewDevicesWeLeft(
-  parts: MessengerParts,
+export async function sendLeaveNoteToNewDevices(
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   added: readonly Member[],
@@ -69,7 +69,7 @@ export async function tellNewDevicesWeLeft(
   if (!group?.roles || transaction.find('conversations', group.conversation)?.standing !== 'left')
     return
   await queueContent(
-    parts,
+    deps,
     transaction,
     group,
     { kind: 'group-note', note: 'left', text: '' },

@@ -3,7 +3,7 @@
  * "Removals".
  */
 import type { ContactRow, GroupRow } from '../store/message-store.js'
-import type { Reading } from '../store/transactions.js'
+import type { RowReader } from '../store/transactions.js'
 
 /** Whether a member has announced the removal of `name`, and no commit has made it yet. */
 export function isRemoved({ removals = [] }: GroupRow, name: string): boolean {
@@ -30,7 +30,7 @@ export function activeNames(group: GroupRow): string[] {
 }
 
 /** Returns the key of the group that has automatically taken over from `key`, or `key` itself. */
-export function currentGroupOf(reading: Reading, key: string): string {
+export function currentGroupOf(reading: RowReader, key: string): string {
   const visited = new Set([key])
   for (let current = key; ; ) {
     const next = reading.find('conversations', current)?.continuedIn

@@ -7,15 +7,15 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
-import { owe } from '../receive/receipts.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import { scheduleReceipt } from '../receive/receipts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { offerSuccessor } from './commits/successors.js'
-import { hasKey, leavesOf } from './group-states.js'
+import { hasKey, memberDevicesOf } from './group-states.js'
 import { currentGroupOf } from './membership.js'
-import { sendMissedUpdates } from './resync/missed-updates.js'
-import { may } from './roles/permissions.js'
+import { sendMissedLeafUpdates } from './resync/missed-updates.js'
+import { hasPermission } from './roles/permissions.js'
 
 export function replacedIdOf(request: Uint8Array): Uint8Array {
   const label = new TextEncoder().encode(`replaced ${bytesToHex(request)}`)
@@ -24,19 +24,19 @@ export function replacedIdOf(request: Uint8Array): Uint8Array {
 
 /** Answers the request of a device in `old`, which a successor has replaced. */
 export async function answerInSuccessor(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
   request: RejoinClaim,
 ): Promise<void> {
   const { name, deviceKey } = request
   const next = transaction.find('groups', currentGroupOf(transaction, old.key))
-  if (next === undefined || !hasKey(leavesOf(next, name), deviceKey)) return
-  await sendMissedUpdates(parts, transaction, old, request)
-  if (next.creator !== parts.name) return
+  if (next === undefined || !hasKey(memberDevicesOf(next, name), deviceKey)) return
+  await sendMissedLeafUpdates(deps, transaction, old, request)
+  if (next.creator !== deps.name) return
   const id = replacedIdOf(request.id)
   const { conversation } = next
-  owe(parts, transaction, { conversation, sender: name, id, isByEarlierVersion: true })
+  scheduleReceipt(deps, transaction, { conversation, sender: name, id, isByEarlierVersion: true })
 }
 
 /** Handles a receipt in `next`. Its sender needs the same trust as the sender of a Welcome that replaces the old group's state. */
@@ -53,7 +53,7 @@ export function takeSuccessorAnswer(
   for (const { key, asked, isAfterAbsence } of transaction.list('doubts')) {
     const old = transaction.find('groups', key)
     if (old === undefined || !asked.some(isAnswered)) continue
-    if (isAfterAbsence || may(old, sender, 'manage'))
+    if (isAfterAbsence || hasPermission(old, sender, 'manage'))
       offerSuccessor(transaction, key, { key: next.key, by: sender })
   }
 }

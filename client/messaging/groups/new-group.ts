@@ -7,28 +7,28 @@ import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax, groupIdBytes } from '../../../proto/limits.js'
 import type { DeviceKeyPackage } from '../../../proto/requests/messages.js'
 import { ClientError } from '../../core/errors.js'
-import { type Deadline, expectGoingOn } from '../../core/waiting.js'
+import { type Deadline, throwIfAborted } from '../../core/waiting.js'
 import { pinContact } from '../contacts/contacts.js'
-import { textForEarlierVersions } from '../content/earlier-text.js'
-import type { Addressee } from '../mail/mail.js'
+import { adaptTextForOlderClients } from '../content/earlier-text.js'
+import type { RecipientInfo } from '../mail/mail.js'
 import { commit } from '../mls/committing.js'
-import { createGroup, forget } from '../mls/group.js'
+import { createGroup, wipeGroup } from '../mls/group.js'
 import { type OpenedKeyPackage, openKeyPackage } from '../mls/key-packages.js'
 import type { RoleClaim } from '../mls/roles.js'
-import { allTakeWholeTexts } from '../mls/versions.js'
-import { type MessengerParts, sentenceOf } from '../runtime/messenger-parts.js'
-import { putLetters } from '../send/letters.js'
-import { expectMailbox } from '../send/unreachable-names.js'
+import { packagesAcceptFullText } from '../mls/versions.js'
+import { type MessengerDeps, errorMessageOf } from '../runtime/messenger-parts.js'
+import { queueEnvelopes } from '../send/letters.js'
+import { assertHasMailbox } from '../send/unreachable-names.js'
 import type { GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { hasKey, keepGroup, leavesOf } from './group-states.js'
-import { putChange } from './pending-changes.js'
+import { hasKey, saveGroup, memberDevicesOf } from './group-states.js'
+import { queueGroupChange } from './pending-changes.js'
 
 /** The maximum number of stale key packages that are skipped per device. It is more than a device publishes at once. */
-const staleMax = 32
+const stalePackagesMax = 32
 
 /** A device that can be added to a group, with its key package. */
-export interface Addable {
+export interface AddableDevice {
   readonly name: string
   readonly deviceKey: Uint8Array
   readonly package: Uint8Array
@@ -39,15 +39,15 @@ export interface Addable {
  * @throws ClientError `unknown-name`, `no-mailbox`, `no-device` if no device of a name has published any, or an error
  *   of the requests
  */
-export async function gatherPackages(
-  parts: MessengerParts,
+export async function gatherKeyPackages(
+  deps: MessengerDeps,
   names: readonly string[],
   deadline: Deadline,
-): Promise<Addable[]> {
-  const ofNames = names.map((name) => packagesOfName(parts, name, deadline))
+): Promise<AddableDevice[]> {
+  const ofNames = names.map((name) => fetchKeyPackagesOf(deps, name, deadline))
   const gathered = (await Promise.all(ofNames)).flat()
-  const own = await parts.nameCache.ask(parts.name, deadline)
-  if (own.devices.length > 1) gathered.push(...(await packagesOf(parts, own, deadline)).addable)
+  const own = await deps.nameCache.ask(deps.name, deadline)
+  if (own.devices.length > 1) gathered.push(...(await fetchValidPackages(deps, own, deadline)).addable)
   if (gathered.length < groupDevicesMax) return gathered
   throw new ClientError('invalid-input', {
     code: 'group-too-large',
@@ -59,22 +59,22 @@ export async function gatherPackages(
  * Fetches a key package for every device of a name that has published one, or only for `deviceKey`.
  * @throws ClientError as `gatherKeyPackages`
  */
-export async function packagesOfName(
-  parts: MessengerParts,
+export async function fetchKeyPackagesOf(
+  deps: MessengerDeps,
   name: string,
   deadline: Deadline,
   deviceKey?: Uint8Array,
-): Promise<Addable[]> {
-  expectGoingOn(parts.signal)
-  const isFresh = deviceKey !== undefined || !parts.nameCache.wasJustAsked(name)
-  const addressee = await parts.nameCache.ask(name, deadline, { isFresh })
-  expectMailbox(addressee)
-  const { addable, fault } = await packagesOf(parts, addressee, deadline, deviceKey)
+): Promise<AddableDevice[]> {
+  throwIfAborted(deps.signal)
+  const isFresh = deviceKey !== undefined || !deps.nameCache.wasJustAsked(name)
+  const addressee = await deps.nameCache.ask(name, deadline, { isFresh })
+  assertHasMailbox(addressee)
+  const { addable, fault } = await fetchValidPackages(deps, addressee, deadline, deviceKey)
   if (addable.length > 0) return [...addable]
-  throw new ClientError('no-device', whyNone(name, fault, deviceKey !== undefined))
+  throw new ClientError('no-device', noPackageMessage(name, fault, deviceKey !== undefined))
 }
 
-function whyNone(name: string, fault: string | undefined, isOfDevice: boolean): string {
+function noPackageMessage(name: string, fault: string | undefined, isOfDevice: boolean): string {
   if (isOfDevice) {
     if (fault === undefined) return `The new device of '${name}' has not logged in yet.`
     return `A device of '${name}' cannot be added. ${fault}`
@@ -84,30 +84,30 @@ function whyNone(name: string, fault: string | undefined, isOfDevice: boolean): 
 }
 
 interface Published {
-  readonly addable: readonly Addable[]
+  readonly addable: readonly AddableDevice[]
   /** The error message of a key package that cannot be used, if there was one. */
   readonly fault: string | undefined
 }
 
 /** Fetches the key packages of a name and returns the valid ones. Devices without a valid package are left out. */
-async function packagesOf(
-  parts: MessengerParts,
-  addressee: Addressee,
+async function fetchValidPackages(
+  deps: MessengerDeps,
+  addressee: RecipientInfo,
   deadline: Deadline,
   deviceKey?: Uint8Array,
 ): Promise<Published> {
-  const { engine, mail } = parts
-  const addable: Addable[] = []
+  const { engine, mail } = deps
+  const addable: AddableDevice[] = []
   let fault: string | undefined
   for (const given of await mail.takeKeyPackages(addressee.name, deadline, deviceKey)) {
-    const opened = await openGiven(parts, addressee.name, given, deadline).catch(
+    const opened = await openFreshPackage(deps, addressee.name, given, deadline).catch(
       (error: unknown) => {
-        fault = sentenceOf(error)
+        fault = errorMessageOf(error)
       },
     )
     if (opened?.name !== addressee.name || !hasKey(addressee.devices, opened.deviceKey)) continue
-    const isTwice = hasKey([engine.deviceKey, ...keysOf(addable)], opened.deviceKey)
-    if (isTwice) continue
+    const isDuplicate = hasKey([engine.deviceKey, ...keysOf(addable)], opened.deviceKey)
+    if (isDuplicate) continue
     addable.push({ name: opened.name, deviceKey: opened.deviceKey, package: opened.bytes })
   }
   return { addable, fault }
@@ -118,14 +118,14 @@ async function packagesOf(
  * expired packages before the valid ones.
  * @throws RefusedError as `openKeyPackage`, or an error of the requests
  */
-async function openGiven(
-  { engine, timeMs, mail }: MessengerParts,
+async function openFreshPackage(
+  { engine, timeMs, mail }: MessengerDeps,
   name: string,
   given: DeviceKeyPackage,
   deadline: Deadline,
 ): Promise<OpenedKeyPackage> {
   let one = given
-  for (let left = staleMax; ; left--) {
+  for (let left = stalePackagesMax; ; left--) {
     try {
       return await openKeyPackage(engine, one.package, timeMs())
     } catch (error) {
@@ -138,12 +138,12 @@ async function openGiven(
   }
 }
 
-function keysOf(addable: readonly Addable[]): Uint8Array[] {
+function keysOf(addable: readonly AddableDevice[]): Uint8Array[] {
   return addable.map(({ deviceKey }) => deviceKey)
 }
 
 /** Groups device keys by the name that they belong to. */
-export function byName(
+export function deviceKeysByName(
   devices: readonly { readonly name: string; readonly deviceKey: Uint8Array }[],
 ): Map<string, Uint8Array[]> {
   const names = new Map<string, Uint8Array[]>()
@@ -153,10 +153,10 @@ export function byName(
   return names
 }
 
-export interface Founding {
+export interface NewGroupOptions {
   readonly kind: 'pair' | 'group'
   readonly title: string
-  readonly members: readonly Addable[]
+  readonly members: readonly AddableDevice[]
   /** The key of the conversation that the group belongs to. Defaults to the key of the group itself. */
   readonly conversation?: string
   /** The initial roles, if the group has admins. */
@@ -167,7 +167,7 @@ export interface Founding {
  * Rethrows the refusal of a published key package as an error that is not retried.
  * @throws ClientError `invalid-input`
  */
-function asUnusable(cause: unknown): never {
+function throwInvalidInput(cause: unknown): never {
   if (!(cause instanceof RefusedError)) throw cause
   throw new ClientError('invalid-input', cause.message, {}, { cause })
 }
@@ -176,7 +176,7 @@ function asUnusable(cause: unknown): never {
  * Picks the sequencer of a new group: the first of our home nodes that is online, or else the first one listed.
  * @throws LookupNeeded
  */
-function sequencerOf({ nameCache, name, homes }: MessengerParts): Uint8Array | undefined {
+function pickSequencer({ nameCache, name, homes }: MessengerDeps): Uint8Array | undefined {
   const listed = nameCache.known(name)?.homeNodes ?? []
   const live = homes().flatMap(({ node, state }) => (state === 'live' ? [node] : []))
   return listed.find((node) => hasKey(live, node)) ?? listed[0]
@@ -189,13 +189,13 @@ function sequencerOf({ nameCache, name, homes }: MessengerParts): Uint8Array | u
  *   cannot be added
  * @throws LookupNeeded
  */
-export async function foundGroup(
-  parts: MessengerParts,
+export async function createMlsGroup(
+  deps: MessengerDeps,
   transaction: Transaction,
-  { kind, title, members, conversation, claim }: Founding,
+  { kind, title, members, conversation, claim }: NewGroupOptions,
 ): Promise<GroupRow> {
-  const { engine, name, random, clock } = parts
-  const sequencerNodeKey = sequencerOf(parts)
+  const { engine, name, random, clock } = deps
+  const sequencerNodeKey = pickSequencer(deps)
   if (sequencerNodeKey === undefined) {
     throw new ClientError('no-mailbox', `Your name '${name}' has no home node.`)
   }
@@ -204,28 +204,28 @@ export async function foundGroup(
     kind,
     creatorName: name,
     sequencerNodeKey,
-    title: allTakeWholeTexts(add) ? title : textForEarlierVersions(title),
+    title: packagesAcceptFullText(add) ? title : adaptTextForOlderClients(title),
   }
   const groupId = random(groupIdBytes)
   const empty = await createGroup(engine, { groupId, ...facts }, clock.nowMs())
-  const { welcome, current, next } = await commit(engine, empty, { add, claim }).catch(asUnusable)
-  forget(current)
-  for (const member of members) pinContact(parts, transaction, member.name)
+  const { welcome, current, next } = await commit(engine, empty, { add, claim }).catch(throwInvalidInput)
+  wipeGroup(current)
+  for (const member of members) pinContact(deps, transaction, member.name)
   const key = bytesToHex(groupId)
-  const row = keepGroup(transaction, next, {
+  const row = saveGroup(transaction, next, {
     conversation: conversation ?? key,
     isConfirmed: false,
     isSuperseded: false,
     encrypted: 0,
   })
   // An own device that was listed a moment ago may not have published key packages yet.
-  for (const deviceKey of parts.nameCache.known(name)?.devices ?? []) {
-    if (!hasKey(leavesOf(row, name), deviceKey))
-      putChange(parts, transaction, key, { want: 'add', name, deviceKey })
+  for (const deviceKey of deps.nameCache.known(name)?.devices ?? []) {
+    if (!hasKey(memberDevicesOf(row, name), deviceKey))
+      queueGroupChange(deps, transaction, key, { want: 'add', name, deviceKey })
   }
   if (welcome === undefined) return row
-  const recipients = byName(members)
-  const mailing = { conversation: row.conversation, group: key, message: welcome, recipients }
-  await putLetters(parts, transaction, { ...mailing, isChange: true, isInvitation: true })
+  const recipients = deviceKeysByName(members)
+  const outgoing = { conversation: row.conversation, group: key, message: welcome, recipients }
+  await queueEnvelopes(deps, transaction, { ...outgoing, isChange: true, isInvitation: true })
   return row
 }

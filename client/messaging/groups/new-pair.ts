@@ -3,97 +3,97 @@
  * until the MLS group exists or cannot be created.
  */
 
-import { expectTrusted } from '../contacts/contacts.js'
+import { assertKeysTrusted } from '../contacts/contacts.js'
 import { putDelivery } from '../conversations/history.js'
 import { pairGroupsMax } from '../runtime/limits.js'
 import {
   callDeadline,
-  canRepeat,
-  isPast,
-  type MessengerParts,
-  pairKey,
-  repeatAtMs,
-  sentenceOf,
+  isRetryable,
+  hasOutboxExpired,
+  type MessengerDeps,
+  directConversationKey,
+  retryAtMs,
+  errorMessageOf,
 } from '../runtime/messenger-parts.js'
-import { stepAsking } from '../runtime/step-asking.js'
-import { soonest, type WorkQueue } from '../runtime/work-queues.js'
-import { draftsOf, isCrowded, queueDrafts, runGroupDrafts } from '../send/drafts.js'
-import { askLater, dueAtOf, isForLater } from '../send/unreachable-names.js'
+import { stepWithLookups } from '../runtime/step-asking.js'
+import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
+import { draftsOf, isOutboxFull, queueDrafts, runGroupDrafts } from '../send/drafts.js'
+import { nextUnreachableRetry, retryDueAtOf, shouldWaitForUser } from '../send/unreachable-names.js'
 import type { ConversationRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { dropGroup, groupsOf, writingGroup } from './group-states.js'
-import { resendInNewPair } from './new-devices.js'
-import { foundGroup, gatherPackages } from './new-group.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { dropGroup, groupKeysOf, activeGroupOf } from './group-states.js'
+import { resendInNewDirectGroup } from './new-devices.js'
+import { createMlsGroup, gatherKeyPackages } from './new-group.js'
 
-export function dueDrafts(parts: MessengerParts): WorkQueue[] {
-  const { transactions } = parts
-  const queues = soonest(
+export function dueDrafts(deps: MessengerDeps): WorkQueue[] {
+  const { transactions } = deps
+  const queues = earliestPerQueue(
     transactions.list('drafts').map((draft) => {
-      return { queue: draft.conversation, dueAtMs: dueAtOf(parts, draft) }
+      return { queue: draft.conversation, dueAtMs: retryDueAtOf(deps, draft) }
     }),
   )
   return queues.filter(({ queue }) => {
-    const group = writingGroup(transactions, transactions.find('conversations', queue))
-    return group === undefined || !isCrowded(transactions, group.key)
+    const group = activeGroupOf(transactions, transactions.find('conversations', queue))
+    return group === undefined || !isOutboxFull(transactions, group.key)
   })
 }
 
 /**
  * Encrypts the drafts of a conversation. For a direct conversation without an MLS group, it creates the group first.
  */
-export async function runDrafts(parts: MessengerParts, key: string): Promise<void> {
-  if (!key.startsWith('@')) return runGroupDrafts(parts, key)
+export async function runDrafts(deps: MessengerDeps, key: string): Promise<void> {
+  if (!key.startsWith('@')) return runGroupDrafts(deps, key)
   const peer = key.slice(1)
   try {
-    const isThere = await parts.transactions.step((transaction) =>
-      queueDrafts(parts, transaction, key),
+    const hasGroup = await deps.transactions.step((transaction) =>
+      queueDrafts(deps, transaction, key),
     )
-    if (isThere) return
-    const members = await gatherPackages(parts, [peer], callDeadline(parts))
-    await stepAsking(parts, async (transaction) => {
-      expectTrusted(transaction, [peer])
-      if (await queueDrafts(parts, transaction, key)) return
-      await foundPair(parts, transaction, peer, members)
-      await queueDrafts(parts, transaction, key)
+    if (hasGroup) return
+    const members = await gatherKeyPackages(deps, [peer], callDeadline(deps))
+    await stepWithLookups(deps, async (transaction) => {
+      assertKeysTrusted(transaction, [peer])
+      if (await queueDrafts(deps, transaction, key)) return
+      await createDirectGroup(deps, transaction, peer, members)
+      await queueDrafts(deps, transaction, key)
     })
   } catch (error) {
-    if (parts.signal.aborted) return
-    await putOff(parts, key, error)
+    if (deps.signal.aborted) return
+    await postponeDrafts(deps, key, error)
   }
 }
 
-export async function foundPair(
-  parts: MessengerParts,
+export async function createDirectGroup(
+  deps: MessengerDeps,
   transaction: Transaction,
   peer: string,
-  members: Parameters<typeof foundGroup>[2]['members'],
+  members: Parameters<typeof createMlsGroup>[2]['members'],
 ): Promise<void> {
-  const key = pairKey(peer)
-  const row = await foundGroup(parts, transaction, {
+  const key = directConversationKey(peer)
+  const row = await createMlsGroup(deps, transaction, {
     kind: 'pair',
     title: '',
     members,
     conversation: key,
   })
-  const before = transaction.find('conversations', key) ?? newPair(parts, transaction, peer)
+  const before = transaction.find('conversations', key) ?? newDirectConversation(deps, transaction, peer)
   const others = before.groups.filter((one) => one !== row.key)
   const kept = others.slice(-pairGroupsMax)
   transaction.put('conversations', { ...before, standing: 'open', groups: [...kept, row.key] })
   const former = transaction.find('groups', others.at(-1) ?? '')
-  if (former !== undefined) await resendInNewPair(parts, transaction, former, row)
+  if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, row)
   for (const one of others.slice(0, -pairGroupsMax)) dropGroup(transaction, one)
 }
 
 /** Returns the row for a direct conversation that the user starts, or resumes after deleting it. */
-export function newPair({ name }: MessengerParts, reading: Reading, peer: string): ConversationRow {
-  const key = pairKey(peer)
+export function newDirectConversation({ name }: MessengerDeps, reading: RowReader, peer: string): ConversationRow {
+  const key = directConversationKey(peer)
   return {
     key,
     kind: 'pair',
     title: '',
     creator: name,
     standing: 'open',
-    groups: groupsOf(reading, key),
+    groups: groupKeysOf(reading, key),
     requestTexts: 0,
   }
 }
@@ -102,24 +102,24 @@ export function newPair({ name }: MessengerParts, reading: Reading, peer: string
  * Schedules a retry of the drafts if waiting can help. Otherwise marks their messages as failed or expired, with the
  * reason.
  */
-async function putOff(parts: MessengerParts, key: string, error: unknown): Promise<void> {
+async function postponeDrafts(deps: MessengerDeps, key: string, error: unknown): Promise<void> {
   const peer = key.slice(1)
-  const reason = sentenceOf(error)
-  const isRepeatable = canRepeat(error)
-  await parts.transactions.step(async (transaction) => {
+  const reason = errorMessageOf(error)
+  const isRepeatable = isRetryable(error)
+  await deps.transactions.step(async (transaction) => {
     for (const draft of draftsOf(transaction, key)) {
       const attempts = draft.attempts + 1
-      const hasTime = !isPast(parts, draft.madeAtMs)
-      const isLater = isForLater(error, draft, await transaction.get('history', draft.key))
-      if (isLater && hasTime) {
-        transaction.put('drafts', { ...draft, ...askLater(parts, draft) })
+      const hasTime = !hasOutboxExpired(deps, draft.madeAtMs)
+      const shouldWait = shouldWaitForUser(error, draft, await transaction.get('history', draft.key))
+      if (shouldWait && hasTime) {
+        transaction.put('drafts', { ...draft, ...nextUnreachableRetry(deps, draft) })
         await putDelivery(transaction, draft.key, peer, { state: 'waiting', reason })
       } else if (isRepeatable && hasTime) {
-        const dueAtMs = repeatAtMs(parts, attempts)
+        const dueAtMs = retryAtMs(deps, attempts)
         transaction.put('drafts', { ...draft, attempts, dueAtMs, unreadyAtMs: undefined })
       } else {
         transaction.remove('drafts', draft.key)
-        const state = isLater || isRepeatable ? 'expired' : 'failed'
+        const state = shouldWait || isRepeatable ? 'expired' : 'failed'
         await putDelivery(transaction, draft.key, peer, { state, reason })
       }
     }

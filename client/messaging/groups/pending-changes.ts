@@ -5,14 +5,14 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
-import { changesOfGroupMax } from '../runtime/limits.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import { changesPerGroupMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { ContactRow, GroupChangeRow, GroupRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { hasKey, leavesOf } from './group-states.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { hasKey, memberDevicesOf } from './group-states.js'
 import { isRemoved, mayReadmit } from './membership.js'
 
-export interface Wanted {
+export interface GroupChange {
   readonly want: GroupChangeRow['want']
   readonly name: string
   readonly deviceKey?: Uint8Array
@@ -27,7 +27,7 @@ export interface Wanted {
  */
 export const unseenSequence = -1
 
-export function changeKey(group: string, { want, name, deviceKey }: Wanted): string {
+export function changeKey(group: string, { want, name, deviceKey }: GroupChange): string {
   return `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
 }
 
@@ -35,18 +35,18 @@ export function changeKey(group: string, { want, name, deviceKey }: Wanted): str
  * Queues a change to a group, unless the same change is queued already.
  * @throws ClientError `refused` if too many changes are waiting
  */
-export function putChange(
-  parts: MessengerParts,
+export function queueGroupChange(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: string,
-  wanted: Wanted,
+  requested: GroupChange,
 ): void {
-  const { want, name, deviceKey, request, delayMs = 0 } = wanted
-  const key = changeKey(group, wanted)
+  const { want, name, deviceKey, request, delayMs = 0 } = requested
+  const key = changeKey(group, requested)
   if (transaction.find('wishes', key) !== undefined) return
   if (
     transaction.list('wishes').filter((change) => change.group === group).length >=
-    changesOfGroupMax
+    changesPerGroupMax
   ) {
     throw new ClientError('refused', { code: 'too-many-group-changes' })
   }
@@ -59,12 +59,12 @@ export function putChange(
     ...(deviceKey && { deviceKey }),
     ...(request && { request }),
     attempts: 0,
-    dueAtMs: parts.clock.nowMs() + delayMs,
+    dueAtMs: deps.clock.nowMs() + delayMs,
   })
 }
 
 /** Whether this device is going to commit the removal of a whole name, which was removed or has left. */
-export function isRemovalQueued(reading: Reading, group: string, name: string): boolean {
+export function isRemovalQueued(reading: RowReader, group: string, name: string): boolean {
   return reading.find('wishes', changeKey(group, { want: 'remove', name })) !== undefined
 }
 
@@ -72,7 +72,7 @@ export function isRemovalQueued(reading: Reading, group: string, name: string): 
  * Whether nothing but a leaf update is pending in the group. The user has not asked for that update, and nothing else
  * depends on it.
  */
-export function isOnlyUpdating(reading: Reading, key: string): boolean {
+export function isOnlyLeafUpdatePending(reading: RowReader, key: string): boolean {
   return reading.list('wishes').every(({ group, want }) => group !== key || want === 'refresh')
 }
 
@@ -81,7 +81,7 @@ export function isOnlyUpdating(reading: Reading, key: string): boolean {
  * @param reason The explanation for the warning, as a full sentence.
  */
 export function giveUpChange(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   change: GroupChangeRow,
   reason: string,
@@ -91,7 +91,7 @@ export function giveUpChange(
   // The user did not ask for these changes, so they fail silently. A typical cause is a device that is listed but never
   // used.
   if (want === 'renew') return
-  if (want === 'add' && deviceKey !== undefined && name !== parts.name) return
+  if (want === 'add' && deviceKey !== undefined && name !== deps.name) return
   const conversation = transaction.find('groups', group)?.conversation
   const what: Partial<Record<typeof want, string>> = {
     add: `'${name}' could not be added`,
@@ -107,7 +107,7 @@ export function giveUpChange(
 }
 
 /** Returns the groups that we are a member of and that no other group has replaced. */
-export function livingGroups(reading: Reading): GroupRow[] {
+export function activeGroups(reading: RowReader): GroupRow[] {
   return reading.list('groups').filter(({ conversation, isSuperseded }) => {
     const { standing, continuedIn } = reading.find('conversations', conversation) ?? {}
     const isReplaced = continuedIn !== undefined
@@ -120,36 +120,36 @@ export function livingGroups(reading: Reading): GroupRow[] {
  * adds new ones if the name's key is trusted. Every member sees the registration, so they take turns to avoid wasted
  * commits. The name's own devices go first, then the other members one after the other.
  */
-export function followRegistration(
-  parts: MessengerParts,
+export function syncGroupsWithRegistration(
+  deps: MessengerDeps,
   transaction: Transaction,
   contact: ContactRow,
 ): void {
   if (contact.sequence === unseenSequence) return
   // A device that was replaced must not add the new ones: they would refuse its Welcome.
-  if (contact.key === parts.name && !hasKey(contact.devices, parts.engine.deviceKey)) return
+  if (contact.key === deps.name && !hasKey(contact.devices, deps.engine.deviceKey)) return
   const isTrusted = equalBytes(contact.pinnedKey, contact.ownerKey)
   for (const { key, want, name, deviceKey } of transaction.list('wishes')) {
     const isUnlisted = deviceKey && contact.unlistedAtMs?.[bytesToHex(deviceKey)] !== undefined
     if (want === 'add' && name === contact.key && isUnlisted) transaction.remove('wishes', key)
   }
-  for (const group of livingGroups(transaction)) {
-    const leaves = leavesOf(group, contact.key)
+  for (const group of activeGroups(transaction)) {
+    const leaves = memberDevicesOf(group, contact.key)
     const gone = leaves.filter((key) => !hasKey(contact.devices, key))
-    const delayMs = othersBefore(group, contact.key, gone) * parts.timings.turnMs
+    const delayMs = ownTurnIndex(group, contact.key, gone) * deps.timings.turnMs
     for (const deviceKey of gone) {
-      if (hasKey([parts.engine.deviceKey], deviceKey)) continue
-      putChange(parts, transaction, group.key, {
+      if (hasKey([deps.engine.deviceKey], deviceKey)) continue
+      queueGroupChange(deps, transaction, group.key, {
         want: 'remove',
         name: contact.key,
         deviceKey,
         delayMs,
       })
     }
-    const isMember = contact.key === parts.name || leaves.length > 0 || mayReadmit(group, contact)
+    const isMember = contact.key === deps.name || leaves.length > 0 || mayReadmit(group, contact)
     if (!isMember || !isTrusted || isRemoved(group, contact.key)) continue
     for (const deviceKey of contact.devices.filter((key) => !hasKey(leaves, key))) {
-      putChange(parts, transaction, group.key, {
+      queueGroupChange(deps, transaction, group.key, {
         want: 'add',
         name: contact.key,
         deviceKey,
@@ -159,10 +159,10 @@ export function followRegistration(
   }
 }
 
-export function forgetAdditionsOf(transaction: Transaction, group: string, name: string): void {
+export function dropPendingAdditions(transaction: Transaction, group: string, name: string): void {
   for (const change of transaction.list('wishes')) {
-    const isMeant = change.group === group && change.want === 'add' && change.name === name
-    if (isMeant) transaction.remove('wishes', change.key)
+    const matches = change.group === group && change.want === 'add' && change.name === name
+    if (matches) transaction.remove('wishes', change.key)
   }
 }
 
@@ -170,7 +170,7 @@ export function forgetAdditionsOf(transaction: Transaction, group: string, name:
  * Returns this device's turn: the number of devices that act before it. Devices of `name` go first, and those in `gone`
  * do not count.
  */
-export function othersBefore(group: GroupRow, name: string, gone: readonly Uint8Array[]): number {
+export function ownTurnIndex(group: GroupRow, name: string, gone: readonly Uint8Array[]): number {
   const staying = group.members.filter(({ deviceKey }) => !hasKey(gone, deviceKey))
   const own = staying.filter((leaf) => leaf.name === name)
   const others = staying.filter((leaf) => leaf.name !== name)

@@ -12,58 +12,58 @@ import {
 } from '../content/removal-notice.js'
 import { putNote } from '../conversations/history.js'
 import { conversationOf } from '../conversations/views.js'
-import { answerAll } from '../receive/receipts.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
-import { putLetters } from '../send/letters.js'
+import { flushReceipts } from '../receive/receipts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import { queueEnvelopes } from '../send/letters.js'
 import type { GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { dropGroup } from './group-states.js'
-import { isUnansweredAfterAbsence, may } from './roles/permissions.js'
+import { isUnansweredAfterAbsence, hasPermission } from './roles/permissions.js'
 
 /**
  * Drops the MLS group and marks its conversation as removed.
  * @param by The member who removed us, or undefined if this device was removed only because our name no longer lists
  *   it.
  */
-export async function beRemoved(
-  parts: MessengerParts,
+export async function applyOwnRemoval(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   by: string | undefined,
 ): Promise<void> {
   // Pending receipts are sent first. The members can still decrypt messages of the epoch before the removal.
-  await answerAll(parts, transaction, group.conversation)
+  await flushReceipts(deps, transaction, group.conversation)
   dropGroup(transaction, group.key)
   transaction.remove('doubts', group.key)
-  const now = transaction.find('conversations', group.conversation)
-  if (now === undefined || now.groups.length > 0) return
+  const current = transaction.find('conversations', group.conversation)
+  if (current === undefined || current.groups.length > 0) return
   // The user has deleted the conversation, which was kept only until this removal.
-  if (now.isDeleted) return transaction.remove('conversations', now.key)
-  const standing = now.standing === 'left' ? 'left' : 'removed'
-  const removed = { ...now, standing } as const
+  if (current.isDeleted) return transaction.remove('conversations', current.key)
+  const standing = current.standing === 'left' ? 'left' : 'removed'
+  const removed = { ...current, standing } as const
   transaction.put('conversations', removed)
   if (standing === 'removed') {
     const note =
       by === undefined
-        ? ({ note: 'left', sender: parts.name, text: 'no-device' } as const)
+        ? ({ note: 'left', sender: deps.name, text: 'no-device' } as const)
         : ({ note: 'removed', sender: by } as const)
-    putNote(parts, transaction, { ...note, conversation: now.key, names: [parts.name] })
+    putNote(deps, transaction, { ...note, conversation: current.key, names: [deps.name] })
   }
   transaction.tell({
     kind: 'group-changed',
-    conversation: conversationOf(transaction, removed, parts.name),
+    conversation: conversationOf(transaction, removed, deps.name),
   })
 }
 
 /** Answers a rejoin request with a removal notice, because the requester's name is no longer in the group. */
 export function queueRemovalNotice(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   { key, conversation }: GroupRow,
   request: RejoinClaim,
 ): Promise<void> {
-  const { federationId, engine } = parts
-  return putLetters(parts, transaction, {
+  const { federationId, engine } = deps
+  return queueEnvelopes(deps, transaction, {
     conversation,
     group: key,
     message: encodeRemovalNotice(federationId, engine.signer, {
@@ -77,8 +77,8 @@ export function queueRemovalNotice(
   })
 }
 
-export async function takeRemovalNotice(parts: MessengerParts, message: Uint8Array): Promise<void> {
-  const { transactions, federationId, engine } = parts
+export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Array): Promise<void> {
+  const { transactions, federationId, engine } = deps
   let notice: RemovalNotice
   try {
     notice = decodeRemovalNotice(federationId, engine.signatures, message)
@@ -96,10 +96,10 @@ export async function takeRemovalNotice(parts: MessengerParts, message: Uint8Arr
     const member = group?.members.find((one) => equalBytes(one.deviceKey, notice.deviceKey))
     if (group === undefined || !isAnswer || member === undefined) return
     if (
-      !may(group, member.name, 'manage') &&
-      !isUnansweredAfterAbsence(parts, transaction, group.key)
+      !hasPermission(group, member.name, 'manage') &&
+      !isUnansweredAfterAbsence(deps, transaction, group.key)
     )
       return
-    await beRemoved(parts, transaction, group, member.name)
+    await applyOwnRemoval(deps, transaction, group, member.name)
   })
 }

@@ -5,10 +5,10 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Member } from '../mls/group.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { ContactRow, GroupRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { hasKey, leavesOf } from './group-states.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { hasKey, memberDevicesOf } from './group-states.js'
 import { unseenSequence } from './pending-changes.js'
 
 type Device = Pick<Member, 'deviceKey'>
@@ -22,7 +22,7 @@ export const removalGraceMs = 15 * 60_000
  * The time for which a removal is recorded. No mailbox keeps a message this long, so a removed sender without a record
  * counts as removed long ago.
  */
-const recordMs = 30 * 86_400_000
+const recordLifetimeMs = 30 * 86_400_000
 const longAgo = Number.NEGATIVE_INFINITY
 
 // The records are rows of the table `returns`, which are deleted with their group.
@@ -48,19 +48,19 @@ export function recordRemoval(
  * Records the devices that a commit removed, clears the records of those that it added, and deletes expired records.
  */
 export function recordCommit(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
   after: GroupRow,
 ): void {
-  const nowMs = parts.timeMs()
+  const nowMs = deps.timeMs()
   const missingFrom = ({ members }: GroupRow) => {
     const keys = members.map(({ deviceKey }) => deviceKey)
     return ({ deviceKey }: Device): boolean => !hasKey(keys, deviceKey)
   }
   const current = new Set(after.members.map((member) => keyOf(after.key, member)))
   for (const { key, atMs } of transaction.list('returns')) {
-    const isExpired = nowMs - atMs > recordMs && !current.has(key)
+    const isExpired = nowMs - atMs > recordLifetimeMs && !current.has(key)
     if (isExpired && key.startsWith(prefixOf(after.key))) transaction.remove('returns', key)
   }
   for (const removed of before.members.filter(missingFrom(after))) {
@@ -91,7 +91,7 @@ export function withUnlisted(
 ): Pick<ContactRow, 'unlistedAtMs'> {
   const listed = devices.map(bytesToHex)
   const earlier = Object.entries(before.unlistedAtMs ?? {}).filter(
-    ([, ms]) => atMs - ms <= recordMs,
+    ([, ms]) => atMs - ms <= recordLifetimeMs,
   )
   const all = [...earlier, ...before.devices.map((key) => [bytesToHex(key), atMs] as const)]
   const unlisted = all.filter(([device]) => !listed.includes(device))
@@ -121,8 +121,8 @@ export function withLostEarlier(
  * @throws LookupNeeded
  */
 export function unlistedAtMs(
-  parts: MessengerParts,
-  reading: Reading,
+  deps: MessengerDeps,
+  reading: RowReader,
   { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
 ): number | undefined {
   const contact = reading.find('contacts', name)
@@ -131,22 +131,22 @@ export function unlistedAtMs(
   const atMs = contact.unlistedAtMs?.[bytesToHex(deviceKey)]
   if (atMs !== undefined) return atMs
   // The device may be newer than the registration that we have.
-  return parts.nameCache.isListed(name, deviceKey) ? undefined : longAgo
+  return deps.nameCache.isListed(name, deviceKey) ? undefined : longAgo
 }
 
 /** Returns the time at which the device left the group or was removed, if it was. */
-export function removedAtMs(reading: Reading, group: GroupRow, sender: Member): number | undefined {
+export function removedAtMs(reading: RowReader, group: GroupRow, sender: Member): number | undefined {
   const recordedMs = reading.find('returns', keyOf(group.key, sender))?.atMs
   const announcedMs = group.removals?.find(({ name }) => name === sender.name)?.atMs
   if (recordedMs !== undefined || announcedMs !== undefined) return recordedMs ?? announcedMs
-  if (!hasKey(leavesOf(group, sender.name), sender.deviceKey)) return longAgo
+  if (!hasKey(memberDevicesOf(group, sender.name), sender.deviceKey)) return longAgo
   // A group that was recreated is still read, but later removals are made in its successors only.
   const visited = new Set<string>()
   let key = reading.find('conversations', group.conversation)?.successor
   while (key !== undefined && !visited.has(key)) {
     visited.add(key)
     const successor = reading.find('conversations', key)
-    const isOut = leavesOf(reading.find('groups', key) ?? { members: [] }, sender.name).length === 0
+    const isOut = memberDevicesOf(reading.find('groups', key) ?? { members: [] }, sender.name).length === 0
     if (isOut && successor?.formerMembers?.includes(sender.name)) {
       return reading.find('returns', keyOf(key, sender))?.atMs ?? longAgo
     }

@@ -1,8 +1,8 @@
 /** Keeps the last title and link that this device has sent, for `../send/outdated-messages.ts`. */
 import { type Content, encodeContent } from '../content/content.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
-import type { GroupRow, ReturnRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { GroupRow, RejoinRow } from '../store/message-store.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 /**
  * The kinds of content that are group settings. They get no receipts, so the last one of each kind is kept in the table
@@ -12,8 +12,8 @@ const settings = ['renamed', 'group-link'] as const
 const keyOf = (group: string, setting: string): string => `${group}/sent/${setting}`
 
 /** Keeps a content that we send to the whole group, if it is a setting. */
-export function keepSetting(
-  { timeMs }: MessengerParts,
+export function recordSentSetting(
+  { timeMs }: MessengerDeps,
   transaction: Transaction,
   { key, epoch }: GroupRow,
   content: Content,
@@ -25,6 +25,6 @@ export function keepSetting(
   transaction.put('returns', { key: keyOf(key, kind), shelf: key, atMs: timeMs(), epoch, setting })
 }
 
-export function sentSettings(reading: Reading, group: string): ReturnRow[] {
+export function sentSettings(reading: RowReader, group: string): RejoinRow[] {
   return settings.flatMap((setting) => reading.find('returns', keyOf(group, setting)) ?? [])
 }

@@ -4,31 +4,31 @@
  * when we first write to it.
  */
 
-import { followAddressee, pinContact } from '../contacts/contacts.js'
-import type { Addressee } from '../mail/mail.js'
+import { applyRegistration, pinContact } from '../contacts/contacts.js'
+import type { RecipientInfo } from '../mail/mail.js'
 import type { Member } from '../mls/group.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
-import { takeOverTexts } from '../send/texts-taken-over.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import { takeOverMessages } from '../send/texts-taken-over.js'
 import type { GroupRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { hasKey, leavesOf } from './group-states.js'
-import { followRegistration } from './pending-changes.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { hasKey, memberDevicesOf } from './group-states.js'
+import { syncGroupsWithRegistration } from './pending-changes.js'
 
 function uncheckedOf(group: GroupRow, name: string): Uint8Array[] {
-  return leavesOf(group, name).filter((key) => hasKey(group.unchecked ?? [], key))
+  return memberDevicesOf(group, name).filter((key) => hasKey(group.unchecked ?? [], key))
 }
 
-function isUnchecked(reading: Reading, name: string): boolean {
+function isUnchecked(reading: RowReader, name: string): boolean {
   return reading.list('groups').some((group) => uncheckedOf(group, name).length > 0)
 }
 
 /** Applies the result of a name lookup to the contact, and to group members that were still unchecked. */
-export async function followAnswer(parts: MessengerParts, addressee: Addressee): Promise<void> {
-  await takeOverTexts(parts, addressee)
-  await followAddressee(parts, addressee)
-  const { transactions } = parts
+export async function handleLookupResult(deps: MessengerDeps, addressee: RecipientInfo): Promise<void> {
+  await takeOverMessages(deps, addressee)
+  await applyRegistration(deps, addressee)
+  const { transactions } = deps
   if (!isUnchecked(transactions, addressee.name)) return
-  await transactions.step(async (transaction) => checkMember(parts, transaction, addressee.name))
+  await transactions.step(async (transaction) => checkMember(deps, transaction, addressee.name))
 }
 
 /**
@@ -36,8 +36,8 @@ export async function followAnswer(parts: MessengerParts, addressee: Addressee):
  * groups.
  * @throws LookupNeeded
  */
-function checkMember(parts: MessengerParts, transaction: Transaction, name: string): void {
-  pinContact(parts, transaction, name)
+function checkMember(deps: MessengerDeps, transaction: Transaction, name: string): void {
+  pinContact(deps, transaction, name)
   const contact = transaction.find('contacts', name)
   if (contact === undefined) return
   for (const group of transaction.list('groups')) {
@@ -46,21 +46,21 @@ function checkMember(parts: MessengerParts, transaction: Transaction, name: stri
     const unchecked = (group.unchecked ?? []).filter((key) => !hasKey(listed, key))
     transaction.put('groups', { ...group, unchecked })
   }
-  followRegistration(parts, transaction, contact)
+  syncGroupsWithRegistration(deps, transaction, contact)
 }
 
 /**
  * Whether the sender's device really belongs to the name in its credential. An unchecked device is verified now.
  * @throws LookupNeeded
  */
-export function isOfItsName(
-  parts: MessengerParts,
+export function isSenderVerified(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   { name, deviceKey }: Member,
 ): boolean {
   if (!hasKey(group.unchecked ?? [], deviceKey)) return true
-  const isListed = parts.nameCache.isListed(name, deviceKey)
-  checkMember(parts, transaction, name)
+  const isListed = deps.nameCache.isListed(name, deviceKey)
+  checkMember(deps, transaction, name)
   return isListed
 }

@@ -4,12 +4,12 @@
  */
 import type { GroupDescription } from '../mls/group.js'
 import { areSameSettings } from '../mls/roles.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { GroupRow } from '../store/message-store.js'
-import type { Reading } from '../store/transactions.js'
-import { hasKey, leavesOf } from './group-states.js'
+import type { RowReader } from '../store/transactions.js'
+import { hasKey, memberDevicesOf } from './group-states.js'
 import { removedAtMs } from './removed-senders.js'
-import { isAdmin, isLongInDoubt, isUnansweredAfterAbsence, may } from './roles/permissions.js'
+import { isAdmin, isResyncUnanswered, isUnansweredAfterAbsence, hasPermission } from './roles/permissions.js'
 
 /**
  * How far a Welcome is trusted. With `renewal`, it is accepted only because it keeps the roles, and its sender may not
@@ -18,25 +18,25 @@ import { isAdmin, isLongInDoubt, isUnansweredAfterAbsence, may } from './roles/p
 export type WelcomeTrust = 'full' | 'renewal' | 'none'
 
 export function trustInWelcome(
-  parts: MessengerParts,
-  reading: Reading,
+  deps: MessengerDeps,
+  reading: RowReader,
   known: GroupRow,
   welcome: GroupDescription,
   sender: string,
 ): WelcomeTrust {
   // Rejoining an epoch that we already had would reuse its encryption keys.
-  if (welcome.epoch <= known.epoch || !isMember(parts, reading, known, sender)) return 'none'
-  const doubt = reading.find('doubts', known.key)
+  if (welcome.epoch <= known.epoch || !isMember(deps, reading, known, sender)) return 'none'
+  const resync = reading.find('doubts', known.key)
   // An admin adds a device again to give it the roles that it has missed.
   const bringsRoles = known.roles === undefined && isAdmin(welcome, sender)
   // Until another member has written, a second Welcome is plausible: the commit of our first one may have lost its
   // slot.
-  if (doubt === undefined && known.isConfirmed && !bringsRoles) return 'none'
-  if (may(known, sender, 'manage') || sender === parts.name) return 'full'
+  if (resync === undefined && known.isConfirmed && !bringsRoles) return 'none'
+  if (hasPermission(known, sender, 'manage') || sender === deps.name) return 'full'
   // Any member can trigger a resync. Only a real absence shows that the roles may have changed without us.
-  if (doubt?.isAfterAbsence || known.inviter === sender) return 'full'
+  if (resync?.isAfterAbsence || known.inviter === sender) return 'full'
   const isExpected =
-    doubt?.renewedBy === sender || (doubt?.isForgotten && isLongInDoubt(parts, reading, known.key))
+    resync?.renewedBy === sender || (resync?.isForgotten && isResyncUnanswered(deps, reading, known.key))
   return isExpected && keepsRoles(known, welcome) ? 'renewal' : 'none'
 }
 
@@ -47,7 +47,7 @@ export function trustInWelcome(
 function keepsRoles(known: GroupRow, { roles, members }: GroupDescription): boolean {
   if (!known.roles || !roles || !areSameSettings(roles, known.roles)) return false
   return members.some(
-    ({ name, deviceKey }) => isAdmin(known, name) && hasKey(leavesOf(known, name), deviceKey),
+    ({ name, deviceKey }) => isAdmin(known, name) && hasKey(memberDevicesOf(known, name), deviceKey),
   )
 }
 
@@ -55,8 +55,8 @@ function keepsRoles(known: GroupRow, { roles, members }: GroupDescription): bool
  * Whether the sender of a Welcome counts as a member. One that we do not know may have joined while we were away, or
  * may be a former member, so it counts only if no known member has answered.
  */
-function isMember(parts: MessengerParts, reading: Reading, known: GroupRow, name: string): boolean {
+function isMember(deps: MessengerDeps, reading: RowReader, known: GroupRow, name: string): boolean {
   const leaves = known.members.filter((leaf) => leaf.name === name)
   if (leaves.some((leaf) => removedAtMs(reading, known, leaf) === undefined)) return true
-  return name === parts.name || isUnansweredAfterAbsence(parts, reading, known.key)
+  return name === deps.name || isUnansweredAfterAbsence(deps, reading, known.key)
 }

@@ -5,33 +5,33 @@ import { groupDevicesMax } from '../../../proto/limits.js'
 import { pinContact } from '../contacts/contacts.js'
 import { putNote } from '../conversations/history.js'
 import { conversationOf } from '../conversations/views.js'
-import { describe, type GroupDescription, type Member } from '../mls/group.js'
-import { type Joined, join } from '../mls/joining.js'
-import { wantHeld } from '../receive/receipts.js'
+import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
+import { type JoinResult, joinGroup } from '../mls/joining.js'
+import { requestWithheld } from '../receive/receipts.js'
 import {
   conversationsMax,
   historyPageMax,
   pairGroupsMax,
-  requestsOfInviterMax,
+  requestsPerInviterMax,
 } from '../runtime/limits.js'
-import { type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
-import { beginAnew } from '../send/repeats.js'
+import { type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
+import { restartDirectConversation } from '../send/repeats.js'
 import { retryDraftsNow } from '../send/retry-now.js'
-import type { ConversationRow, PackageRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { wake } from './commits/commits-of-others.js'
+import type { ConversationRow, KeyPackageRow } from '../store/message-store.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { retryWaitingMessages } from './commits/commits-of-others.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
-import { decline } from './declining.js'
-import { dropCommits, dropGroup, groupsOf, hasKey, keepGroup } from './group-states.js'
-import { isAskedFor, settleJoining, tellAccepted } from './join-links/joining.js'
+import { declineInvitation } from './declining.js'
+import { dropCommits, dropGroup, groupKeysOf, hasKey, saveGroup } from './group-states.js'
+import { hasRequestedToJoin, settleJoining, syncJoinAccepted } from './join-links/joining.js'
 import { consumeKeyPackage } from './key-packages.js'
-import { queueLeftNote } from './left-notes.js'
-import { resendInNewPair } from './new-devices.js'
-import { followRegistration, unseenSequence } from './pending-changes.js'
+import { queueLeaveNote } from './left-notes.js'
+import { resendInNewDirectGroup } from './new-devices.js'
+import { syncGroupsWithRegistration, unseenSequence } from './pending-changes.js'
 import { forgetRemovals } from './removed-senders.js'
-import { comeBack, putDoubt, settleDoubt } from './resync/doubts.js'
-import { pruneUpdates } from './resync/missed-updates.js'
-import { may, recordNewAdmins } from './roles/permissions.js'
+import { completeRejoin, startResync, finishResync } from './resync/doubts.js'
+import { pruneLeafUpdates } from './resync/missed-updates.js'
+import { hasPermission, recordNewAdmins } from './roles/permissions.js'
 import { trustInWelcome } from './welcome-trust.js'
 
 /**
@@ -40,8 +40,8 @@ import { trustInWelcome } from './welcome-trust.js'
  * @returns False if the limit of conversations is reached. Nothing has changed then.
  * @throws LookupNeeded
  */
-export async function takeWelcome(
-  parts: MessengerParts,
+export async function handleWelcome(
+  deps: MessengerDeps,
   transaction: Transaction,
   welcome: Uint8Array,
   keyPackageRefs: readonly Uint8Array[],
@@ -52,147 +52,147 @@ export async function takeWelcome(
     .find((row) => row !== undefined)
   // The Welcome is for our other devices, or it is a duplicate whose key package is used up.
   if (own === undefined) return true
-  const joined = await tryJoin(parts, transaction, welcome, own)
-  const facts = typeof joined === 'string' ? undefined : describe(joined.group)
-  const before = facts && transaction.find('conversations', conversationKey(parts, facts))
-  if (facts && !before && transaction.list('conversations').length >= conversationsMax) return false
+  const joined = await tryJoin(deps, transaction, welcome, own)
+  const description = typeof joined === 'string' ? undefined : describeGroup(joined.group)
+  const before = description && transaction.find('conversations', conversationKey(deps, description))
+  if (description && !before && transaction.list('conversations').length >= conversationsMax) return false
   consumeKeyPackage(transaction, own)
-  if (typeof joined === 'string' || facts === undefined) notJoined(transaction, String(joined))
-  else await follow(parts, transaction, joined, facts, arrivedAtMs)
+  if (typeof joined === 'string' || description === undefined) warnNotJoined(transaction, String(joined))
+  else await acceptWelcome(deps, transaction, joined, description, arrivedAtMs)
   return true
 }
 
-async function follow(
-  parts: MessengerParts,
+async function acceptWelcome(
+  deps: MessengerDeps,
   transaction: Transaction,
   joined: JoinedWith,
-  facts: GroupDescription,
+  description: GroupDescription,
   arrivedAtMs: number,
 ): Promise<void> {
-  const key = bytesToHex(facts.groupId)
+  const key = bytesToHex(description.groupId)
   const known = transaction.find('groups', key)
-  const isInDoubt = transaction.find('doubts', key) !== undefined
+  const isResyncing = transaction.find('doubts', key) !== undefined
   const trust = known
-    ? trustInWelcome(parts, transaction, known, facts, joined.inviter.name)
+    ? trustInWelcome(deps, transaction, known, description, joined.inviter.name)
     : 'full'
   if (known !== undefined && trust === 'none') {
     // The sender believes that our state is stale. A resync asks the other members whether that is true.
-    if (facts.epoch > known.epoch && !isInDoubt) putDoubt(parts, transaction, key, parts.timeMs())
+    if (description.epoch > known.epoch && !isResyncing) startResync(deps, transaction, key, deps.timeMs())
     return
   }
-  const fault = faultOf(parts, facts)
-  if (fault !== undefined) return notJoined(transaction, fault)
+  const fault = findGroupFault(deps, description)
+  if (fault !== undefined) return warnNotJoined(transaction, fault)
 
   const inviter = joined.inviter.name
-  const before = transaction.find('conversations', conversationKey(parts, facts))
-  const isAsked = facts.kind === 'group' && isAskedFor(transaction, key)
-  const isWelcome = inviter === parts.name || isAsked || isKnown(transaction, inviter)
-  const isStranger = (name: string) => name === parts.name || !isKnown(transaction, name)
-  const knowsNobody = isAsked && !before && facts.members.every(({ name }) => isStranger(name))
+  const before = transaction.find('conversations', conversationKey(deps, description))
+  const wasRequested = description.kind === 'group' && hasRequestedToJoin(transaction, key)
+  const isTrustedInvitation = inviter === deps.name || wasRequested || sharesOpenConversation(transaction, inviter)
+  const isStranger = (name: string) => name === deps.name || !sharesOpenConversation(transaction, name)
+  const hasOnlyStrangers = wasRequested && !before && description.members.every(({ name }) => isStranger(name))
   const { unchecked } = joined
-  const checked = facts.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
-  for (const { name } of checked) pinContact(parts, transaction, name)
+  const checked = description.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
+  for (const { name } of checked) pinContact(deps, transaction, name)
   const fresh = {
     isConfirmed: false,
     isSuperseded: false,
     encrypted: 0,
     unchecked,
-    leafUpdate: firstLeafUpdate(parts, facts.members.length),
+    leafUpdate: firstLeafUpdate(deps, description.members.length),
     ...(trust === 'full' && { inviter }),
   }
-  if (before === undefined && !isAsked && isUnwanted(transaction, facts, inviter, isWelcome)) {
-    const conversation = conversationKey(parts, facts)
-    if (facts.kind === 'pair' && known === undefined) {
-      const groups = groupsOf(transaction, conversation)
-      await supersede(parts, transaction, { groups }, key, facts.creatorName)
+  if (before === undefined && !wasRequested && isUnwanted(transaction, description, inviter, isTrustedInvitation)) {
+    const conversation = conversationKey(deps, description)
+    if (description.kind === 'pair' && known === undefined) {
+      const groups = groupKeysOf(transaction, conversation)
+      await supersedeFormerGroups(deps, transaction, { groups }, key, description.creatorName)
     }
-    keepGroup(transaction, joined.group, { ...fresh, conversation })
+    saveGroup(transaction, joined.group, { ...fresh, conversation })
     // A direct conversation gets no answer until a message arrives. A new message from a stranger whose request was
     // deleted is a new request.
-    return facts.kind === 'pair' ? wake(transaction, key) : decline(parts, transaction, key)
+    return description.kind === 'pair' ? retryWaitingMessages(transaction, key) : declineInvitation(deps, transaction, key)
   }
-  if (before?.standing === 'left' && isInDoubt && !isAsked) {
+  if (before?.standing === 'left' && isResyncing && !wasRequested) {
     // This Welcome answers our rejoin request. The members have not read our leave note, so it is sent again.
     dropCommits(transaction, key)
-    settleDoubt(parts, transaction, key)
-    const group = keepGroup(transaction, joined.group, { ...fresh, conversation: before.key })
-    return queueLeftNote(parts, transaction, group)
+    finishResync(deps, transaction, key)
+    const group = saveGroup(transaction, joined.group, { ...fresh, conversation: before.key })
+    return queueLeaveNote(deps, transaction, group)
   }
   const isOut = before?.standing === 'left' || (before?.standing === 'removed' && !before.isAwaited)
   const isBlocked = transaction.find('contacts', inviter)?.isBlocked
-  if (isOut && isBlocked && facts.kind === 'group' && !isAsked) {
+  if (isOut && isBlocked && description.kind === 'group' && !wasRequested) {
     // The group is kept apart from its former conversation, so that nothing of it is shown there.
     dropGroup(transaction, key)
-    keepGroup(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
-    return decline(parts, transaction, key)
+    saveGroup(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
+    return declineInvitation(deps, transaction, key)
   }
-  const conversation = joinedConversation(parts, transaction, facts, inviter, isWelcome)
+  const conversation = joinedConversation(deps, transaction, description, inviter, isTrustedInvitation)
   transaction.put('conversations', conversation)
-  if (conversation.standing === 'open') wantHeld(parts, transaction, conversation.key)
+  if (conversation.standing === 'open') requestWithheld(deps, transaction, conversation.key)
   if (known !== undefined) dropCommits(transaction, key)
   else if (conversation.kind === 'pair')
-    await supersede(parts, transaction, conversation, key, facts.creatorName)
-  const group = keepGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
-  if (known === undefined && !may(group, inviter, 'timer'))
+    await supersedeFormerGroups(deps, transaction, conversation, key, description.creatorName)
+  const group = saveGroup(transaction, joined.group, { ...fresh, conversation: conversation.key })
+  if (known === undefined && !hasPermission(group, inviter, 'timer'))
     transaction.put('conversations', { ...conversation, isLifetimeUnconfirmed: true })
   forgetRemovals(transaction, group)
   // Commits from before the Welcome may belong to another branch.
-  pruneUpdates(transaction, key, 0)
-  if (before !== undefined && inviter !== parts.name)
+  pruneLeafUpdates(transaction, key, 0)
+  if (before !== undefined && inviter !== deps.name)
     recordNewAdmins(transaction, known, group, arrivedAtMs)
   // A device that joins a group that its name is already in has missed the earlier messages, and gets a note that says
   // so.
-  const isOfName = facts.kind === 'pair' || hasOtherDevices(parts, facts)
-  const isLater = facts.epoch > 1 && (inviter === parts.name || (isOfName && !isAsked))
-  if (isAsked) {
+  const isNameAlreadyMember = description.kind === 'pair' || hasOtherDevices(deps, description)
+  const isLateJoin = description.epoch > 1 && (inviter === deps.name || (isNameAlreadyMember && !wasRequested))
+  if (wasRequested) {
     settleJoining(transaction, key)
-    await tellAccepted(parts, transaction, conversation.key)
+    await syncJoinAccepted(deps, transaction, conversation.key)
   }
-  const isBrought = before?.groups.length === 0 && (await hasBrought(transaction, before.key))
-  if (isInDoubt) await comeBack(parts, transaction, group)
-  else if (isLater ? !isBrought : conversation.kind === 'group') {
-    putNote(parts, transaction, {
+  const isBrought = before?.groups.length === 0 && (await hasTransferredHistory(transaction, before.key))
+  if (isResyncing) await completeRejoin(deps, transaction, group)
+  else if (isLateJoin ? !isBrought : conversation.kind === 'group') {
+    putNote(deps, transaction, {
       conversation: conversation.key,
-      note: isLater ? 'joined-later' : 'joined',
+      note: isLateJoin ? 'joined-later' : 'joined',
       sender: inviter,
-      names: [parts.name],
-      text: facts.title,
+      names: [deps.name],
+      text: description.title,
       atMs: arrivedAtMs,
     })
   }
-  if (knowsNobody) {
-    const noted = { conversation: conversation.key, sender: parts.name, atMs: arrivedAtMs }
-    putNote(parts, transaction, { ...noted, note: 'unknown-members' })
+  if (hasOnlyStrangers) {
+    const noted = { conversation: conversation.key, sender: deps.name, atMs: arrivedAtMs }
+    putNote(deps, transaction, { ...noted, note: 'unknown-members' })
   }
   if (known === undefined && conversation.kind === 'pair') {
     const former = transaction.find('groups', before?.groups.at(-1) ?? '')
-    if (former !== undefined) await resendInNewPair(parts, transaction, former, group)
+    if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, group)
   }
-  wake(transaction, key)
-  retryDraftsNow(parts, transaction, conversation.key)
+  retryWaitingMessages(transaction, key)
+  retryDraftsNow(deps, transaction, conversation.key)
   // This also removes devices that their names have unlisted since the Welcome was made.
-  const unsure = facts.members.filter(({ deviceKey }) => hasKey(unchecked, deviceKey))
-  for (const name of new Set([parts.name, ...unsure.map((member) => member.name)])) {
+  const unsure = description.members.filter(({ deviceKey }) => hasKey(unchecked, deviceKey))
+  for (const name of new Set([deps.name, ...unsure.map((member) => member.name)])) {
     const contact = transaction.find('contacts', name)
-    if (contact !== undefined) followRegistration(parts, transaction, contact)
+    if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
   }
   transaction.tell({
     kind: 'group-changed',
-    conversation: conversationOf(transaction, conversation, parts.name),
+    conversation: conversationOf(transaction, conversation, deps.name),
   })
 }
 
 /** Whether the conversation has recent messages that were transferred from another of our devices. */
-async function hasBrought(transaction: Transaction, conversation: string): Promise<boolean> {
+async function hasTransferredHistory(transaction: Transaction, conversation: string): Promise<boolean> {
   const last = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
   return last.some(({ isBrought }) => isBrought)
 }
 
-function hasOtherDevices({ name, engine }: MessengerParts, { members }: GroupDescription): boolean {
+function hasOtherDevices({ name, engine }: MessengerDeps, { members }: GroupDescription): boolean {
   return members.some((leaf) => leaf.name === name && !equalBytes(leaf.deviceKey, engine.deviceKey))
 }
 
-interface JoinedWith extends Joined {
+interface JoinedWith extends JoinResult {
   /**
    * The keys of devices that must be verified when they first send a message or are written to. See
    * `unchecked-members.ts`.
@@ -206,21 +206,21 @@ interface JoinedWith extends Joined {
  * @throws LookupNeeded
  */
 async function tryJoin(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   welcome: Uint8Array,
-  own: PackageRow,
+  own: KeyPackageRow,
 ): Promise<JoinedWith | string> {
-  const { nameCache, engine, name: ownName } = parts
+  const { nameCache, engine, name: ownName } = deps
   try {
     // `joinGroup` accepts every member, because names may have unlisted devices since the Welcome was made. The members
     // are checked below.
-    const joined = await join(engine, welcome, own, () => true)
+    const joined = await joinGroup(engine, welcome, own, () => true)
     const { inviter } = joined
     if (!nameCache.isListed(inviter.name, inviter.deviceKey)) {
       return 'A Welcome is of a device that its name does not list.'
     }
-    const { kind, members } = describe(joined.group)
+    const { kind, members } = describeGroup(joined.group)
     const isUnchecked = ({ name, deviceKey }: Member) => {
       if ([inviter.deviceKey, engine.deviceKey].some((key) => equalBytes(key, deviceKey)))
         return false
@@ -239,24 +239,24 @@ async function tryJoin(
   }
 }
 
-function notJoined(transaction: Transaction, sentence: string): void {
+function warnNotJoined(transaction: Transaction, sentence: string): void {
   transaction.tell({ kind: 'warning', code: 'not-joined', sentence })
 }
 
-function conversationKey({ name }: MessengerParts, facts: GroupDescription): string {
-  if (facts.kind === 'group') return bytesToHex(facts.groupId)
-  return pairKey(facts.members.find((member) => member.name !== name)?.name ?? '')
+function conversationKey({ name }: MessengerDeps, description: GroupDescription): string {
+  if (description.kind === 'group') return bytesToHex(description.groupId)
+  return directConversationKey(description.members.find((member) => member.name !== name)?.name ?? '')
 }
 
 /** Returns the reason why the group is invalid and must not be joined, if any. */
-function faultOf({ name, engine }: MessengerParts, facts: GroupDescription): string | undefined {
-  const names = new Set(facts.members.map((member) => member.name))
-  if (facts.members.length > groupDevicesMax) return 'A group has too many devices.'
-  if (facts.kind === 'pair' && !(names.size === 2 && names.has(name))) {
+function findGroupFault({ name, engine }: MessengerDeps, description: GroupDescription): string | undefined {
+  const names = new Set(description.members.map((member) => member.name))
+  if (description.members.length > groupDevicesMax) return 'A group has too many devices.'
+  if (description.kind === 'pair' && !(names.size === 2 && names.has(name))) {
     return 'A conversation of two is not of two names.'
   }
-  if (facts.kind === 'pair' && facts.roles) return 'A direct conversation cannot have admins.'
-  const isIn = facts.members.some(({ deviceKey }) => equalBytes(deviceKey, engine.deviceKey))
+  if (description.kind === 'pair' && description.roles) return 'A direct conversation cannot have admins.'
+  const isIn = description.members.some(({ deviceKey }) => equalBytes(deviceKey, engine.deviceKey))
   return isIn ? undefined : 'This device is not in the group.'
 }
 
@@ -265,24 +265,24 @@ function faultOf({ name, engine }: MessengerParts, facts: GroupDescription): str
  * its invitations unanswered.
  */
 function isUnwanted(
-  reading: Reading,
+  reading: RowReader,
   { kind }: GroupDescription,
   inviter: string,
-  isWelcome: boolean,
+  isTrustedInvitation: boolean,
 ): boolean {
   if (reading.find('contacts', inviter)?.isBlocked) return true
-  if (isWelcome) return false
+  if (isTrustedInvitation) return false
   // The inviter may have recreated the conversation only to resend messages that the user has deleted.
-  if (kind === 'pair') return groupsOf(reading, pairKey(inviter)).length > 0
+  if (kind === 'pair') return groupKeysOf(reading, directConversationKey(inviter)).length > 0
   const open = reading.list('conversations').filter((row) => {
     return row.standing === 'request' && row.inviter === inviter
   })
-  return open.length >= requestsOfInviterMax
+  return open.length >= requestsPerInviterMax
 }
 
 /** Whether the user shares an open conversation with the name, either a direct one or a group. */
-function isKnown(transaction: Transaction, name: string): boolean {
-  const pair = transaction.find('conversations', pairKey(name))
+function sharesOpenConversation(transaction: Transaction, name: string): boolean {
+  const pair = transaction.find('conversations', directConversationKey(name))
   if (pair?.standing === 'open') return true
   return transaction.list('conversations').some(({ kind, standing, groups }) => {
     if (kind !== 'group' || standing !== 'open') return false
@@ -292,22 +292,22 @@ function isKnown(transaction: Transaction, name: string): boolean {
 }
 
 function joinedConversation(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
-  facts: GroupDescription,
+  description: GroupDescription,
   inviter: string,
-  isWelcome: boolean,
+  isTrustedInvitation: boolean,
 ): ConversationRow {
-  const group = bytesToHex(facts.groupId)
-  const key = conversationKey(parts, facts)
+  const group = bytesToHex(description.groupId)
+  const key = conversationKey(deps, description)
   const before = transaction.find('conversations', key)
   // This includes the MLS groups of a direct conversation that the user has deleted.
-  const others = facts.kind === 'pair' ? groupsOf(transaction, key) : (before?.groups ?? [])
+  const others = description.kind === 'pair' ? groupKeysOf(transaction, key) : (before?.groups ?? [])
   const groups = [...others.filter((one) => one !== group), group]
-  const again = isWelcome ? 'open' : 'request'
-  const isAssumed = isWelcome && inviter === parts.name && facts.creatorName !== parts.name
+  const initialStanding = isTrustedInvitation ? 'open' : 'request'
+  const isAssumed = isTrustedInvitation && inviter === deps.name && description.creatorName !== deps.name
   if (before !== undefined) {
-    const standing = before.standing === 'request' && isWelcome ? 'open' : before.standing
+    const standing = before.standing === 'request' && isTrustedInvitation ? 'open' : before.standing
     const isBack = standing === 'left' || standing === 'removed'
     const isOpened = before.standing === 'request' && standing === 'open'
     const { isDeleted, isAwaited: _, ...known } = before
@@ -315,20 +315,20 @@ function joinedConversation(
       ...known,
       // A deleted group becomes visible again when we are added to it again.
       ...(isDeleted && !isBack && { isDeleted }),
-      standing: isBack ? again : standing,
+      standing: isBack ? initialStanding : standing,
       groups,
       ...(isOpened && isAssumed && { isAssumed }),
     }
   }
   return {
     key,
-    kind: facts.kind,
-    title: facts.title,
-    creator: facts.creatorName,
+    kind: description.kind,
+    title: description.title,
+    creator: description.creatorName,
     groups,
-    standing: again,
+    standing: initialStanding,
     requestTexts: 0,
-    ...(again === 'request' && facts.kind === 'group' && { inviter }),
+    ...(initialStanding === 'request' && description.kind === 'group' && { inviter }),
     ...(isAssumed && { isAssumed }),
   }
 }
@@ -338,8 +338,8 @@ function joinedConversation(
  * has lost its state and starts over. A former group counts as replaced if the peer has written in it, or if the same
  * creator has made one before. A replaced group is only read from then on.
  */
-async function supersede(
-  parts: MessengerParts,
+async function supersedeFormerGroups(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: Pick<ConversationRow, 'groups'>,
   newest: string,
@@ -347,11 +347,11 @@ async function supersede(
 ): Promise<void> {
   const before = conversation.groups.filter((key) => key !== newest)
   const groups = before.flatMap((key) => transaction.find('groups', key) ?? [])
-  const isMadeAnew = groups.some((group) => group.creator === creator)
+  const isRecreated = groups.some((group) => group.creator === creator)
   for (const group of groups) {
     // The peer may have started over because it cannot decrypt the former group, so our unconfirmed messages are
     // resent.
-    if (group.isConfirmed || isMadeAnew) await beginAnew(parts, transaction, group)
+    if (group.isConfirmed || isRecreated) await restartDirectConversation(deps, transaction, group)
   }
   for (const { key } of groups.slice(0, -pairGroupsMax)) dropGroup(transaction, key)
 }

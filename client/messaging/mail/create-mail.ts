@@ -1,11 +1,11 @@
 /** Assembles the `Mail` interface, which sends envelopes to the mailboxes of other names. */
 import type { Context } from '../../core/context.js'
-import { type Addressees, createAddressees } from './addressees.js'
-import { stateOf } from './delivery-status.js'
-import { encodeDirectLetter } from './direct-letter.js'
-import { takeKeyPackages } from './fetch-key-packages.js'
+import { type RecipientDirectory, createRecipientDirectory } from './addressees.js'
+import { fetchDeliveryState } from './delivery-status.js'
+import { encodeDirectEnvelope } from './direct-letter.js'
+import { fetchKeyPackages } from './fetch-key-packages.js'
 import type { Mail } from './mail.js'
-import { LetterSender } from './send-letters.js'
+import { EnvelopeSender } from './send-letters.js'
 
 /**
  * Creates the `Mail` of a client.
@@ -13,18 +13,18 @@ import { LetterSender } from './send-letters.js'
  */
 export function createMail(
   context: Context,
-  addressees: Addressees = createAddressees(context),
+  recipients: RecipientDirectory = createRecipientDirectory(context),
 ): Mail {
-  const sender = new LetterSender(context, addressees)
+  const sender = new EnvelopeSender(context, recipients)
   return {
     addressee: (name, deadline, { isFresh = false } = {}) =>
-      isFresh ? addressees.findNewest(name, deadline) : addressees.find(name, deadline),
-    remembered: addressees.remembered,
-    post: (letter, deadline) => sender.post(letter, deadline),
+      isFresh ? recipients.findNewest(name, deadline) : recipients.find(name, deadline),
+    remembered: recipients.remembered,
+    post: (outgoing, deadline) => sender.post(outgoing, deadline),
     postInOrder: (...ordered) => sender.postInOrder(...ordered),
-    stateOf: (...letter) => stateOf(context, addressees, ...letter),
-    takeKeyPackages: (...wanted) => takeKeyPackages(context, addressees, ...wanted),
-    sendDirect: (address, letter) => context.sendForeign(address, encodeDirectLetter(letter)),
+    stateOf: (...outgoing) => fetchDeliveryState(context, recipients, ...outgoing),
+    takeKeyPackages: (...wanted) => fetchKeyPackages(context, recipients, ...wanted),
+    sendDirect: (address, outgoing) => context.sendForeign(address, encodeDirectEnvelope(outgoing)),
     get address() {
       return context.address
     },

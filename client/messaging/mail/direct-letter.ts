@@ -6,26 +6,26 @@
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { expectLength } from '../../../proto/codec.js'
 import { envelopeBytesMax, messageIdBytes } from '../../../proto/limits.js'
-import type { Letter, Received } from './mail.js'
+import type { OutgoingEnvelope, ReceivedEnvelope } from './mail.js'
 
-const directLetter = 3
+const directEnvelopeType = 3
 const headBytes = 1 + messageIdBytes
 
-export function encodeDirectLetter({
+export function encodeDirectEnvelope({
   messageId,
   envelope,
-}: Pick<Letter, 'messageId' | 'envelope'>): Uint8Array {
+}: Pick<OutgoingEnvelope, 'messageId' | 'envelope'>): Uint8Array {
   expectLength(messageId, messageIdBytes, 'Message id')
-  return concatBytes(Uint8Array.of(directLetter), messageId, envelope)
+  return concatBytes(Uint8Array.of(directEnvelopeType), messageId, envelope)
 }
 
 /** Parses a direct envelope. Returns undefined for other bytes, which any mixnet client can send to our address. */
-export function readDirectLetter(bytes: Uint8Array): Received | undefined {
-  const isLetter =
-    bytes[0] === directLetter &&
+export function readDirectEnvelope(bytes: Uint8Array): ReceivedEnvelope | undefined {
+  const isDirectEnvelope =
+    bytes[0] === directEnvelopeType &&
     bytes.length > headBytes &&
     bytes.length <= headBytes + envelopeBytesMax
-  if (!isLetter) return undefined
+  if (!isDirectEnvelope) return undefined
   return {
     messageId: bytes.slice(1, headBytes),
     envelope: bytes.slice(headBytes),

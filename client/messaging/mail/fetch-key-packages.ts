@@ -3,11 +3,11 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { DeviceKeyPackage } from '../../../proto/requests/messages.js'
 import type { Context } from '../../core/context.js'
 import type { ClientError } from '../../core/errors.js'
-import { expectOtherHomeHelps, worstOf } from '../../core/requests/failures.js'
+import { rethrowUnlessNextNodeHelps, mostInformativeError } from '../../core/requests/failures.js'
 import type { Deadline } from '../../core/waiting.js'
-import { type Addressees, expectHomes } from './addressees.js'
-import { withNodeOf } from './home-nodes.js'
-import type { Addressee } from './mail.js'
+import { type RecipientDirectory, expectHomeNodes } from './addressees.js'
+import { withNodeByKey } from './home-nodes.js'
+import type { RecipientInfo } from './mail.js'
 
 /**
  * Fetches key packages from the first home node that has any for the name, or for `device` if it is given. Packages of
@@ -15,28 +15,28 @@ import type { Addressee } from './mail.js'
  * @returns An empty list if home nodes answer but have no packages.
  * @throws ClientError `unknown-name`, `no-mailbox`, or a home node's error if none answers
  */
-export function takeKeyPackages(
+export function fetchKeyPackages(
   context: Context,
-  addressees: Addressees,
+  recipients: RecipientDirectory,
   name: string,
   deadline: Deadline,
   device?: Uint8Array,
 ): Promise<readonly DeviceKeyPackage[]> {
   return context.about(name, deadline, (about) =>
-    takeAbout(about, addressees, name, deadline, device),
+    fetchFromHomeNodes(about, recipients, name, deadline, device),
   )
 }
 
-async function takeAbout(
+async function fetchFromHomeNodes(
   context: Context,
-  addressees: Addressees,
+  recipients: RecipientDirectory,
   name: string,
   deadline: Deadline,
   device: Uint8Array | undefined,
 ): Promise<readonly DeviceKeyPackage[]> {
   const { federation } = context
-  let owner = await addressees.find(name, deadline)
-  const listed = expectHomes(owner)
+  let owner = await recipients.find(name, deadline)
+  const listed = expectHomeNodes(owner)
   const isSilent = (node: Uint8Array) => federation.isSilent(node)
   // Responsive nodes come first, since a node that just failed to answer will probably fail again.
   const homes = [...listed.filter((node) => !isSilent(node)), ...listed.filter(isSilent)]
@@ -45,41 +45,41 @@ async function takeAbout(
   for (const [i, node] of homes.entries()) {
     // A name's new home node may lack packages of devices that have not logged in there yet. The other home nodes have
     // those.
-    const wanted = found.length === 0 ? [device] : missingOf(owner, found)
+    const wanted = found.length === 0 ? [device] : devicesWithoutPackage(owner, found)
     if (found.length > 0 && (device !== undefined || wanted.length === 0 || isSilent(node))) break
     try {
-      const packages = await withNodeOf(
+      const packages = await withNodeByKey(
         ...([context, node, deadline, homes.length - i] as const),
         async ({ address }, share) => {
-          const taken: DeviceKeyPackage[] = []
+          const fetched: DeviceKeyPackage[] = []
           for (const one of wanted) {
             const request = { kind: 'take-key-package', name, device: one } as const
-            taken.push(...(await federation.ask(address, request, share)).body.packages)
+            fetched.push(...(await federation.ask(address, request, share)).body.packages)
           }
-          return taken
+          return fetched
         },
       )
       // The device may have been added since the lookup. If it is still not listed, its package is dropped: it may not
       // join any group.
-      if (!packages.every((one) => isOf(owner, one))) {
-        owner = await addressees.findNewest(name, deadline)
+      if (!packages.every((one) => isFromListedDevice(owner, one))) {
+        owner = await recipients.findNewest(name, deadline)
       }
       const own = packages.filter(
-        (one) => isOf(owner, one) && (device === undefined || equalBytes(one.device, device)),
+        (one) => isFromListedDevice(owner, one) && (device === undefined || equalBytes(one.device, device)),
       )
       found.push(...own)
     } catch (error) {
-      failures.push(expectOtherHomeHelps(error))
+      failures.push(rethrowUnlessNextNodeHelps(error))
     }
   }
-  if (failures.length === homes.length) throw worstOf(failures)
+  if (failures.length === homes.length) throw mostInformativeError(failures)
   return found
 }
 
-function missingOf({ devices }: Addressee, found: readonly DeviceKeyPackage[]): Uint8Array[] {
+function devicesWithoutPackage({ devices }: RecipientInfo, found: readonly DeviceKeyPackage[]): Uint8Array[] {
   return devices.filter((key) => !found.some(({ device }) => equalBytes(key, device)))
 }
 
-function isOf({ devices }: Addressee, { device }: DeviceKeyPackage): boolean {
+function isFromListedDevice({ devices }: RecipientInfo, { device }: DeviceKeyPackage): boolean {
   return devices.some((key) => equalBytes(key, device))
 }

@@ -9,7 +9,7 @@ interface Waiter {
 
 /** The queue of waiting calls. All times are by the monotonic clock. */
 export class FetchWaiters {
-  #all: Waiter[] = []
+  #waiters: Waiter[] = []
   /**
    * The number of waiters, from the front, for which the current attempt was started. Its failure rejects only these.
    */
@@ -18,13 +18,13 @@ export class FetchWaiters {
   #loginAtMs: number | undefined
 
   get isEmpty(): boolean {
-    return this.#all.length === 0
+    return this.#waiters.length === 0
   }
 
   /** Adds a waiter. The promise resolves with the number of envelopes that the fetch accepted. */
   add(nowMs: number): Promise<number> {
     return new Promise((resolve, reject) => {
-      this.#all.push({ atMs: nowMs, resolve, reject })
+      this.#waiters.push({ atMs: nowMs, resolve, reject })
     })
   }
 
@@ -33,12 +33,12 @@ export class FetchWaiters {
    * @param isPatient Whether the attempt has a long timeout. A call that arrives meanwhile then gets a short attempt of
    *   its own afterwards.
    */
-  loginBegins(nowMs: number, isPatient: boolean): void {
-    this.#served = this.#all.length
+  onLoginStarted(nowMs: number, isPatient: boolean): void {
+    this.#served = this.#waiters.length
     this.#loginAtMs = isPatient ? undefined : nowMs
   }
 
-  loginSucceeds(): void {
+  onLoginSucceeded(): void {
     this.#served = 0
     this.#loginAtMs = undefined
   }
@@ -48,12 +48,12 @@ export class FetchWaiters {
    * rejects them.
    */
   async serve(fetch: () => Promise<number>): Promise<void> {
-    const waiters = this.#all.splice(0)
+    const waiters = this.#waiters.splice(0)
     try {
       const taken = await fetch()
       for (const { resolve } of waiters) resolve(taken)
     } catch (error) {
-      this.#all.unshift(...waiters)
+      this.#waiters.unshift(...waiters)
       this.#served = waiters.length
       throw error
     }
@@ -67,15 +67,15 @@ export class FetchWaiters {
     const sinceMs = this.#loginAtMs
     this.#loginAtMs = undefined
     const halfMs = sinceMs === undefined ? Number.NEGATIVE_INFINITY : (sinceMs + nowMs) / 2
-    const early = this.#all.filter(({ atMs }) => atMs <= halfMs).length
-    this.#end(reason, Math.max(this.#served, early))
+    const early = this.#waiters.filter(({ atMs }) => atMs <= halfMs).length
+    this.#rejectFirst(reason, Math.max(this.#served, early))
   }
 
   failAll(reason: unknown): void {
-    this.#end(reason, this.#all.length)
+    this.#rejectFirst(reason, this.#waiters.length)
   }
 
-  #end(reason: unknown, count: number): void {
-    for (const { reject } of this.#all.splice(0, count)) reject(reason)
+  #rejectFirst(reason: unknown, count: number): void {
+    for (const { reject } of this.#waiters.splice(0, count)) reject(reason)
   }
 }

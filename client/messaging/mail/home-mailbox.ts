@@ -4,26 +4,26 @@ import type { RingPlace } from '../../../proto/requests/rings.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
-import { seekNode } from '../../core/nodes/discover-members.js'
+import { findNewAddress } from '../../core/nodes/discover-members.js'
 import type { AnswerTo, IntroducedNode } from '../../core/nodes/verified-answers.js'
-import { isRefusedFor, isSilence } from '../../core/requests/failures.js'
+import { isRefusedFor, isNodeUnresponsive } from '../../core/requests/failures.js'
 import { loginAt } from '../../core/requests/sessions.js'
 import {
   backgroundDeadline,
   type Deadline,
   deadlineIn,
   remainingMs,
-  within,
+  raceTimeout,
 } from '../../core/waiting.js'
 import { FetchWaiters } from './fetch-waiters.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
-import { type AskWords, LeftWords } from './left-words.js'
+import { type ExchangeTokens, PublishedContactTokens } from './left-words.js'
 import type { HomeState, KeyPackageSupply, MailboxOptions } from './mail.js'
 import { MailboxReader } from './mailbox-reader.js'
 import { PublishedKeyPackages } from './published-key-packages.js'
-import { type MailboxTimings, renewedPart, sessionMsMax, sessionMsMin } from './timings.js'
+import { type MailboxTimings, sessionRenewalFraction, sessionMsMax, sessionMsMin } from './timings.js'
 
-export interface HomeMailboxParts {
+export interface HomeMailboxDeps {
   readonly context: Context
   readonly name: string
   readonly device: Signer
@@ -36,16 +36,16 @@ export interface HomeMailboxParts {
   readonly onChange: () => void
   readonly onRead: NonNullable<MailboxOptions['onRead']>
   /** Returns the push setting, or undefined if the application has not set one. */
-  readonly ring: () => RingWish | undefined
+  readonly ring: () => PushSetting | undefined
 }
 
 /** The push setting of this device. `place` is the push target, and undefined turns push notifications off. */
-export interface RingWish {
+export interface PushSetting {
   readonly place: RingPlace | undefined
 }
 
 /** The time at which each task is next due, by the monotonic clock. */
-interface Dues {
+interface DueTimes {
   renewMs: number
   acknowledgeMs: number
   fetchMs: number
@@ -58,15 +58,15 @@ const never = Number.POSITIVE_INFINITY
 
 export class HomeMailbox {
   readonly node: Uint8Array
-  readonly #parts: HomeMailboxParts
+  readonly #deps: HomeMailboxDeps
   readonly #stop = new AbortController()
   readonly #published: PublishedKeyPackages
-  readonly #words: LeftWords
+  readonly #contactTokens: PublishedContactTokens
   readonly #reader: MailboxReader
   readonly #waiters = new FetchWaiters()
   readonly #ended: Promise<void>
   #state: HomeState
-  #due: Dues = {
+  #due: DueTimes = {
     renewMs: 0,
     acknowledgeMs: never,
     fetchMs: 0,
@@ -80,12 +80,12 @@ export class HomeMailbox {
   #failures = 0
   /** When the home node stopped answering. */
   #silentSinceMs: number | undefined
-  #soughtAtMs = -never
+  #addressLookupAtMs = -never
   #rejections = 0
-  #isSupplied = false
-  #isRung = false
+  #hasKeyPackages = false
+  #isPushEnabled = false
   /** How far the home node's clock is ahead of our monotonic clock, as measured since the last login. */
-  #aheadMs: number | undefined
+  #clockOffsetMs: number | undefined
   /** Whether the mailbox has been fetched completely since the last login. */
   #isRead = false
   #reportedReadMs = Number.NEGATIVE_INFINITY
@@ -93,15 +93,15 @@ export class HomeMailbox {
   /** The login has just found the mailbox empty, and nothing has suggested otherwise since. */
   #isEmpty = false
 
-  constructor(node: Uint8Array, parts: HomeMailboxParts) {
+  constructor(node: Uint8Array, deps: HomeMailboxDeps) {
     this.node = node
-    this.#parts = parts
-    this.#published = new PublishedKeyPackages(node, parts.keyPackages, parts.context.clock)
-    this.#words = new LeftWords(parts.words, node, parts.timings.wordsMs)
+    this.#deps = deps
+    this.#published = new PublishedKeyPackages(node, deps.keyPackages, deps.context.clock)
+    this.#contactTokens = new PublishedContactTokens(deps.words, node, deps.timings.wordsMs)
     this.#reader = new MailboxReader({
-      incoming: parts.incoming,
+      incoming: deps.incoming,
       fetch: (request, check, isFirstPage) =>
-        this.#ask(request, check, isFirstPage ? this.#soon() : this.#deadline()),
+        this.#ask(request, check, isFirstPage ? this.#shortDeadline() : this.#deadline()),
       acknowledge: async (messageIds, deadline) =>
         (await this.#ask({ kind: 'acknowledge', messageIds }, undefined, deadline)).waiting,
       onAcknowledgementsDue: (areDue) => {
@@ -118,8 +118,8 @@ export class HomeMailbox {
   get state(): HomeState {
     const waiting = this.#reader.waiting > 0 && { waiting: this.#reader.waiting }
     const read = this.#readAtMs !== undefined && { readAtMs: this.#readAtMs }
-    const rung = this.#isRung && { isRung: true }
-    return { ...this.#state, isSupplied: this.#isSupplied, ...waiting, ...read, ...rung }
+    const rung = this.#isPushEnabled && { isRung: true }
+    return { ...this.#state, isSupplied: this.#hasKeyPackages, ...waiting, ...read, ...rung }
   }
 
   /**
@@ -127,7 +127,7 @@ export class HomeMailbox {
    * `hintPauseMs`.
    */
   hint(): void {
-    const { hintPauseMs } = this.#parts.timings
+    const { hintPauseMs } = this.#deps.timings
     this.#fetchNoLaterThan(Math.max(this.#nowMs, this.#fetchedAtMs + hintPauseMs))
   }
 
@@ -142,7 +142,7 @@ export class HomeMailbox {
 
   /** Schedules another fetch after an envelope was rejected. The delay grows with each rejection. */
   rejected(): void {
-    const { backoffMs, fetchMs } = this.#parts.timings
+    const { backoffMs, fetchMs } = this.#deps.timings
     const retryDelays = { firstMs: backoffMs, longestMs: fetchMs }
     this.#fetchNoLaterThan(this.#nowMs + retryDelayMs(this.#rejections, retryDelays))
     this.#rejections += 1
@@ -152,15 +152,15 @@ export class HomeMailbox {
    * Schedules a ping because the session may end soon. If a ping has just run, the next one waits for `checkPauseMs`.
    */
   check(): void {
-    const { checkPauseMs } = this.#parts.timings
+    const { checkPauseMs } = this.#deps.timings
     const soonestMs = Math.max(this.#nowMs, this.#pingedAtMs + checkPauseMs)
     this.#due.pingMs = Math.min(this.#due.pingMs, soonestMs)
     this.#wake()
   }
 
   /** Schedules an update at the home node after the push target was changed or turned off. */
-  ringChanged(): void {
-    this.#isRung = false
+  onPushTargetChanged(): void {
+    this.#isPushEnabled = false
     this.#due.ringMs = this.#nowMs
     this.#wake()
   }
@@ -170,7 +170,7 @@ export class HomeMailbox {
     // After the next login the envelope is fetched again, recognised as a duplicate, and acknowledged.
     if (this.#state.state !== 'live') return
     this.#reader.queueAcknowledgement(messageId, isNew)
-    const { acknowledgeMs, acknowledgedAtOnce } = this.#parts.timings
+    const { acknowledgeMs, acknowledgedAtOnce } = this.#deps.timings
     const delayMs = this.#reader.pendingAcknowledgements >= acknowledgedAtOnce ? 0 : acknowledgeMs
     this.#due.acknowledgeMs = Math.min(this.#due.acknowledgeMs, this.#nowMs + delayMs)
     this.#wake()
@@ -198,19 +198,19 @@ export class HomeMailbox {
   }
 
   get #nowMs(): number {
-    return this.#parts.context.clock.elapsedMs()
+    return this.#deps.context.clock.elapsedMs()
   }
 
-  #deadline(timeoutMs = this.#parts.timings.requestMs): Deadline {
-    return backgroundDeadline(this.#parts.context.clock, timeoutMs, this.#stop.signal)
+  #deadline(timeoutMs = this.#deps.timings.requestMs): Deadline {
+    return backgroundDeadline(this.#deps.context.clock, timeoutMs, this.#stop.signal)
   }
 
   /**
    * Returns a short deadline for a request that a live node answers at once, since a caller may be waiting and other
    * home nodes may work. The timeout doubles with each failure, because the network may be slow.
    */
-  #soon(): Deadline {
-    const { context, timings } = this.#parts
+  #shortDeadline(): Deadline {
+    const { context, timings } = this.#deps
     const soonMs = remainingMs(context.federation.soon(this.#deadline()))
     return this.#deadline(Math.min(timings.requestMs, soonMs * 2 ** this.#failures))
   }
@@ -224,7 +224,7 @@ export class HomeMailbox {
   #setState(state: HomeState['state'], reason?: string): void {
     if (this.#state.state === state && this.#state.reason === reason) return
     this.#state = { node: this.node, state, reason }
-    this.#parts.onChange()
+    this.#deps.onChange()
   }
 
   // ------------------------------------------------------------ the session loop
@@ -232,8 +232,8 @@ export class HomeMailbox {
   async #run(): Promise<void> {
     try {
       for (;;) {
-        const failure = await this.#stay()
-        if (failure !== undefined) await this.#recover(failure)
+        const failure = await this.#runSession()
+        if (failure !== undefined) await this.#backOff(failure)
       }
     } catch (error) {
       this.#waiters.failAll(error instanceof ClientError ? closedError() : error)
@@ -242,30 +242,30 @@ export class HomeMailbox {
         throw error
       }
     }
-    await this.#farewell()
+    await this.#flushAcknowledgements()
   }
 
   /** Logs in and works until the session is due for renewal. Returns the error that ended the session early, if any. */
-  async #stay(): Promise<ClientError | undefined> {
+  async #runSession(): Promise<ClientError | undefined> {
     try {
       await this.#login()
-      await this.#serve()
+      await this.#runDueTasks()
       return undefined
     } catch (error) {
-      if (error instanceof ClientError && !isOver(error)) return error
+      if (error instanceof ClientError && !isAbortedOrClosed(error)) return error
       throw error
     }
   }
 
   async #login(): Promise<void> {
-    const { context, name, device } = this.#parts
+    const { context, name, device } = this.#deps
     // The node may just be slower than the others. While no caller waits, a long timeout can find that out.
     const isPatient = this.#failures > 0 && this.#waiters.isEmpty
-    this.#waiters.loginBegins(this.#nowMs, isPatient)
+    this.#waiters.onLoginStarted(this.#nowMs, isPatient)
     const { federation } = context
-    const deadline = this.#soon()
+    const deadline = this.#shortDeadline()
     if (federation.addressOf(this.node) === undefined) {
-      await seekNode(federation, this.node, deadline)
+      await findNewAddress(federation, this.node, deadline)
     }
     const { sessionSeconds, waiting } = await federation.withMember(
       { nodeKey: this.node },
@@ -279,33 +279,33 @@ export class HomeMailbox {
     )
     this.#isEmpty &&= waiting === 0
     const sessionMs = Math.min(sessionMsMax, sessionSeconds * 1_000)
-    this.#due.renewMs = this.#nowMs + Math.max(sessionMsMin, sessionMs * renewedPart)
+    this.#due.renewMs = this.#nowMs + Math.max(sessionMsMin, sessionMs * sessionRenewalFraction)
     this.#due.fetchMs = 0
     // At the start of a run, the nodes have just reported the time. By a later login the computer may have slept, or
     // its clock been set, so a ping asks for the time again after the more urgent work.
     const isFirst = this.#readAtMs === undefined
-    this.#aheadMs = isFirst ? federation.timeMs - this.#nowMs : undefined
+    this.#clockOffsetMs = isFirst ? federation.timeMs - this.#nowMs : undefined
     this.#isRead = false
-    this.#due.pingMs = this.#nowMs + (isFirst ? this.#parts.timings.pingMs : 0)
+    this.#due.pingMs = this.#nowMs + (isFirst ? this.#deps.timings.pingMs : 0)
     // The node may have lost our push token, or may have had it for so long that it is about to expire.
     this.#due.ringMs = this.#nowMs
-    this.#words.forget()
-    this.#waiters.loginSucceeds()
+    this.#contactTokens.forget()
+    this.#waiters.onLoginSucceeded()
     this.#setState('live')
   }
 
-  async #serve(): Promise<void> {
+  async #runDueTasks(): Promise<void> {
     for (;;) {
       const nowMs = this.#nowMs
       const { renewMs, acknowledgeMs, fetchMs, supplyMs, pingMs, ringMs } = this.#due
       if (nowMs >= renewMs) return
       // The task that has been due longest runs first, so that a flood of one kind cannot starve the others.
       const firstMs = Math.min(acknowledgeMs, fetchMs, supplyMs, pingMs, ringMs)
-      if (nowMs < firstMs) await this.#rest(Math.min(renewMs, firstMs) - nowMs)
+      if (nowMs < firstMs) await this.#sleep(Math.min(renewMs, firstMs) - nowMs)
       else if (firstMs === fetchMs) await this.#fetchRound()
       else if (firstMs === acknowledgeMs) await this.#reader.acknowledgeBatch()
       else if (firstMs === supplyMs) await this.#publishKeyPackages()
-      else if (firstMs === ringMs) await this.#leaveRingNumber()
+      else if (firstMs === ringMs) await this.#publishPushToken()
       else await this.#ping()
     }
   }
@@ -314,17 +314,17 @@ export class HomeMailbox {
    * Sleeps for `delayMs`, or until a task is rescheduled to an earlier time.
    * @throws ClientError `aborted`
    */
-  async #rest(delayMs: number): Promise<void> {
+  async #sleep(delayMs: number): Promise<void> {
     const woken = new Promise<true>((resolve) => {
       this.#wake = () => resolve(true)
     })
-    const { clock } = this.#parts.context
-    await within(woken, delayMs, { clock, signal: this.#stop.signal })
+    const { clock } = this.#deps.context
+    await raceTimeout(woken, delayMs, { clock, signal: this.#stop.signal })
   }
 
   /** Waits before the next login, with exponential backoff. A call of `fetch` ends the wait. */
-  async #recover(failure: ClientError): Promise<void> {
-    const { context, timings } = this.#parts
+  async #backOff(failure: ClientError): Promise<void> {
+    const { context, timings } = this.#deps
     this.#reader.reportMissing()
     const isForgotten = isRefusedFor(failure, 'no-session')
     // The node has restarted, so the login is repeated at once. If it keeps forgetting the session, that counts as an
@@ -337,25 +337,25 @@ export class HomeMailbox {
     const isRefused = failure.code === 'refused' || failure.code === 'misbehaviour'
     this.#setState(isRefused ? 'refused' : 'unreachable', failure.message)
     this.#waiters.fail(failure, this.#nowMs)
-    this.#silentSinceMs = isSilence(failure) ? (this.#silentSinceMs ?? this.#nowMs) : undefined
+    this.#silentSinceMs = isNodeUnresponsive(failure) ? (this.#silentSinceMs ?? this.#nowMs) : undefined
     const isBrief = this.#nowMs < (this.#silentSinceMs ?? -never) + timings.briefMs
     const longestMs = isBrief ? timings.briefBackoffMsMax : timings.backoffMsMax
     const delayMs = retryDelayMs(this.#failures, { firstMs: timings.backoffMs, longestMs })
     this.#failures += 1
-    if (isSilence(failure) && this.#nowMs >= this.#soughtAtMs + timings.backoffMsMax) {
-      this.#soughtAtMs = this.#nowMs
-      await this.#seek()
+    if (isNodeUnresponsive(failure) && this.#nowMs >= this.#addressLookupAtMs + timings.backoffMsMax) {
+      this.#addressLookupAtMs = this.#nowMs
+      await this.#refreshAddress()
     }
     const untilMs = this.#nowMs + delayMs * (0.8 + (0.4 * (context.random(1)[0] ?? 0)) / 255)
     while (this.#nowMs < untilMs && this.#waiters.isEmpty) {
-      await this.#rest(untilMs - this.#nowMs)
+      await this.#sleep(untilMs - this.#nowMs)
     }
   }
 
   /** Looks up the home node's address again, since it may have come back at another one. */
-  async #seek(): Promise<void> {
-    const { federation } = this.#parts.context
-    await seekNode(federation, this.node, federation.share(this.#deadline()))
+  async #refreshAddress(): Promise<void> {
+    const { federation } = this.#deps.context
+    await findNewAddress(federation, this.node, federation.share(this.#deadline()))
   }
 
   // ------------------------------------------------------------ requests
@@ -369,7 +369,7 @@ export class HomeMailbox {
     check: (answer: AnswerTo<Body>, address: string) => void = () => {},
     deadline: Deadline = this.#deadline(),
   ): Promise<AnswerTo<Body>> {
-    const { context, timings } = this.#parts
+    const { context, timings } = this.#deps
     const { federation } = context
     const nodeKey = this.node
     const answer = await federation.withMember({ nodeKey }, deadline, async (node, share) => {
@@ -383,59 +383,59 @@ export class HomeMailbox {
 
   async #ping(): Promise<void> {
     this.#pingedAtMs = this.#nowMs
-    const { sessionSeconds, timeMs } = await this.#ask({ kind: 'ping' }, undefined, this.#soon())
-    this.#aheadMs = timeMs - this.#nowMs
+    const { sessionSeconds, timeMs } = await this.#ask({ kind: 'ping' }, undefined, this.#shortDeadline())
+    this.#clockOffsetMs = timeMs - this.#nowMs
     await this.#reportRead()
     // The node reports the remaining time of the session, which may be less than it promised at the login.
-    if (sessionSeconds === 0) throw forgottenError()
+    if (sessionSeconds === 0) throw noSessionError()
     const leftMs = Math.min(sessionMsMax, sessionSeconds * 1_000)
-    this.#due.renewMs = Math.min(this.#due.renewMs, this.#nowMs + leftMs * renewedPart)
+    this.#due.renewMs = Math.min(this.#due.renewMs, this.#nowMs + leftMs * sessionRenewalFraction)
   }
 
   async #publishKeyPackages(): Promise<void> {
-    this.#due.supplyMs = this.#nowMs + this.#parts.timings.supplyMs
+    this.#due.supplyMs = this.#nowMs + this.#deps.timings.supplyMs
     await this.#published.fill(async (body) => (await this.#ask(body)).available)
-    if (this.#isSupplied) return
-    this.#isSupplied = true
-    this.#parts.onChange()
+    if (this.#hasKeyPackages) return
+    this.#hasKeyPackages = true
+    this.#deps.onChange()
   }
 
-  async #leaveRingNumber(): Promise<void> {
+  async #publishPushToken(): Promise<void> {
     this.#due.ringMs = never
-    const wish = this.#parts.ring()
-    if (wish === undefined) return
-    const { federation } = this.#parts.context
-    const { place } = wish
+    const setting = this.#deps.ring()
+    if (setting === undefined) return
+    const { federation } = this.#deps.context
+    const { place: target } = setting
     const leave = async ({ address, hasRings }: IntroducedNode, share: Deadline) => {
-      if (hasRings) await federation.ask(address, { kind: 'leave-ring-number', place }, share)
+      if (hasRings) await federation.ask(address, { kind: 'leave-ring-number', place: target }, share)
       return hasRings
     }
     const leaving = federation.withMember({ nodeKey: this.node }, this.#deadline(), leave)
-    const isTaken = await leaving.catch((error: unknown) => {
+    const isAccepted = await leaving.catch((error: unknown) => {
       // A refusal only disables push notifications. The session continues.
       const isRefused = error instanceof ClientError && error.code === 'refused'
       if (isRefused && !isRefusedFor(error, 'no-session')) return false
       throw error
     })
-    if (wish !== this.#parts.ring()) return
-    this.#isRung = isTaken && place !== undefined
-    this.#parts.onChange()
+    if (setting !== this.#deps.ring()) return
+    this.#isPushEnabled = isAccepted && target !== undefined
+    this.#deps.onChange()
   }
 
-  #leaveWords(): Promise<void> {
-    const { federation } = this.#parts.context
-    const ask: AskWords = (words) =>
+  #publishContactTokens(): Promise<void> {
+    const { federation } = this.#deps.context
+    const ask: ExchangeTokens = (tokens) =>
       federation.withMember({ nodeKey: this.node }, this.#deadline(), async (node, share) => {
         if (!node.knowsWords) return undefined
-        return (await federation.ask(node.address, { kind: 'contact-words', words }, share)).body
+        return (await federation.ask(node.address, { kind: 'contact-words', words: tokens }, share)).body
       })
-    return this.#words.leave(this.#nowMs, ask, { isOnlyDevice: this.#parts.isOnlyDevice })
+    return this.#contactTokens.leave(this.#nowMs, ask, { isOnlyDevice: this.#deps.isOnlyDevice })
   }
 
   /** Fetches the envelopes in the mailbox page by page, and acknowledges them. */
   async #fetchRound(): Promise<void> {
     this.#fetchedAtMs = this.#nowMs
-    this.#due.fetchMs = this.#nowMs + this.#parts.timings.fetchMs
+    this.#due.fetchMs = this.#nowMs + this.#deps.timings.fetchMs
     try {
       await this.#waiters.serve(async () => {
         const isEmpty = this.#isEmpty
@@ -446,7 +446,7 @@ export class HomeMailbox {
         // Key packages are published before the fetch resolves, so that a client that fetches and exits can be
         // contacted by strangers afterwards.
         if (this.#due.supplyMs <= this.#nowMs) await this.#publishKeyPackages()
-        if (this.#words.isUrgent) await this.#leaveWords()
+        if (this.#contactTokens.isUrgent) await this.#publishContactTokens()
         // The fetch has shown that the session works.
         this.#failures = 0
         this.#silentSinceMs = undefined
@@ -455,7 +455,7 @@ export class HomeMailbox {
         if (isMore && taken > 0) this.hint()
         return taken
       })
-      if (this.#words.isDue(this.#nowMs)) await this.#leaveWords()
+      if (this.#contactTokens.isDue(this.#nowMs)) await this.#publishContactTokens()
     } catch (error) {
       this.#due.fetchMs = 0
       throw error
@@ -463,11 +463,11 @@ export class HomeMailbox {
   }
 
   async #reportRead(): Promise<void> {
-    const { timings, onRead } = this.#parts
-    if (!this.#isRead || this.#aheadMs === undefined) return
+    const { timings, onRead } = this.#deps
+    if (!this.#isRead || this.#clockOffsetMs === undefined) return
     if (this.#nowMs < this.#reportedReadMs + timings.readMs) return
     this.#reportedReadMs = this.#nowMs
-    this.#readAtMs = this.#nowMs + this.#aheadMs
+    this.#readAtMs = this.#nowMs + this.#clockOffsetMs
     try {
       await onRead(this.node, this.#readAtMs)
     } catch (error) {
@@ -477,8 +477,8 @@ export class HomeMailbox {
   }
 
   /** Sends the last acknowledgements before closing, so that the next run need not process those envelopes again. */
-  async #farewell(): Promise<void> {
-    const { context, timings } = this.#parts
+  async #flushAcknowledgements(): Promise<void> {
+    const { context, timings } = this.#deps
     const isLive = this.#state.state === 'live' && !context.closed.aborted
     if (!isLive || this.#reader.pendingAcknowledgements === 0) return
     try {
@@ -492,7 +492,7 @@ export class HomeMailbox {
   }
 }
 
-function isOver({ code }: ClientError): boolean {
+function isAbortedOrClosed({ code }: ClientError): boolean {
   return code === 'aborted' || code === 'closed'
 }
 
@@ -500,7 +500,7 @@ function closedError(): ClientError {
   return new ClientError('closed', 'The mailbox is closed.')
 }
 
-function forgottenError(): ClientError {
+function noSessionError(): ClientError {
   const sentence = 'The node has forgotten this session.'
   const refusal = { code: 'no-session', sentence, retry: false, retryAfterMs: 0 } as const
   return new ClientError('refused', sentence, { refusal })

@@ -1,8 +1,8 @@
 /** Sends requests to a node that is identified by its key, at whatever mixnet address it currently has. */
 import type { Context } from '../../core/context.js'
-import { seekNode } from '../../core/nodes/discover-members.js'
+import { findNewAddress } from '../../core/nodes/discover-members.js'
 import type { IntroducedNode } from '../../core/nodes/verified-answers.js'
-import { isSilence } from '../../core/requests/failures.js'
+import { isNodeUnresponsive } from '../../core/requests/failures.js'
 import type { Deadline } from '../../core/waiting.js'
 
 /**
@@ -11,7 +11,7 @@ import type { Deadline } from '../../core/waiting.js'
  * @param among The number of nodes, including this one, that share the time until the deadline.
  * @throws ClientError `unreachable` if no address is known, and any error of the operation
  */
-export async function withNodeOf<T>(
+export async function withNodeByKey<T>(
   { federation }: Pick<Context, 'federation'>,
   nodeKey: Uint8Array,
   deadline: Deadline,
@@ -22,12 +22,12 @@ export async function withNodeOf<T>(
     const share = federation.soon(federation.share(deadline, among))
     return federation.withMember({ nodeKey }, share, operation)
   }
-  const seek = () => seekNode(federation, nodeKey, federation.share(deadline, among))
+  const seek = () => findNewAddress(federation, nodeKey, federation.share(deadline, among))
   if (federation.addressOf(nodeKey) === undefined) await seek()
   try {
     return await attempt()
   } catch (error) {
-    if (!isSilence(error) || !(await seek())) throw error
+    if (!isNodeUnresponsive(error) || !(await seek())) throw error
     return attempt()
   }
 }

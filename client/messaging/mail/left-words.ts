@@ -1,11 +1,11 @@
 /** Publishes our contact tokens at one home node, which reserves mailbox space for envelopes that match them. */
 import {
-  areSameWords,
-  type ContactWord,
-  type ContactWordsAnswer,
+  areSameTokens,
+  type ContactToken,
+  type ContactTokensAnswer,
 } from '../../../proto/requests/contact-words.js'
 import { ClientError } from '../../core/errors.js'
-import type { OwnWords } from './mail.js'
+import type { OwnContactTokens } from './mail.js'
 
 /**
  * The maximum number of exchanges: one query, one for our new token, and one for another device's. A node that answers
@@ -17,19 +17,19 @@ const roundsMax = 3
  * Sends our tokens to the node and returns its answer. Returns undefined if the node is too old to support contact
  * tokens.
  */
-export type AskWords = (words: readonly ContactWord[]) => Promise<ContactWordsAnswer | undefined>
+export type ExchangeTokens = (tokens: readonly ContactToken[]) => Promise<ContactTokensAnswer | undefined>
 
-export class LeftWords {
-  readonly #words: OwnWords | undefined
+export class PublishedContactTokens {
+  readonly #tokens: OwnContactTokens | undefined
   readonly #node: Uint8Array
-  readonly #againMs: number
-  #left: readonly ContactWord[] | undefined
+  readonly #intervalMs: number
+  #published: readonly ContactToken[] | undefined
   #askedAtMs = Number.NEGATIVE_INFINITY
 
-  constructor(words: OwnWords | undefined, node: Uint8Array, againMs: number) {
-    this.#words = words
+  constructor(tokens: OwnContactTokens | undefined, node: Uint8Array, intervalMs: number) {
+    this.#tokens = tokens
     this.#node = node
-    this.#againMs = againMs
+    this.#intervalMs = intervalMs
   }
 
   /**
@@ -37,7 +37,7 @@ export class LeftWords {
    * exits would not send them later.
    */
   get isUrgent(): boolean {
-    return this.#words !== undefined && !this.#left && !this.#words.isLeftAt(this.#node)
+    return this.#tokens !== undefined && !this.#published && !this.#tokens.isLeftAt(this.#node)
   }
 
   /**
@@ -45,13 +45,13 @@ export class LeftWords {
    * moved.
    */
   forget(): void {
-    this.#left = undefined
+    this.#published = undefined
   }
 
   isDue(nowMs: number): boolean {
-    if (this.#words === undefined) return false
-    const isNew = this.#left === undefined || !areSameWords(this.#left, this.#words.present())
-    return isNew || nowMs >= this.#askedAtMs + this.#againMs
+    if (this.#tokens === undefined) return false
+    const isNew = this.#published === undefined || !areSameTokens(this.#published, this.#tokens.present())
+    return isNew || nowMs >= this.#askedAtMs + this.#intervalMs
   }
 
   /**
@@ -59,25 +59,25 @@ export class LeftWords {
    * @param isOnlyDevice No other device can have published a token, so this one creates the first without asking.
    * @throws any error of `ask`, except refusals that do not concern our session
    */
-  async leave(nowMs: number, ask: AskWords, { isOnlyDevice = false } = {}): Promise<void> {
-    const words = this.#words
-    if (words === undefined) return
+  async leave(nowMs: number, ask: ExchangeTokens, { isOnlyDevice = false } = {}): Promise<void> {
+    const tokens = this.#tokens
+    if (tokens === undefined) return
     this.#askedAtMs = nowMs
     try {
-      if (isOnlyDevice && words.present().length === 0) {
-        await words.take(this.#node, [], { isFlooded: false })
+      if (isOnlyDevice && tokens.present().length === 0) {
+        await tokens.take(this.#node, [], { isFlooded: false })
       }
       for (let round = 0; round < roundsMax; round++) {
-        const answer = await ask(words.present())
+        const answer = await ask(tokens.present())
         if (answer === undefined) break
-        const own = await words.take(this.#node, answer.words, answer)
-        if (areSameWords(own, answer.words)) break
+        const own = await tokens.take(this.#node, answer.words, answer)
+        if (areSameTokens(own, answer.words)) break
       }
     } catch (error) {
       const refusal = error instanceof ClientError ? error.details.refusal : undefined
       // Envelopes arrive without tokens too, so a refusal is ignored.
       if (refusal === undefined || refusal.code === 'no-session') throw error
     }
-    this.#left = words.present()
+    this.#published = tokens.present()
   }
 }

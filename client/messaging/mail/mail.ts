@@ -5,7 +5,7 @@
  */
 
 import type { Registration } from '../../../proto/names/registration.js'
-import type { ContactWord } from '../../../proto/requests/contact-words.js'
+import type { ContactToken } from '../../../proto/requests/contact-words.js'
 import type {
   CommitOrder,
   DeliveryState,
@@ -19,7 +19,7 @@ import type { Deadline } from '../../core/waiting.js'
  * The data that sending needs from the newest certified registration of a name. This client has verified the
  * certificate.
  */
-export interface Addressee {
+export interface RecipientInfo {
   readonly name: string
   /** The sequence number, which rises with each registration of the name. */
   readonly sequence: number
@@ -35,19 +35,19 @@ export interface Addressee {
   readonly registration?: Registration
 }
 
-export interface AddresseeOptions {
+export interface RecipientLookupOptions {
   readonly isFresh?: boolean
 }
 
-export interface RememberedName {
+export interface CachedLookup {
   /** The recipient's data, or undefined if the name was not registered. */
-  readonly addressee: Addressee | undefined
+  readonly addressee: RecipientInfo | undefined
   /** The time since a node gave this answer. */
   readonly ageMs: number
 }
 
 /** An envelope to be sent, with its addressing. Every attempt sends the same bytes. */
-export interface Letter {
+export interface OutgoingEnvelope {
   readonly recipient: string
   /**
    * The id of the envelope: 16 bytes that look random. If we have the recipient's contact token, it is computed by
@@ -61,7 +61,7 @@ export interface Letter {
   readonly alreadyAt?: Uint8Array
 }
 
-export interface Posted {
+export interface PostResult {
   /**
    * `stored` if a home node of the recipient accepted the envelope, and `queued` if another node did and will relay it.
    */
@@ -72,13 +72,13 @@ export interface Posted {
   readonly untilMs: number
 }
 
-export type Ordered =
+export type OrderedPostResult =
   | { readonly outcome: 'stored' }
   /** Another commit already holds this slot. The answer carries its envelope. */
   | { readonly outcome: 'conflict'; readonly messageId: Uint8Array; readonly envelope: Uint8Array }
 
 /** An envelope from our mailbox, or directly from a contact. */
-export interface Received {
+export interface ReceivedEnvelope {
   /** The id of the envelope: 16 bytes. */
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
@@ -91,7 +91,7 @@ export interface Received {
  * delivered again if it rejects or the process ends first. The same envelope may arrive twice, also from two home
  * nodes.
  */
-export type TakeEnvelope = (received: Received) => Promise<void>
+export type EnvelopeHandler = (received: ReceivedEnvelope) => Promise<void>
 
 /**
  * Sends envelopes to other names. Besides the errors that it lists, every method may throw the ClientErrors of node
@@ -104,35 +104,35 @@ export interface Mail {
    * @throws ClientError `unknown-name` if the name is not registered, or `pending` while its registration is being
    *   decided
    */
-  addressee(name: string, deadline: Deadline, options?: AddresseeOptions): Promise<Addressee>
+  addressee(name: string, deadline: Deadline, options?: RecipientLookupOptions): Promise<RecipientInfo>
   /**
    * Returns the cached result of the last lookup of a name, whatever its purpose. Undefined if it was not looked up
    * recently.
    */
-  remembered(name: string): RememberedName | undefined
+  remembered(name: string): CachedLookup | undefined
   /**
    * Sends an envelope to a home node of its recipient, in order of preference, or else to any other node, which relays
    * it. Sending it again later, to any node, is harmless.
    * @throws ClientError `unknown-name`, `no-mailbox` (the name lists no home node), `refused` (mailbox-full)
    */
-  post(letter: Letter, deadline: Deadline): Promise<Posted>
+  post(outgoing: OutgoingEnvelope, deadline: Deadline): Promise<PostResult>
   /**
    * Sends a commit to a group's sequencer, to claim the slot that `order` identifies. Repeating the call with the same
    * bytes is harmless.
    * @throws ClientError `refused` (not-home: the node is not a home node of the recipient; mailbox-full)
    */
   postInOrder(
-    letter: Letter,
+    outgoing: OutgoingEnvelope,
     order: CommitOrder,
     sequencer: Uint8Array,
     deadline: Deadline,
-  ): Promise<Ordered>
+  ): Promise<OrderedPostResult>
   /**
    * Asks the node that accepted an envelope, and the recipient's home nodes, for its delivery state. Returns the most
    * advanced one.
    */
   stateOf(
-    letter: Pick<Letter, 'recipient' | 'messageId'>,
+    outgoing: Pick<OutgoingEnvelope, 'recipient' | 'messageId'>,
     receiptKey: Uint8Array,
     takenBy: Uint8Array | undefined,
     deadline: Deadline,
@@ -152,7 +152,7 @@ export interface Mail {
    * Sends an envelope directly to a contact's mixnet address. There is no confirmation that it arrived.
    * @throws ClientError `unreachable` if our own transport does not accept it
    */
-  sendDirect(address: string, letter: Letter): Promise<void>
+  sendDirect(address: string, outgoing: OutgoingEnvelope): Promise<void>
   /** Our own mixnet address, to which contacts send with `sendDirect`. */
   readonly address: string
 }
@@ -180,9 +180,9 @@ export interface KeyPackageSupply {
  * The contact tokens that our name gives to its contacts. Home nodes reserve mailbox space for envelopes that match
  * them.
  */
-export interface OwnWords {
+export interface OwnContactTokens {
   /** Returns the current tokens, at most 2, newest first. */
-  present(): readonly ContactWord[]
+  present(): readonly ContactToken[]
   /** Whether a home node was sent the tokens recently, in this run or an earlier one. */
   isLeftAt(node: Uint8Array): boolean
   /**
@@ -192,18 +192,18 @@ export interface OwnWords {
    */
   take(
     node: Uint8Array,
-    known: readonly ContactWord[],
+    known: readonly ContactToken[],
     state: { readonly isFlooded: boolean },
-  ): Promise<readonly ContactWord[]>
+  ): Promise<readonly ContactToken[]>
 }
 
 export interface MailboxOptions {
   readonly name: string
   readonly device: Signer
-  readonly take: TakeEnvelope
+  readonly take: EnvelopeHandler
   readonly keyPackages: KeyPackageSupply
   /** Our contact tokens. Without them, home nodes cannot tell contacts from strangers. */
-  readonly words?: OwnWords
+  readonly words?: OwnContactTokens
   /**
    * Called when everything that a home node held for us has been fetched: once per run, and then every hour.
    * @param atMs The time by that node's clock.

@@ -7,12 +7,12 @@ import { misbehaviour } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
 import type { Deadline } from '../../core/waiting.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
-import type { Received } from './mail.js'
+import type { ReceivedEnvelope } from './mail.js'
 import { acknowledgementsMax, firstPageBytes, laterPageBytes, pagesMax } from './timings.js'
 
 type Fetch = Extract<RequestBody, { kind: 'fetch' }>
 
-export interface MailboxReaderParts {
+export interface MailboxReaderDeps {
   readonly incoming: IncomingEnvelopes
   /** Sends a Fetch. `check` throws if the answer is invalid. */
   readonly fetch: (
@@ -41,7 +41,7 @@ export interface FetchResult {
 export class MailboxReader {
   /** The number of envelopes that the node holds for us, according to its last answer. */
   waiting = 0
-  readonly #parts: MailboxReaderParts
+  readonly #deps: MailboxReaderDeps
   readonly #acknowledgements = new Set<string>()
   /**
    * The ids (hex) of pushed envelopes that the next fetch should return, each with a callback for the case that it does
@@ -51,8 +51,8 @@ export class MailboxReader {
   /** Whether a new envelope was accepted since the last acknowledgement. */
   #isNew = false
 
-  constructor(parts: MailboxReaderParts) {
-    this.#parts = parts
+  constructor(deps: MailboxReaderDeps) {
+    this.#deps = deps
   }
 
   get pendingAcknowledgements(): number {
@@ -98,16 +98,16 @@ export class MailboxReader {
     const counts = { taken: 0, rejected: 0 }
     for (let page = 0; isMore && page < pagesMax; page++) {
       const bytesMax = page === 0 ? firstPageBytes : laterPageBytes
-      const { messages, more } = await this.#parts.fetch(
+      const { messages, more } = await this.#deps.fetch(
         { kind: 'fetch', after, bytesMax },
         (answer, node) => expectProgress(answer.messages, answer.more, after, node),
         page === 0,
       )
       for (const message of messages) {
         this.#expected.delete(bytesToHex(message.messageId))
-        const taken = await this.#parts.incoming.take(receivedOf(message))
-        if (taken !== 'known') counts[taken] += 1
-        if (taken !== 'rejected') this.queueAcknowledgement(message.messageId, taken === 'taken')
+        const outcome = await this.#deps.incoming.take(receivedOf(message))
+        if (outcome !== 'known') counts[outcome] += 1
+        if (outcome !== 'rejected') this.queueAcknowledgement(message.messageId, outcome === 'taken')
       }
       after = messages.at(-1)?.place ?? after
       isMore = more
@@ -118,7 +118,7 @@ export class MailboxReader {
 
   /** Sends as many acknowledgements as fit into one request. */
   async acknowledgeBatch(deadline?: Deadline): Promise<void> {
-    const { acknowledge, onAcknowledgementsDue, onMissedPush } = this.#parts
+    const { acknowledge, onAcknowledgementsDue, onMissedPush } = this.#deps
     const batch = [...this.#acknowledgements].slice(0, acknowledgedMax)
     const isNew = this.#isNew
     this.#isNew = false
@@ -147,6 +147,6 @@ function expectProgress(
   }
 }
 
-function receivedOf({ messageId, envelope, storedAtMs }: WaitingMessage): Received {
+function receivedOf({ messageId, envelope, storedAtMs }: WaitingMessage): ReceivedEnvelope {
   return { messageId, envelope, storedAtMs }
 }

@@ -1,22 +1,22 @@
 /** Opens and runs our own mailbox, at all home nodes of our name. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { RingPlace } from '../../../proto/requests/rings.js'
-import type { Context, Online } from '../../core/context.js'
+import type { Context, OnlineLane } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
-import { worstOf } from '../../core/requests/failures.js'
+import { mostInformativeError } from '../../core/requests/failures.js'
 import {
   backgroundDeadline,
   type Deadline,
   pause,
   remainingMs,
-  within,
+  raceTimeout,
   withRetries,
 } from '../../core/waiting.js'
-import { type Addressees, createAddressees, expectHomes } from './addressees.js'
-import { readDirectLetter } from './direct-letter.js'
-import { HomeMailbox, type HomeMailboxParts, type RingWish } from './home-mailbox.js'
-import { createIncomingEnvelopes, type Taken } from './incoming-envelopes.js'
-import type { Addressee, Mailbox, MailboxOptions } from './mail.js'
+import { type RecipientDirectory, createRecipientDirectory, expectHomeNodes } from './addressees.js'
+import { readDirectEnvelope } from './direct-letter.js'
+import { HomeMailbox, type HomeMailboxDeps, type PushSetting } from './home-mailbox.js'
+import { createIncomingEnvelopes, type EnvelopeOutcome } from './incoming-envelopes.js'
+import type { RecipientInfo, Mailbox, MailboxOptions } from './mail.js'
 import { type MailboxTimings, mailboxTimings } from './timings.js'
 
 /**
@@ -30,26 +30,26 @@ import { type MailboxTimings, mailboxTimings } from './timings.js'
  */
 export async function openMailbox(
   context: Context,
-  options: MailboxOptions & { readonly addressees?: Addressees | undefined },
+  options: MailboxOptions & { readonly addressees?: RecipientDirectory | undefined },
   deadline: Deadline,
   timings: MailboxTimings = mailboxTimings,
 ): Promise<Mailbox> {
   const online = await context.onlineAs(options.name, deadline)
   try {
     const shared = online.context === context ? options.addressees : undefined
-    const addressees = shared ?? createAddressees(online.context)
+    const recipients = shared ?? createRecipientDirectory(online.context)
     await prepareLogins(online.context, options.name, deadline)
     const own = await withRetries(
-      () => addressees.findNewest(options.name, deadline),
-      undecided,
+      () => recipients.findNewest(options.name, deadline),
+      retryWhilePending,
       deadline,
     )
-    expectHomes(own)
+    expectHomeNodes(own)
     if (!own.devices.some((key) => equalBytes(key, options.device.publicKey))) {
-      const sentence = `This device has not been added to '${own.name}' and has no mailbox.`
-      throw new ClientError('not-owner', sentence)
+      const reason = `This device has not been added to '${own.name}' and has no mailbox.`
+      throw new ClientError('not-owner', reason)
     }
-    return new OpenMailbox(online, addressees, options, timings, own)
+    return new OpenMailbox(online, recipients, options, timings, own)
   } catch (error) {
     await online.leave()
     throw error
@@ -76,61 +76,61 @@ async function prepareLogins(
  * The retry policy for our own lookup. A name that was registered a moment ago may still be `pending` at the node that
  * is asked.
  */
-const undecided = { codes: ['pending'], delays: { firstMs: 250, longestMs: 2_000 } } as const
+const retryWhilePending = { codes: ['pending'], delays: { firstMs: 250, longestMs: 2_000 } } as const
 
 class OpenMailbox implements Mailbox {
-  readonly #online: Online
+  readonly #online: OnlineLane
   readonly #context: Context
-  readonly #addressees: Addressees
+  readonly #recipients: RecipientDirectory
   readonly #timings: MailboxTimings
-  readonly #parts: HomeMailboxParts
+  readonly #deps: HomeMailboxDeps
   readonly #listeners = new Set<() => void>()
   readonly #stop = new AbortController()
   readonly #unsubscribe: readonly (() => void)[]
-  readonly #following: Promise<void>
+  readonly #watchingHomeNodes: Promise<void>
   /** One mailbox for each home node, in order of preference. */
   #homeMailboxes: readonly HomeMailbox[] = []
   /** Resolves when the mailboxes at home nodes that the name no longer lists have closed. */
-  #leaving: Promise<void> = Promise.resolve()
+  #closingFormerHomes: Promise<void> = Promise.resolve()
   #closing: Promise<void> | undefined
-  #ring: RingWish | undefined
+  #pushSetting: PushSetting | undefined
 
   constructor(
-    online: Online,
-    addressees: Addressees,
+    online: OnlineLane,
+    recipients: RecipientDirectory,
     { name, device, take, keyPackages, words, onRead = async () => {} }: MailboxOptions,
     timings: MailboxTimings,
-    own: Addressee,
+    own: RecipientInfo,
   ) {
     const { context } = online
     this.#online = online
     this.#context = context
-    this.#addressees = addressees
+    this.#recipients = recipients
     this.#timings = timings
-    const onChange = () => this.#changed()
+    const onChange = () => this.#emitChange()
     const incoming = createIncomingEnvelopes(take, context.tell)
-    const ring = () => this.#ring
+    const ring = () => this.#pushSetting
     const isOnlyDevice = own.sequence === 0 && own.devices.length === 1
     const ofDevice = { name, device, keyPackages, words, isOnlyDevice }
-    this.#parts = { ...ofDevice, context, incoming, timings, onChange, onRead, ring }
+    this.#deps = { ...ofDevice, context, incoming, timings, onChange, onRead, ring }
     this.#unsubscribe = [
       context.onPushed('arrived', ({ message }) => {
         const isOffered =
           message !== undefined &&
-          incoming.offer(message, (taken) => this.#afterPush(message.messageId, taken))
+          incoming.offer(message, (outcome) => this.#afterPush(message.messageId, outcome))
         if (!isOffered) for (const home of this.#homeMailboxes) home.hint()
       }),
       context.onPushed('expiring', () => {
         for (const home of this.#homeMailboxes) home.check()
       }),
       context.onForeign((bytes) => {
-        const letter = readDirectLetter(bytes)
-        if (letter !== undefined) incoming.offer(letter, () => {})
+        const envelope = readDirectEnvelope(bytes)
+        if (envelope !== undefined) incoming.offer(envelope, () => {})
       }),
     ]
-    this.#follow(own)
-    this.#following = this.#followOn()
-    this.#following.catch(() => {})
+    this.#updateHomeNodes(own)
+    this.#watchingHomeNodes = this.#watchHomeNodes()
+    this.#watchingHomeNodes.catch(() => {})
     const end = () => {
       // A later call of `close` rethrows the error.
       this.close().catch(() => {})
@@ -145,28 +145,28 @@ class OpenMailbox implements Mailbox {
 
   async fetch(deadline: Deadline): Promise<number> {
     const outcomes = await Promise.allSettled(
-      this.#homeMailboxes.map((home) => within(home.fetch(), remainingMs(deadline), deadline)),
+      this.#homeMailboxes.map((home) => raceTimeout(home.fetch(), remainingMs(deadline), deadline)),
     )
     const counts = outcomes.flatMap((one) =>
       one.status === 'fulfilled' && one.value !== undefined ? [one.value] : [],
     )
     if (counts.length > 0) return counts.reduce((sum, count) => sum + count, 0)
     const failures = outcomes.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []))
-    const [fault] = failures.filter((one) => !(one instanceof ClientError) || isOver(one))
+    const [fault] = failures.filter((one) => !(one instanceof ClientError) || isAbortedOrClosed(one))
     if (fault !== undefined) throw fault
     if (this.#closing !== undefined) throw new ClientError('closed', 'The mailbox is closed.')
-    const sentence = 'No home node answered in time.'
-    throw failures.length > 0 ? worstOf(failures) : new ClientError('timeout', sentence)
+    const reason = 'No home node answered in time.'
+    throw failures.length > 0 ? mostInformativeError(failures) : new ClientError('timeout', reason)
   }
 
   async follow(deadline: Deadline): Promise<void> {
-    const own = await this.#addressees.findNewest(this.#parts.name, deadline)
-    if (this.#closing === undefined) this.#follow(own)
+    const own = await this.#recipients.findNewest(this.#deps.name, deadline)
+    if (this.#closing === undefined) this.#updateHomeNodes(own)
   }
 
-  ringAt(place: RingPlace | undefined): void {
-    this.#ring = { place }
-    for (const home of this.#homeMailboxes) home.ringChanged()
+  ringAt(target: RingPlace | undefined): void {
+    this.#pushSetting = { place: target }
+    for (const home of this.#homeMailboxes) home.onPushTargetChanged()
   }
 
   onChange(listener: () => void): () => void {
@@ -185,16 +185,16 @@ class OpenMailbox implements Mailbox {
   async #close(): Promise<void> {
     for (const stop of this.#unsubscribe) stop()
     // The envelope that is being processed finishes first, so that it is still acknowledged.
-    await this.#parts.incoming.close()
+    await this.#deps.incoming.close()
     this.#stop.abort()
-    await this.#following
+    await this.#watchingHomeNodes
     const ended = await Promise.allSettled(this.#homeMailboxes.map((home) => home.close()))
-    await this.#leaving
+    await this.#closingFormerHomes
     await this.#online.leave()
     for (const one of ended) if (one.status === 'rejected') throw one.reason
   }
 
-  #changed(): void {
+  #emitChange(): void {
     for (const listener of this.#listeners) listener()
   }
 
@@ -208,34 +208,34 @@ class OpenMailbox implements Mailbox {
    * Senders prefer the first home node that answers, so the others are fetched from only if that one lacks the
    * envelope.
    */
-  #afterPush(messageId: Uint8Array, taken: Taken): void {
+  #afterPush(messageId: Uint8Array, outcome: EnvelopeOutcome): void {
     const homes = this.#homeMailboxes
     const first = homes.find(({ state }) => state.state === 'live')
     const hintOthers = () => {
       for (const home of homes) if (home !== first) home.hint()
     }
-    if (taken === 'rejected') for (const home of homes) home.rejected()
-    else if (homes.length === 1) first?.acknowledge(messageId, taken === 'taken')
-    else if (first === undefined || taken === 'known') for (const home of homes) home.hint()
+    if (outcome === 'rejected') for (const home of homes) home.rejected()
+    else if (homes.length === 1) first?.acknowledge(messageId, outcome === 'taken')
+    else if (first === undefined || outcome === 'known') for (const home of homes) home.hint()
     else first.expect(messageId, hintOthers)
   }
 
   /** Opens the mailboxes at new home nodes, and closes those at former ones. */
-  #follow({ homeNodes }: Addressee): void {
+  #updateHomeNodes({ homeNodes }: RecipientInfo): void {
     const former = new Map(this.#homeMailboxes.map((home) => [bytesToHex(home.node), home]))
     this.#homeMailboxes = homeNodes.map((node) => {
       const key = bytesToHex(node)
-      const home = former.get(key) ?? new HomeMailbox(node, this.#parts)
+      const home = former.get(key) ?? new HomeMailbox(node, this.#deps)
       former.delete(key)
       return home
     })
     const gone = [...former.values()].map((home) => home.close())
-    this.#leaving = Promise.all([this.#leaving, ...gone]).then(() => {})
-    this.#leaving.catch(() => {})
-    if (gone.length > 0) this.#changed()
+    this.#closingFormerHomes = Promise.all([this.#closingFormerHomes, ...gone]).then(() => {})
+    this.#closingFormerHomes.catch(() => {})
+    if (gone.length > 0) this.#emitChange()
   }
 
-  async #followOn(): Promise<void> {
+  async #watchHomeNodes(): Promise<void> {
     const { clock } = this.#context
     const { signal } = this.#stop
     for (;;) {
@@ -244,13 +244,13 @@ class OpenMailbox implements Mailbox {
         await this.follow(backgroundDeadline(clock, this.#timings.requestMs, signal))
       } catch (error) {
         if (!(error instanceof ClientError)) throw error
-        if (isOver(error)) return
+        if (isAbortedOrClosed(error)) return
         // After a failed lookup the known home nodes stay in use. They refuse a device that is no longer listed anyway.
       }
     }
   }
 }
 
-function isOver({ code }: ClientError): boolean {
+function isAbortedOrClosed({ code }: ClientError): boolean {
   return code === 'aborted' || code === 'closed'
 }

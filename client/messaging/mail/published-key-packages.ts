@@ -2,7 +2,7 @@
 import type { PublishKeyPackagesBody } from '../../../proto/requests/messages.js'
 import type { Clock } from '../../core/ports.js'
 import type { KeyPackageSupply } from './mail.js'
-import { dayMs, keyPackagesFull, keyPackagesLeast, keyPackagesPerDayMax } from './timings.js'
+import { dayMs, keyPackagesTarget, keyPackagesMin, keyPackagesPerDayMax } from './timings.js'
 
 /** Publishes key packages, and returns how many the node says it now has. */
 export type PublishKeyPackages = (body: PublishKeyPackagesBody) => Promise<number>
@@ -28,26 +28,26 @@ export class PublishedKeyPackages {
    * @throws any error of `publish` or of the supply
    */
   async fill(publish: PublishKeyPackages): Promise<void> {
-    const lastResort = await this.#lastResortNow()
+    const lastResort = await this.#currentLastResort()
     const isNew = lastResort && this.#made === 0 && this.#supply.isNewAt?.(this.#node)
-    const first = isNew ? await this.#make(keyPackagesFull) : []
+    const first = isNew ? await this.#make(keyPackagesTarget) : []
     // Without a last-resort package there is no way to ask for the count, so a full batch is published.
     const left = lastResort && (await publish(this.#body(first, lastResort)))
     if (lastResort) await this.#supply.notePublished?.(this.#node, lastResort)
-    if (left !== undefined && left >= keyPackagesLeast) return
-    const packages = await this.#make(keyPackagesFull - (left ?? 0))
+    if (left !== undefined && left >= keyPackagesMin) return
+    const packages = await this.#make(keyPackagesTarget - (left ?? 0))
     if (packages.length > 0) await publish(this.#body(packages, undefined))
   }
 
   async #make(wanted: number): Promise<readonly Uint8Array[]> {
-    const count = Math.min(wanted, this.#mayMake())
+    const count = Math.min(wanted, this.#remainingDailyQuota())
     if (count <= 0) return []
     this.#made += count
     return (await this.#supply.make(count)).packages
   }
 
   /** Returns the current last-resort package. The supply decides when to replace it, and is asked once a day. */
-  async #lastResortNow(): Promise<Uint8Array | undefined> {
+  async #currentLastResort(): Promise<Uint8Array | undefined> {
     const nowMs = this.#clock.elapsedMs()
     if (this.#lastResort && nowMs - this.#lastResort.askedAtMs < dayMs) {
       return this.#lastResort.bytes
@@ -57,7 +57,7 @@ export class PublishedKeyPackages {
     return lastResort
   }
 
-  #mayMake(): number {
+  #remainingDailyQuota(): number {
     const nowMs = this.#clock.elapsedMs()
     if (nowMs - this.#madeSinceMs >= dayMs) {
       this.#made = 0

@@ -4,19 +4,19 @@
  * notifications).
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { ringNumberBytes } from '../../../proto/limits.js'
+import { pushTokenBytes } from '../../../proto/limits.js'
 import type { RingPlace } from '../../../proto/requests/rings.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { Context } from '../../core/context.js'
 import { ClientError } from '../../core/errors.js'
 import type { Federation } from '../../core/nodes/federation.js'
-import { isOutOfReach } from '../../core/requests/failures.js'
+import { isUnreachableError } from '../../core/requests/failures.js'
 import { shuffled } from '../../core/shuffled.js'
 import type { Deadline } from '../../core/waiting.js'
-import { withNodeOf } from './home-nodes.js'
+import { withNodeByKey } from './home-nodes.js'
 
 /** A registered push address, with all that is needed to renew or withdraw it. */
-export interface LeftPushAddress {
+export interface RegisteredPushAddress {
   /** The key of the push relay. */
   readonly node: Uint8Array
   /** The relay's VAPID key, by which the browser's push service recognises it. No other sender can use the address. */
@@ -27,7 +27,7 @@ export interface LeftPushAddress {
 }
 
 /** Returns the push target that home nodes are given: the relay and the push token. */
-export function ringPlaceOf({ node, secret }: LeftPushAddress): RingPlace {
+export function pushTargetOf({ node, secret }: RegisteredPushAddress): RingPlace {
   return { node, number: sha256(secret) }
 }
 
@@ -38,22 +38,22 @@ export function ringPlaceOf({ node, secret }: LeftPushAddress): RingPlace {
  * @returns Undefined if no other node relays push notifications.
  * @throws ClientError the errors of node requests, and any error of `subscribe`
  */
-export function leavePushAddress(
+export function registerPushAddress(
   context: Context,
   homes: readonly Uint8Array[],
   subscribe: (ringKey: Uint8Array) => Promise<string>,
   deadline: Deadline,
-): Promise<LeftPushAddress | undefined> {
-  return asNobody(context, deadline, async (federation) => {
+): Promise<RegisteredPushAddress | undefined> {
+  return runAnonymously(context, deadline, async (federation) => {
     const isHome = (node: Uint8Array) => homes.some((home) => equalBytes(home, node))
     const others = federation.newest.members.filter(({ nodeKey }) => !isHome(nodeKey))
     for (const { nodeKey: node } of shuffled(others, context.random)) {
-      const ringKey = await ringKeyOf(federation, node, deadline, others.length)
+      const ringKey = await fetchVapidKey(federation, node, deadline, others.length)
       if (ringKey === undefined) continue
-      const secret = context.random(ringNumberBytes)
-      const left = { node, ringKey, secret, address: await subscribe(ringKey) }
-      await leaveAddress(federation, left, left.address, deadline)
-      return left
+      const secret = context.random(pushTokenBytes)
+      const registered = { node, ringKey, secret, address: await subscribe(ringKey) }
+      await sendPushAddress(federation, registered, registered.address, deadline)
+      return registered
     }
     return undefined
   })
@@ -65,13 +65,13 @@ export function leavePushAddress(
  */
 export function renewPushAddress(
   context: Context,
-  left: LeftPushAddress,
+  registered: RegisteredPushAddress,
   deadline: Deadline,
 ): Promise<boolean> {
-  return asNobody(context, deadline, async (federation) => {
-    const ringKey = await ringKeyOf(federation, left.node, deadline, 1)
-    if (ringKey === undefined || !equalBytes(ringKey, left.ringKey)) return false
-    await leaveAddress(federation, left, left.address, deadline)
+  return runAnonymously(context, deadline, async (federation) => {
+    const ringKey = await fetchVapidKey(federation, registered.node, deadline, 1)
+    if (ringKey === undefined || !equalBytes(ringKey, registered.ringKey)) return false
+    await sendPushAddress(federation, registered, registered.address, deadline)
     return true
   })
 }
@@ -80,13 +80,13 @@ export function renewPushAddress(
  * Withdraws a push address from its relay.
  * @throws ClientError the errors of node requests
  */
-export function takePushAddressBack(
+export function withdrawPushAddress(
   context: Context,
-  left: LeftPushAddress,
+  registered: RegisteredPushAddress,
   deadline: Deadline,
 ): Promise<void> {
-  return asNobody(context, deadline, (federation) =>
-    leaveAddress(federation, left, undefined, deadline),
+  return runAnonymously(context, deadline, (federation) =>
+    sendPushAddress(federation, registered, undefined, deadline),
   )
 }
 
@@ -94,7 +94,7 @@ export function takePushAddressBack(
  * Runs `work` on a new lane, whose sender tags are used for nothing else.
  * @throws ClientError `unreachable`
  */
-async function asNobody<Result>(
+async function runAnonymously<Result>(
   context: Context,
   deadline: Deadline,
   work: (federation: Federation) => Promise<Result>,
@@ -111,30 +111,30 @@ async function asNobody<Result>(
 }
 
 /** Returns a node's VAPID key, or undefined if the node does not relay push notifications or does not answer. */
-async function ringKeyOf(
+async function fetchVapidKey(
   federation: Federation,
   node: Uint8Array,
   deadline: Deadline,
   among: number,
 ): Promise<Uint8Array | undefined> {
   try {
-    return await withNodeOf({ federation }, node, deadline, among, async (one, share) => {
-      if (!one.hasRings) return undefined
-      return (await federation.ask(one.address, { kind: 'ring-key' }, share)).body.key
+    return await withNodeByKey({ federation }, node, deadline, among, async (introduced, share) => {
+      if (!introduced.hasRings) return undefined
+      return (await federation.ask(introduced.address, { kind: 'ring-key' }, share)).body.key
     })
   } catch (error) {
-    if (isOutOfReach(error)) return undefined
+    if (isUnreachableError(error)) return undefined
     throw error
   }
 }
 
-async function leaveAddress(
+async function sendPushAddress(
   federation: Federation,
-  { node, secret }: LeftPushAddress,
+  { node, secret }: RegisteredPushAddress,
   address: string | undefined,
   deadline: Deadline,
 ): Promise<void> {
-  await withNodeOf({ federation }, node, deadline, 1, (one, share) =>
-    federation.ask(one.address, { kind: 'leave-push-address', secret, address }, share),
+  await withNodeByKey({ federation }, node, deadline, 1, (introduced, share) =>
+    federation.ask(introduced.address, { kind: 'leave-push-address', secret, address }, share),
   )
 }

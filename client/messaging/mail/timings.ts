@@ -81,14 +81,14 @@ export const pagesMax = 32
  * The fraction of a session after which it is renewed. It is never renewed twice within `sessionMsMin`, whatever a node
  * says.
  */
-export const renewedPart = 0.9
+export const sessionRenewalFraction = 0.9
 export const sessionMsMin = 60_000
 /** The longest session that is assumed, whatever a node promises. It exceeds the lifetime of reply blocks. */
 export const sessionMsMax = 25 * 3_600_000
 
 /** Key packages are single-use. When a home node has fewer than this, they are replenished to `keyPackagesTarget`. */
-export const keyPackagesLeast = 10
-export const keyPackagesFull = 25
+export const keyPackagesMin = 10
+export const keyPackagesTarget = 25
 /**
  * The maximum number of key packages made for one home node in a day. It bounds the work for a node that always claims
  * to have none left.
@@ -108,4 +108,4 @@ export const acknowledgementsMax = 1_024
 export const pushedMax = 256
 export const pushedBytesMax = 4 * 1_024 * 1_024
 /** The number of processed envelopes that are remembered to detect duplicates. Each takes 64 characters. */
-export const knownMax = 4_096
+export const knownEnvelopesMax = 4_096

@@ -25,9 +25,9 @@ export async function expectAddable(
   const removals = proposals.filter(({ proposalType }) => proposalType === 'remove')
   const isOwn = committer === state.privatePath.leafIndex
   for (const addition of additions) {
-    const some = [...removals, addition].map((proposal) => {
+    const subset = [...removals, addition].map((proposal) => {
       return { proposalOrRefType: 'proposal', proposal } as const
     })
-    await applyProposals(state, some, toLeafIndex(committer), emptyPskIndex, isOwn, suite)
+    await applyProposals(state, subset, toLeafIndex(committer), emptyPskIndex, isOwn, suite)
   }
 }

@@ -5,7 +5,7 @@ import { createCommit } from 'ts-mls/createCommit.js'
 import { encodeMlsMessage } from 'ts-mls/message.js'
 import { consumeRatchet } from 'ts-mls/secretTree.js'
 import { leafToNodeIndex, toLeafIndex } from 'ts-mls/treemath.js'
-import { RefusedError, refusedBy } from '../../../proto/errors.js'
+import { RefusedError, catchRefusal } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { expectAddable } from './additions.js'
@@ -19,17 +19,17 @@ import {
   liveState,
   memberOf,
   membersOf,
-  using,
+  consumeGroup,
 } from './group.js'
 import { capabilities, decodeKeyPackage } from './key-packages.js'
 import { rolesAfter } from './role-transition.js'
 import { type CommitSummary, encodeRoles, type RoleClaim, rolesType } from './roles.js'
-import { expectStillSound, expectUniqueKeys, leavesOf } from './tree-checks.js'
+import { expectStillSound, expectUniqueKeys, countLeaves } from './tree-checks.js'
 
 const beyond64Bits = 1n << 64n
 
 /** The change that a commit makes. If it adds and removes no one, the commit only renews this device's keys. */
-export interface Change {
+export interface MembershipChange {
   /** The key packages of the devices to add, already verified by `openKeyPackage`. */
   readonly add?: readonly Uint8Array[]
   /**
@@ -45,7 +45,7 @@ export interface Change {
   readonly unlisted?: readonly number[]
 }
 
-export interface Committed {
+export interface CommitResult {
   /** The commit, as an MLS message for the sequencer and the members. */
   readonly commit: Uint8Array
   /** The Welcome for all added devices, as an MLS message. Undefined if none was added. */
@@ -69,13 +69,13 @@ export interface Committed {
  * @throws RefusedError if the change is impossible (an uncertified key package, a duplicate member, a blank leaf), and
  *   any error of `isCertified`. The state that was passed in is then still usable.
  */
-export function commit(engine: Engine, group: Group, change: Change): Promise<Committed> {
-  return using(group, (state) => commitFrom(engine, state, change))
+export function commit(engine: Engine, group: Group, change: MembershipChange): Promise<CommitResult> {
+  return consumeGroup(group, (state) => commitFrom(engine, state, change))
 }
 
-async function commitFrom(engine: Engine, state: GroupState, change: Change): Promise<Committed> {
+async function commitFrom(engine: Engine, state: GroupState, change: MembershipChange): Promise<CommitResult> {
   expectNewKeys(state, change)
-  const context = { state: withPresentAbilities(state, change), cipherSuite: engine.suite }
+  const context = { state: withCurrentCapabilities(state, change), cipherSuite: engine.suite }
   const extraProposals = proposalsOf(change)
   const roles = rolesAfter(state, summaryOf(state, change))
   const options = {
@@ -95,7 +95,7 @@ async function commitFrom(engine: Engine, state: GroupState, change: Change): Pr
     throw new RefusedError('malformed', `Could not change the group: ${String(error)}`)
   }
   const { newState, welcome } = result
-  if (leavesOf(newState.ratchetTree) > groupDevicesMax) {
+  if (countLeaves(newState.ratchetTree) > groupDevicesMax) {
     throw new RefusedError(
       'oversized',
       describeReason({ code: 'group-too-large', limit: String(groupDevicesMax) }),
@@ -116,7 +116,7 @@ async function commitFrom(engine: Engine, state: GroupState, change: Change): Pr
 }
 
 /** Describes our commit as its receivers will see it. */
-function summaryOf(state: GroupState, { add = [], remove = [], claim }: Change): CommitSummary {
+function summaryOf(state: GroupState, { add = [], remove = [], claim }: MembershipChange): CommitSummary {
   const members = membersOf(state.ratchetTree)
   const own = members.find(({ leafIndex }) => leafIndex === state.privatePath.leafIndex)
   return {
@@ -131,7 +131,7 @@ function summaryOf(state: GroupState, { add = [], remove = [], claim }: Change):
  * Returns the state to commit from. If the commit replaces our leaf, the new leaf announces this client's current
  * capabilities, not those it had when it joined. A commit that only adds members leaves our leaf unchanged.
  */
-function withPresentAbilities(state: ClientState, { add = [], remove = [] }: Change): ClientState {
+function withCurrentCapabilities(state: ClientState, { add = [], remove = [] }: MembershipChange): ClientState {
   const at = state.privatePath.leafIndex * 2
   const own = state.ratchetTree[at]
   if (own?.nodeType !== 'leaf' || (add.length > 0 && remove.length === 0)) return state
@@ -145,24 +145,24 @@ function withPresentAbilities(state: ClientState, { add = [], remove = [] }: Cha
  * added.
  * @param remove The leaf indices that the same change removes.
  */
-export function copiedKeyOf(
+export function describeDuplicateKey(
   group: Group,
   keyPackage: Uint8Array,
   remove: readonly number[],
 ): string | undefined {
-  const tree = without(liveState(group).ratchetTree, remove)
-  return refusedBy(() => expectNewKeysOf(tree, [keyPackage]))?.message
+  const tree = withoutLeaves(liveState(group).ratchetTree, remove)
+  return catchRefusal(() => expectNewKeysOf(tree, [keyPackage]))?.message
 }
 
 /**
  * Checks that no added key package repeats a key in the tree.
  * @throws RefusedError that names the owner of the key
  */
-function expectNewKeys({ ratchetTree }: ClientState, { add = [], remove = [] }: Change): void {
-  expectNewKeysOf(without(ratchetTree, remove), add)
+function expectNewKeys({ ratchetTree }: ClientState, { add = [], remove = [] }: MembershipChange): void {
+  expectNewKeysOf(withoutLeaves(ratchetTree, remove), add)
 }
 
-function without(tree: ClientState['ratchetTree'], remove: readonly number[]) {
+function withoutLeaves(tree: ClientState['ratchetTree'], remove: readonly number[]) {
   const gone = remove.map((leafIndex) => leafIndex * 2)
   return tree.map((node, i) => (gone.includes(i) ? undefined : node))
 }
@@ -178,11 +178,11 @@ function expectNewKeysOf(tree: ClientState['ratchetTree'], add: readonly Uint8Ar
   }
 }
 
-function proposalsOf({ add = [], remove = [] }: Change): Proposal[] {
+function proposalsOf({ add = [], remove = [] }: MembershipChange): Proposal[] {
   return [
     ...remove.map((removed): Proposal => ({ proposalType: 'remove', remove: { removed } })),
     ...add.map((bytes): Proposal => {
-      return { proposalType: 'add', add: { keyPackage: timeless(decodeKeyPackage(bytes)) } }
+      return { proposalType: 'add', add: { keyPackage: withUnboundedLifetime(decodeKeyPackage(bytes)) } }
     }),
   ]
 }
@@ -194,7 +194,7 @@ function proposalsOf({ add = [], remove = [] }: Change): Proposal[] {
  * clock, and would refuse an expired last-resort package. Both bounds are encoded in 64 bits, so moving them by 2^64
  * affects the comparison but not the encoded package.
  */
-function timeless(keyPackage: KeyPackage): KeyPackage {
+function withUnboundedLifetime(keyPackage: KeyPackage): KeyPackage {
   const { leafNode } = keyPackage
   const { notBefore, notAfter } = leafNode.lifetime
   const lifetime = { notBefore: notBefore - beyond64Bits, notAfter: notAfter + beyond64Bits }

@@ -15,13 +15,13 @@ const uncompressedBytes = 65
  * The maximum number of cached key conversions. Each takes up to 0.1 ms, and a message in a large group needs a
  * hundred.
  */
-const knownKeysMax = 4_096
+const cachedKeysMax = 4_096
 
 /**
  * Converts a SEC1 compressed key (33 bytes) to the uncompressed form (65 bytes).
  * @throws RefusedError `malformed` if the key is not a point of the curve
  */
-export const uncompressedKey = remembering((deviceKey) => {
+export const uncompressedKey = memoiseByKey((deviceKey) => {
   try {
     return p256.Point.fromBytes(deviceKey).toBytes(false)
   } catch {
@@ -33,7 +33,7 @@ export const uncompressedKey = remembering((deviceKey) => {
  * Converts an uncompressed key to the compressed form. Returns undefined unless the input is the canonical encoding of
  * a point of the curve.
  */
-export const compressedKey = remembering((key): Uint8Array | undefined => {
+export const compressedKey = memoiseByKey((key): Uint8Array | undefined => {
   if (key.length !== uncompressedBytes || key[0] !== 4) return undefined
   try {
     return p256.Point.fromBytes(key).toBytes(true)
@@ -43,17 +43,17 @@ export const compressedKey = remembering((key): Uint8Array | undefined => {
 })
 
 /** Caches the most recent results of a function of a key. Callers share the results, and must not modify them. */
-function remembering<Result>(work: (key: Uint8Array) => Result): (key: Uint8Array) => Result {
-  const known = new Map<string, Result>()
+function memoiseByKey<Result>(work: (key: Uint8Array) => Result): (key: Uint8Array) => Result {
+  const cache = new Map<string, Result>()
   return (key) => {
     if (key.length > uncompressedBytes) return work(key)
     const name = String.fromCharCode(...key)
-    const before = known.get(name)
+    const before = cache.get(name)
     if (before !== undefined) return before
     const result = work(key)
-    const [oldest] = known.keys()
-    if (known.size >= knownKeysMax && oldest !== undefined) known.delete(oldest)
-    known.set(name, result)
+    const [oldest] = cache.keys()
+    if (cache.size >= cachedKeysMax && oldest !== undefined) cache.delete(oldest)
+    cache.set(name, result)
     return result
   }
 }
@@ -82,7 +82,7 @@ const ecdsa = { name: 'ECDSA', hash: 'SHA-256' }
  * Imports a key into WebCrypto, which accepts the same signatures as `Signatures`, and verifies in 0.2 ms where plain
  * JavaScript takes 3.5 ms.
  */
-const checkingKey = remembering((key) => {
+const importVerificationKey = memoiseByKey((key) => {
   const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
   return crypto.subtle.importKey('raw', exactBuffer(key), algorithm, false, ['verify'])
 })
@@ -98,7 +98,7 @@ export function mlsSignature(signer: Signer): MlsSignature {
     },
     async verify(publicKey, message, der) {
       const signature = compactSignature(der)
-      const key = compressedKey(publicKey) && (await checkingKey(publicKey))
+      const key = compressedKey(publicKey) && (await importVerificationKey(publicKey))
       if (key === undefined || signature === undefined) return false
       return crypto.subtle.verify(ecdsa, key, exactBuffer(signature), exactBuffer(message))
     },

@@ -5,7 +5,7 @@
 import type { CiphersuiteImpl, ClientConfig, Credential } from 'ts-mls'
 import { defaultKeyPackageEqualityConfig } from 'ts-mls/keyPackageEqualityConfig.js'
 import { asciiBytes, equalBytes } from '../../../proto/basics/bytes.js'
-import { refusedBy } from '../../../proto/errors.js'
+import { catchRefusal } from '../../../proto/errors.js'
 import { nameLengthLimit } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
@@ -22,7 +22,7 @@ export { suiteName } from './suite.js'
  */
 export type IsCertified = (name: string, deviceKey: Uint8Array) => boolean | Promise<boolean>
 
-export interface EngineParts {
+export interface EngineDeps {
   /** Our name, in normal form. */
   readonly name: string
   /** This device's P-256 signer, whose key the certified registration lists. */
@@ -81,17 +81,17 @@ export function keyRetention(members: number) {
  * Creates the engine of a device.
  * @throws RefusedError if the name is not in normal form, or the key is not a point of the curve
  */
-export async function openEngine(parts: EngineParts): Promise<Engine> {
-  expectNormalName(parts.name)
+export async function openEngine(deps: EngineDeps): Promise<Engine> {
+  expectNormalName(deps.name)
   return {
-    name: parts.name,
-    signer: parts.signer,
-    signatures: parts.signatures,
-    deviceKey: parts.signer.publicKey,
-    mlsKey: uncompressedKey(parts.signer.publicKey),
+    name: deps.name,
+    signer: deps.signer,
+    signatures: deps.signatures,
+    deviceKey: deps.signer.publicKey,
+    mlsKey: uncompressedKey(deps.signer.publicKey),
     suite: await groupSuite({
-      signature: mlsSignature(parts.signer),
-      rng: { randomBytes: (length) => parts.random(length) },
+      signature: mlsSignature(deps.signer),
+      rng: { randomBytes: (length) => deps.random(length) },
     }),
     config: {
       keyRetentionConfig: keyRetention(2),
@@ -101,13 +101,13 @@ export async function openEngine(parts: EngineParts): Promise<Engine> {
       // MLS adds no padding, because the envelope does.
       paddingConfig: { kind: 'alwaysPad', paddingLength: 0 },
       authService: {
-        validateCredential: (credential, key) => certify(parts.isCertified, credential, key),
+        validateCredential: (credential, key) => validateCredential(deps.isCertified, credential, key),
       },
     },
   }
 }
 
-async function certify(
+async function validateCredential(
   isCertified: IsCertified,
   credential: Credential,
   key: Uint8Array,
@@ -135,7 +135,7 @@ export function credentialName(credential: Credential): string | undefined {
   const { identity } = credential
   if (identity.length > nameLengthLimit || identity.some((byte) => byte > 0x7e)) return undefined
   const name = String.fromCharCode(...identity)
-  return refusedBy(() => expectNormalName(name)) === undefined ? name : undefined
+  return catchRefusal(() => expectNormalName(name)) === undefined ? name : undefined
 }
 
 export function isOwnLeaf(engine: Engine, key: Uint8Array): boolean {

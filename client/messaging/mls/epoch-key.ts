@@ -6,7 +6,7 @@
 import { mlsExporter } from 'ts-mls/keySchedule.js'
 import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import type { Opener } from '../../core/hpke.js'
-import { hpkeOpener } from '../../core/hpke.js'
+import { createHpkeOpener } from '../../core/hpke.js'
 import type { Engine } from './engine.js'
 import { type Group, liveState } from './group.js'
 
@@ -44,5 +44,5 @@ export function epochAuthenticator(group: Group): Uint8Array {
 export async function epochKey(engine: Engine, group: Group): Promise<EpochKey> {
   const seed = await epochSecret(engine, group, label, seedBytes)
   const privateKey = p256PrivateKey(seed)
-  return { publicKey: p256Signer(privateKey).publicKey, opener: hpkeOpener(privateKey) }
+  return { publicKey: p256Signer(privateKey).publicKey, opener: createHpkeOpener(privateKey) }
 }

@@ -40,11 +40,11 @@ const treeEncoder: BufferEncoder<RatchetTree> = contramapBufferEncoder(
 )
 
 /** A tuple of the types of the named properties, in this order. */
-type PartsOf<Whole, Names extends readonly (keyof Whole)[]> = {
+type FieldTypes<Whole, Names extends readonly (keyof Whole)[]> = {
   -readonly [At in keyof Names]: Whole[Names[At]]
 }
-type EpochParts = ['resumptionPsk', 'secretTree', 'ratchetTree', 'senderDataSecret', 'groupContext']
-type StateParts = [
+type EpochFields = ['resumptionPsk', 'secretTree', 'ratchetTree', 'senderDataSecret', 'groupContext']
+type StateFields = [
   'groupContext',
   'keySchedule',
   'secretTree',
@@ -59,7 +59,7 @@ type StateParts = [
 
 const epochEncoder = contramapBufferEncoders(
   [varLenDataEncoder, secretTreeEncoder, treeEncoder, varLenDataEncoder, groupContextEncoder],
-  (epoch: EpochReceiverData): PartsOf<EpochReceiverData, EpochParts> => [
+  (epoch: EpochReceiverData): FieldTypes<EpochReceiverData, EpochFields> => [
     epoch.resumptionPsk,
     epoch.secretTree,
     epoch.ratchetTree,
@@ -82,7 +82,7 @@ export const encodeState = encode(
       bigintMapEncoder(epochEncoder),
       groupActiveStateEncoder,
     ],
-    (state: ClientState): PartsOf<ClientState, StateParts> => [
+    (state: ClientState): FieldTypes<ClientState, StateFields> => [
       state.groupContext,
       state.keySchedule,
       state.secretTree,

@@ -6,12 +6,12 @@
 import type { GroupContext } from 'ts-mls'
 import { decodeExact, encode, expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
-import { groupFactsBytesMax, groupTitleLengthMax, nodeKeyBytes } from '../../../proto/limits.js'
+import { groupMetadataBytesMax, groupTitleLengthMax, nodeKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import * as wire from '../../../proto/wire.js'
 import { expectShowable } from '../content/showable.js'
 
-export interface GroupFacts {
+export interface GroupMetadata {
   /** A `pair` is a direct conversation of two names, however many devices they have. */
   readonly kind: 'pair' | 'group'
   /** The title, in one line. Empty for a direct conversation. */
@@ -23,22 +23,22 @@ export interface GroupFacts {
 }
 
 /** The type of the extension, from the range for private use (RFC 9420 section 17.3). */
-export const factsType = 0xf52b
+export const groupMetadataType = 0xf52b
 
-const kinds: readonly (GroupFacts['kind'] | undefined)[] = [undefined, 'pair', 'group']
+const kinds: readonly (GroupMetadata['kind'] | undefined)[] = [undefined, 'pair', 'group']
 
 /**
  * Encodes a group's metadata.
  * @throws RefusedError if `decodeGroupMetadata` would refuse it
  */
-export function encodeGroupFacts(facts: GroupFacts): Uint8Array {
+export function encodeGroupMetadata(metadata: GroupMetadata): Uint8Array {
   const bytes = encode(wire.GroupFacts, {
-    kind: kinds.indexOf(facts.kind),
-    title: facts.title,
-    creatorName: facts.creatorName,
-    sequencerNodeKey: facts.sequencerNodeKey,
+    kind: kinds.indexOf(metadata.kind),
+    title: metadata.title,
+    creatorName: metadata.creatorName,
+    sequencerNodeKey: metadata.sequencerNodeKey,
   })
-  decodeGroupFacts(bytes)
+  decodeGroupMetadata(bytes)
   return bytes
 }
 
@@ -46,9 +46,9 @@ export function encodeGroupFacts(facts: GroupFacts): Uint8Array {
  * Decodes and validates a group's metadata.
  * @throws RefusedError `malformed`, `oversized` or `invalid-name`
  */
-export function decodeGroupFacts(bytes: Uint8Array): GroupFacts {
+export function decodeGroupMetadata(bytes: Uint8Array): GroupMetadata {
   const what = 'Group facts'
-  const message = decodeExact(wire.GroupFacts, bytes, groupFactsBytesMax, what)
+  const message = decodeExact(wire.GroupFacts, bytes, groupMetadataBytesMax, what)
   const kind = kinds[message.kind ?? 0]
   if (kind === undefined) throw new RefusedError('malformed', `${what}: an unknown kind.`)
   const title = expectShowable(message.title ?? '', groupTitleLengthMax, 'line', 'Group title')
@@ -71,10 +71,10 @@ export function decodeGroupFacts(bytes: Uint8Array): GroupFacts {
  * Returns the metadata in a GroupContext.
  * @throws RefusedError unless it is the group's only extension
  */
-export function factsOf(context: GroupContext): GroupFacts {
+export function groupMetadataOf(context: GroupContext): GroupMetadata {
   const [extension, ...others] = context.extensions
-  if (extension?.extensionType !== factsType || others.length > 0) {
+  if (extension?.extensionType !== groupMetadataType || others.length > 0) {
     throw new RefusedError('malformed', 'A group has other extensions than its facts.')
   }
-  return decodeGroupFacts(extension.extensionData)
+  return decodeGroupMetadata(extension.extensionData)
 }

@@ -8,7 +8,7 @@ import { groupIdBytes, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
 import { compressedKey } from './device-signatures.js'
 import { credentialName, type Engine } from './engine.js'
 import { encodeState } from './group-encoding.js'
-import { encodeGroupFacts, factsOf, factsType, type GroupFacts } from './group-facts.js'
+import { encodeGroupMetadata, groupMetadataOf, groupMetadataType, type GroupMetadata } from './group-facts.js'
 import { generateOwnPackage, lifetimeFrom } from './key-packages.js'
 import { decodeRoles, encodeRoles, type Roles, rolesType } from './roles.js'
 
@@ -31,7 +31,7 @@ export interface Member {
   readonly deviceKey: Uint8Array
 }
 
-export interface GroupDescription extends GroupFacts {
+export interface GroupDescription extends GroupMetadata {
   /** The id of the group: 32 bytes. */
   readonly groupId: Uint8Array
   /** The epoch, which starts at 0 and rises by one with each commit. */
@@ -66,7 +66,7 @@ export function liveState(group: Group): GroupState {
  * Runs an operation that changes a group, and marks the value as spent so that no key is used twice. The value becomes
  * usable again only if the operation throws, or if `isUnchanged` says that its outcome left the group as it was.
  */
-export async function using<Outcome>(
+export async function consumeGroup<Outcome>(
   group: Group,
   run: (state: GroupState) => Promise<Outcome>,
   isUnchanged: (outcome: Outcome) => boolean = () => false,
@@ -83,7 +83,7 @@ export async function using<Outcome>(
   }
 }
 
-export interface NewGroup extends GroupFacts {
+export interface NewGroup extends GroupMetadata {
   /** The id of the group: 32 random bytes. */
   readonly groupId: Uint8Array
 }
@@ -94,11 +94,11 @@ export interface NewGroup extends GroupFacts {
  */
 export async function createGroup(
   engine: Engine,
-  { groupId, ...facts }: NewGroup,
+  { groupId, ...metadata }: NewGroup,
   nowMs: number,
 ): Promise<Group> {
   expectLength(groupId, groupIdBytes, 'Group id')
-  const extension = { extensionType: factsType, extensionData: encodeGroupFacts(facts) }
+  const extension = { extensionType: groupMetadataType, extensionData: encodeGroupMetadata(metadata) }
   const lifetime = lifetimeFrom(nowMs, keyPackageLifetimeMsMax)
   const own = await generateOwnPackage(engine, lifetime)
   const { suite, config } = engine
@@ -108,7 +108,7 @@ export async function createGroup(
   }
 }
 
-export function describe(group: Group): GroupDescription {
+export function describeGroup(group: Group): GroupDescription {
   const state = liveState(group)
   const members = membersOf(state.ratchetTree)
   const older = (state.roles ? members : []).filter(({ leafIndex }) => {
@@ -116,7 +116,7 @@ export function describe(group: Group): GroupDescription {
     return node?.nodeType === 'leaf' && !node.leaf.capabilities.extensions.includes(rolesType)
   })
   return {
-    ...factsOf(state.groupContext),
+    ...groupMetadataOf(state.groupContext),
     groupId: state.groupContext.groupId,
     epoch: Number(state.groupContext.epoch),
     members,
@@ -142,19 +142,19 @@ export function memberAt(tree: ClientState['ratchetTree'], leafIndex: number): M
 }
 
 /** Caches the name and key of each leaf. Leaves are immutable, and every message needs all of them. */
-const knownLeaves = new WeakMap<LeafNode, Omit<Member, 'leafIndex'>>()
+const leafCache = new WeakMap<LeafNode, Omit<Member, 'leafIndex'>>()
 
 /**
  * Returns the member that a leaf describes.
  * @throws Error if the leaf has no valid name or device key
  */
 export function memberOf(leafIndex: number, leaf: LeafNode): Member {
-  const known = knownLeaves.get(leaf)
+  const known = leafCache.get(leaf)
   if (known !== undefined) return { leafIndex, ...known }
   const name = credentialName(leaf.credential)
   const deviceKey = compressedKey(leaf.signaturePublicKey)
   if (name === undefined || deviceKey === undefined) throw new Error('A leaf is of nobody.')
-  knownLeaves.set(leaf, { name, deviceKey })
+  leafCache.set(leaf, { name, deviceKey })
   return { leafIndex, name, deviceKey }
 }
 
@@ -202,7 +202,7 @@ export function decodeGroup(engine: Engine, bytes: Uint8Array): Group {
  * Returns a fresh `Group` value that shares this one's state. The caller must be sure that the original is never used
  * again.
  */
-export function handedOn(engine: Engine, group: Group): Group {
+export function moveGroup(engine: Engine, group: Group): Group {
   return { mls: { ...liveState(group), clientConfig: engine.config } }
 }
 
@@ -210,7 +210,7 @@ export function handedOn(engine: Engine, group: Group): Group {
  * Overwrites the secrets of a state that is no longer needed: that of a commit which lost, or the one that a commit has
  * replaced.
  */
-export function forget(group: Group): void {
+export function wipeGroup(group: Group): void {
   const { keySchedule, secretTree, privatePath, historicalReceiverData } = liveState(group)
   spent.add(group)
   for (const secret of Object.values(keySchedule)) if (secret instanceof Uint8Array) secret.fill(0)

@@ -33,12 +33,12 @@ import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes } from '../../../proto/limits.js'
 import { CertificationUnknown, type Engine, isOwnLeaf, suiteName } from './engine.js'
 import { type Group, type Member, memberAt } from './group.js'
-import { factsOf } from './group-facts.js'
+import { groupMetadataOf } from './group-facts.js'
 import { decodeKeyPackage, decodeSecrets, type OwnKeyPackage } from './key-packages.js'
 import { rolesIn } from './roles.js'
-import { expectValidTree, type IsForLater } from './tree-checks.js'
+import { expectValidTree, type IsCheckDeferred } from './tree-checks.js'
 
-export interface Joined {
+export interface JoinResult {
   readonly group: Group
   /** The member who added this device, and signed the Welcome. */
   readonly inviter: Member
@@ -52,12 +52,12 @@ export interface Joined {
  * @param own Our key package that `readMessageHeader(welcome)` refers to.
  * @throws RefusedError `malformed` if anything is invalid, and any error of `isCertified`
  */
-export async function join(
+export async function joinGroup(
   engine: Engine,
   welcome: Uint8Array,
   own: Pick<OwnKeyPackage, 'package' | 'secrets'>,
-  isForLater?: IsForLater,
-): Promise<Joined> {
+  isCheckDeferred?: IsCheckDeferred,
+): Promise<JoinResult> {
   const message = decodeWelcome(welcome)
   const keyPackage = decodeKeyPackage(own.package)
   if (!isOwnLeaf(engine, keyPackage.leafNode.signaturePublicKey)) {
@@ -65,7 +65,7 @@ export async function join(
   }
   try {
     const secrets = decodeSecrets(own.secrets)
-    return await joinWith(engine, message, keyPackage, secrets, isForLater)
+    return await joinWith(engine, message, keyPackage, secrets, isCheckDeferred)
   } catch (error) {
     if (error instanceof CertificationUnknown) throw error.cause
     if (error instanceof RefusedError) throw error
@@ -78,8 +78,8 @@ async function joinWith(
   welcome: Welcome,
   keyPackage: KeyPackage,
   secrets: PrivateKeyPackage,
-  isForLater: IsForLater | undefined,
-): Promise<Joined> {
+  isCheckDeferred: IsCheckDeferred | undefined,
+): Promise<JoinResult> {
   const { suite, config } = engine
   const ref = await makeKeyPackageRef(keyPackage, suite.hash)
   const initKey = await suite.hpke.importPrivateKey(secrets.initPrivateKey)
@@ -95,7 +95,7 @@ async function joinWith(
     throw new Error('It has no group info or tree.')
   const { groupContext, confirmationTag } = groupInfo
   expectOurContext(groupContext)
-  await expectValidTree(engine, tree, groupContext, isForLater)
+  await expectValidTree(engine, tree, groupContext, isCheckDeferred)
   const inviter = await signerOf(engine, groupInfo, tree)
   const privatePath = await privatePathOf(engine, tree, inviter, keyPackage, secrets, pathSecret)
   const [keySchedule, encryptionSecret] = await deriveKeySchedule(
@@ -127,7 +127,7 @@ async function joinWith(
 }
 
 function expectOurContext(context: GroupContext): void {
-  factsOf(context)
+  groupMetadataOf(context)
   const { version, cipherSuite, groupId } = context
   if (version !== 'mls10' || cipherSuite !== suiteName || groupId.length !== groupIdBytes) {
     throw new Error('It is to a group of another kind.')

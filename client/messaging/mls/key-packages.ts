@@ -16,7 +16,7 @@ import { RefusedError } from '../../../proto/errors.js'
 import { keyPackageBytesMax, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
 import { compressedKey } from './device-signatures.js'
 import { credentialName, type Engine, nameCredential, suiteName } from './engine.js'
-import { factsType } from './group-facts.js'
+import { groupMetadataType } from './group-facts.js'
 import { rolesType } from './roles.js'
 
 export interface OwnKeyPackage {
@@ -58,11 +58,11 @@ export const lastResortToleranceMs = 365 * 86_400_000
  */
 export const secretOrderType = 0xf52c
 /** The capability of accepting text with tabs, and with the invisible characters that some scripts need. */
-export const wholeTextType = 0xf52d
+export const fullTextType = 0xf52d
 /** The capability of handling message states that a recipient reports (`TextStateContent`), and rejoin requests. */
 export const textStateType = 0xf52e
 /** The capability of handling reactions, edits, deletions, lifetimes and attachments. */
-export const reactionType = 0xf52f
+export const messageUpdatesType = 0xf52f
 /** The capability of accepting the requester's signature in a forwarded join request. */
 export const signedRequestType = 0xf530
 /** The capability of handling announced removals, and of marking unlisted devices in commits. */
@@ -73,8 +73,8 @@ export const capabilities: Capabilities = {
   versions: ['mls10'],
   ciphersuites: [suiteName],
   extensions: [
-    ...[factsType, lastResortType, secretOrderType, wholeTextType, textStateType],
-    reactionType,
+    ...[groupMetadataType, lastResortType, secretOrderType, fullTextType, textStateType],
+    messageUpdatesType,
     signedRequestType,
     rolesType,
     removalType,
@@ -91,7 +91,7 @@ export const capabilities: Capabilities = {
  */
 export async function makeKeyPackage(
   engine: Engine,
-  { nowMs, lifetimeMs, isLastResort }: KeyPackageTerms,
+  { nowMs, lifetimeMs, isLastResort }: KeyPackageOptions,
 ): Promise<OwnKeyPackage> {
   if (lifetimeMs < dayMs || lifetimeMs > keyPackageLifetimeMsMax) {
     throw new RangeError(`A key package lives from ${dayMs} to ${keyPackageLifetimeMsMax} ms.`)
@@ -111,7 +111,7 @@ export async function makeKeyPackage(
   }
 }
 
-export interface KeyPackageTerms {
+export interface KeyPackageOptions {
   readonly nowMs: number
   readonly lifetimeMs: number
   readonly isLastResort: boolean
@@ -124,8 +124,8 @@ export interface KeyPackageTerms {
  */
 export function lifetimeFrom(nowMs: number, lifetimeMs: number): Lifetime {
   return {
-    notBefore: beginOfDay(Math.max(0, nowMs - toleranceMs)),
-    notAfter: beginOfDay(nowMs + lifetimeMs),
+    notBefore: startOfDaySeconds(Math.max(0, nowMs - toleranceMs)),
+    notAfter: startOfDaySeconds(nowMs + lifetimeMs),
   }
 }
 
@@ -166,7 +166,7 @@ export async function openKeyPackage(
   const deviceKey = compressedKey(leafNode.signaturePublicKey)
   if (name === undefined) throw refused('its credential is not a name')
   if (deviceKey === undefined) throw refused('its signature key is no device key')
-  expectAbilities(leafNode.capabilities)
+  expectCapabilities(leafNode.capabilities)
   const isLastResort = expectExtensions(keyPackage)
   const { signature } = engine.suite
   if (
@@ -175,18 +175,18 @@ export async function openKeyPackage(
   ) {
     throw new RefusedError('bad-signature', 'A key package is not signed by its device.')
   }
-  const notAfterMs = expectInTime(leafNode.lifetime, nowMs, isLastResort)
+  const notAfterMs = expectWithinLifetime(leafNode.lifetime, nowMs, isLastResort)
   return { name, deviceKey, bytes, notAfterMs, isLastResort }
 }
 
-function expectAbilities(offered: Capabilities): void {
+function expectCapabilities(offered: Capabilities): void {
   const { versions, ciphersuites, extensions, credentials } = offered
-  const isAble =
+  const isCapable =
     versions.includes('mls10') &&
     ciphersuites.includes(suiteName) &&
-    extensions.includes(factsType) &&
+    extensions.includes(groupMetadataType) &&
     credentials.includes('basic')
-  if (!isAble) throw refused('its device cannot do what every group needs')
+  if (!isCapable) throw refused('its device cannot do what every group needs')
 }
 
 /** Validates the extensions and keys of a package, and returns whether it is a last-resort package. */
@@ -206,7 +206,7 @@ function expectExtensions(keyPackage: KeyPackage): boolean {
 }
 
 /** Checks that `nowMs` is within a package's lifetime, and returns its end in ms since 1970. */
-function expectInTime(
+function expectWithinLifetime(
   { notBefore, notAfter }: Lifetime,
   nowMs: number,
   isLastResort: boolean,
@@ -218,17 +218,17 @@ function expectInTime(
   const [fromMs, untilMs] = [Number(notBefore) * 1000, Number(notAfter) * 1000]
   const moreMs = isLastResort ? lastResortToleranceMs : 0
   if (nowMs >= fromMs - moreMs && nowMs <= untilMs + moreMs) return untilMs
-  const sentence = isLastResort
+  const reason = isLastResort
     ? 'The device has not been online for more than a year.'
     : 'A key package has expired or is not valid yet. Check the clocks of both devices.'
-  throw new RefusedError('stale', sentence)
+  throw new RefusedError('stale', reason)
 }
 
 /**
  * Returns the end of a key package's lifetime, in ms since 1970.
  * @throws RefusedError as `decodeKeyPackage` does
  */
-export function endOfKeyPackageMs(bytes: Uint8Array): number {
+export function keyPackageExpiryMs(bytes: Uint8Array): number {
   return Number(decodeKeyPackage(bytes).leafNode.lifetime.notAfter) * 1000
 }
 
@@ -238,8 +238,8 @@ export function endOfKeyPackageMs(bytes: Uint8Array): number {
  */
 export function decodeKeyPackage(bytes: Uint8Array): KeyPackage {
   if (bytes.length > keyPackageBytesMax) {
-    const sentence = `Key package: ${bytes.length} bytes, at most ${keyPackageBytesMax}.`
-    throw new RefusedError('oversized', sentence)
+    const reason = `Key package: ${bytes.length} bytes, at most ${keyPackageBytesMax}.`
+    throw new RefusedError('oversized', reason)
   }
   const keyPackage = decodedOrUndefined(bytes)
   if (keyPackage === undefined) throw refused('it is not in its one exact encoding')
@@ -279,7 +279,7 @@ function encodeKeyPackage(keyPackage: KeyPackage): Uint8Array {
 }
 
 /** Returns the start of the UTC day that contains `ms`, in seconds since 1970. */
-function beginOfDay(ms: number): bigint {
+function startOfDaySeconds(ms: number): bigint {
   return BigInt((Math.floor(ms / dayMs) * dayMs) / 1000)
 }
 

@@ -30,15 +30,15 @@ import {
   memberAt,
   memberOf,
   membersOf,
-  using,
+  consumeGroup,
   wipeTree,
 } from './group.js'
 import { rolesAfter } from './role-transition.js'
 import type { CommitSummary } from './roles.js'
-import { expectStillSound, leavesOf } from './tree-checks.js'
+import { expectStillSound, countLeaves } from './tree-checks.js'
 
 /** The unencrypted part of an MLS message, which is visible to anyone who has opened its envelope. */
-export type MessageFacts =
+export type MlsMessageHeader =
   | { readonly kind: 'welcome'; readonly keyPackageRefs: readonly Uint8Array[] }
   | {
       readonly kind: 'private'
@@ -47,7 +47,7 @@ export type MessageFacts =
       readonly contentType: ContentTypeName
     }
 
-export type Received =
+export type ReceiveResult =
   | {
       readonly kind: 'application'
       readonly group: Group
@@ -82,10 +82,10 @@ export type Received =
   | { readonly kind: 'own' }
   | { readonly kind: 'old-epoch' | 'replayed' | 'undecryptable'; readonly reason: string }
 
-export type Commit = Extract<Received, { kind: 'commit' }>
+export type ReceivedCommit = Extract<ReceiveResult, { kind: 'commit' }>
 
 /** Reads the unencrypted part of an MLS message. Returns undefined unless it is a Welcome or a PrivateMessage. */
-export function messageFacts(bytes: Uint8Array): MessageFacts | undefined {
+export function readMessageHeader(bytes: Uint8Array): MlsMessageHeader | undefined {
   const message = decodeMessage(bytes)
   if (message?.wireformat === 'mls_welcome') {
     const keyPackageRefs = message.welcome.secrets.map(({ newMember }) => newMember)
@@ -106,7 +106,7 @@ export function encrypt(
   group: Group,
   content: Uint8Array,
 ): Promise<{ group: Group; message: Uint8Array }> {
-  return using(group, async (state) => {
+  return consumeGroup(group, async (state) => {
     if (state.groupActiveState.kind !== 'active') {
       throw new RefusedError('not-owner', 'This device is no longer in the group.')
     }
@@ -129,16 +129,16 @@ export function encrypt(
  * save the new group and the message in one transaction.
  * @throws any error of `isCertified`. The group is then unchanged.
  */
-export function receive(engine: Engine, group: Group, bytes: Uint8Array): Promise<Received> {
+export function receive(engine: Engine, group: Group, bytes: Uint8Array): Promise<ReceiveResult> {
   const run = (state: ClientState) => receiveBytes(engine, state, bytes)
-  return using(group, run, (received) => !('group' in received))
+  return consumeGroup(group, run, (received) => !('group' in received))
 }
 
 async function receiveBytes(
   engine: Engine,
   state: ClientState,
   bytes: Uint8Array,
-): Promise<Received> {
+): Promise<ReceiveResult> {
   const message = decodeMessage(bytes)
   if (message?.wireformat !== 'mls_private_message')
     return undecryptable('It is not a private message.')
@@ -169,7 +169,7 @@ async function receiveBytes(
   }
 }
 
-function undecryptable(reason: string): Received {
+function undecryptable(reason: string): ReceiveResult {
   return { kind: 'undecryptable', reason }
 }
 
@@ -211,7 +211,7 @@ async function receiveApplication(
   state: GroupState,
   message: PrivateMessage,
   sender: Member,
-): Promise<Received> {
+): Promise<ReceiveResult> {
   const past = state.historicalReceiverData.get(message.epoch)
   const tree = message.epoch === state.groupContext.epoch ? state.ratchetTree : past?.ratchetTree
   const audience = tree === undefined ? [] : membersOf(tree)
@@ -236,7 +236,7 @@ async function receiveApplication(
  * when a name may no longer list the added device or the committer. If it refused such a commit, it could never follow
  * the group again.
  */
-const acceptsAll: AuthenticationService = { validateCredential: async () => true }
+const acceptAllCredentials: AuthenticationService = { validateCredential: async () => true }
 
 /**
  * Decrypts a commit to read its proposals before ts-mls processes it. ts-mls then decrypts it again with the same key.
@@ -267,7 +267,7 @@ async function receiveCommit(
   state: GroupState,
   message: PrivateMessage,
   sender: number,
-): Promise<Received> {
+): Promise<ReceiveResult> {
   const { leafIndex: ownLeaf } = state.privatePath
   let seen: { proposals: ProposalWithSender[]; senderLeafIndex: number | undefined } | undefined
   let isSelfRemoved = false
@@ -275,10 +275,10 @@ async function receiveCommit(
     if (incoming.kind !== 'commit') return 'reject'
     seen = incoming
     isSelfRemoved = incoming.proposals.some(({ proposal }) => isRemovalOf(proposal, ownLeaf))
-    const areUsed = incoming.proposals.every(({ proposal }) => isUsed(proposal))
-    return areUsed && !isSelfRemoved ? 'accept' : 'reject'
+    const areAllowed = incoming.proposals.every(({ proposal }) => isAllowedProposal(proposal))
+    return areAllowed && !isSelfRemoved ? 'accept' : 'reject'
   }
-  const accepting = { ...state, clientConfig: { ...state.clientConfig, authService: acceptsAll } }
+  const accepting = { ...state, clientConfig: { ...state.clientConfig, authService: acceptAllCredentials } }
   await expectAddable(engine.suite, accepting, await proposalsIn(engine, state, message), sender)
   const result = await processPrivateMessage(
     accepting,
@@ -291,7 +291,7 @@ async function receiveCommit(
   const { proposals, senderLeafIndex = -1 } = seen
   const committer = memberAt(state.ratchetTree, senderLeafIndex)
   if (committer === undefined) throw new Error('Nobody of the group made it.')
-  if (!proposals.every(({ proposal }) => isUsed(proposal))) {
+  if (!proposals.every(({ proposal }) => isAllowedProposal(proposal))) {
     throw new Error('It changes what a commit may not change.')
   }
   const removed = removedBy(proposals, state.ratchetTree)
@@ -305,7 +305,7 @@ async function receiveCommit(
     // gives our leaf to a new member.
     const mls = { ...state, groupActiveState: { kind: 'removedFromGroup' } as const }
     const isSelfRenewed = proposals.some(({ proposal }) => isAdditionOf(proposal, engine.deviceKey))
-    const facts = {
+    const details = {
       committer,
       added: [],
       removed,
@@ -314,14 +314,14 @@ async function receiveCommit(
       isSelfRenewed,
       summary,
     }
-    return { kind: 'commit', group: { mls }, ...facts }
+    return { kind: 'commit', group: { mls }, ...details }
   }
   const { ratchetTree } = result.newState
   const successor = memberAt(ratchetTree, committer.leafIndex)
   if (successor === undefined || !isSameDevice(committer, successor)) {
     throw new Error('It changes who its maker is.')
   }
-  if (leavesOf(ratchetTree) > groupDevicesMax) throw new Error('It makes the group too large.')
+  if (countLeaves(ratchetTree) > groupDevicesMax) throw new Error('It makes the group too large.')
   expectStillSound(state.ratchetTree, ratchetTree)
   const added = addedBy(proposals, ratchetTree)
   const roles = rolesAfter(state, summary)
@@ -345,7 +345,7 @@ type Tree = Group['mls']['ratchetTree']
  * Whether a commit may contain this proposal. Only Add and Remove are allowed: a group's metadata is immutable, members
  * join by Welcome, and there are no external keys.
  */
-function isUsed({ proposalType }: Proposal): boolean {
+function isAllowedProposal({ proposalType }: Proposal): boolean {
   return proposalType === 'add' || proposalType === 'remove'
 }
 

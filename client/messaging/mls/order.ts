@@ -7,7 +7,7 @@ import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { Engine } from './engine.js'
 import { epochSecret } from './epoch-key.js'
 import { type Group, liveState } from './group.js'
-import { isOfEarlierVersion } from './versions.js'
+import { lacksSecretOrders } from './versions.js'
 
 const label = 'rookery order'
 
@@ -15,11 +15,11 @@ const label = 'rookery order'
  * Returns the slot for the next commit. Two commits for one epoch must compete for the same slot. So while any device's
  * client lacks support for secret ids, all members use the group's id and the number of the epoch instead.
  */
-export async function orderOf(engine: Engine, group: Group): Promise<CommitOrder> {
+export async function nextCommitOrder(engine: Engine, group: Group): Promise<CommitOrder> {
   const { ratchetTree, groupContext } = liveState(group)
-  const isKnown = ratchetTree.every(
-    (node) => node?.nodeType !== 'leaf' || !isOfEarlierVersion(node.leaf),
+  const allSupportSecretIds = ratchetTree.every(
+    (node) => node?.nodeType !== 'leaf' || !lacksSecretOrders(node.leaf),
   )
-  if (!isKnown) return { group: groupContext.groupId, epoch: Number(groupContext.epoch) }
+  if (!allSupportSecretIds) return { group: groupContext.groupId, epoch: Number(groupContext.epoch) }
   return { group: await epochSecret(engine, group, label, orderGroupBytes), epoch: 0 }
 }

@@ -1,7 +1,7 @@
 /** The committer and all receivers derive the next roles with this one function, so that they agree. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { type GroupState, membersOf } from './group.js'
-import { factsOf } from './group-facts.js'
+import { groupMetadataOf } from './group-facts.js'
 import type { CommitSummary, Roles } from './roles.js'
 
 /** Returns the roles after a commit on `state`. It does not check that the committer was allowed to change them. */
@@ -10,12 +10,12 @@ export function rolesAfter(
   { sender, added, removed, claim }: CommitSummary,
 ): Roles | undefined {
   const claimed = claim === 'malformed' ? undefined : claim
-  const isFirst = claimed?.isFirst && sender === factsOf(groupContext).creatorName
+  const isFirst = claimed?.isFirst && sender === groupMetadataOf(groupContext).creatorName
   const settings = before === undefined && !isFirst ? undefined : (claimed ?? before)
   if (settings === undefined) return undefined
   const staying = membersOf(ratchetTree).filter(
-    (one) =>
-      !removed.some((gone) => gone.name === one.name && equalBytes(gone.deviceKey, one.deviceKey)),
+    (member) =>
+      !removed.some((gone) => gone.name === member.name && equalBytes(gone.deviceKey, member.deviceKey)),
   )
   // Members who stay are ordered by leaf, and new ones by their proposals.
   const names = [...staying, ...added].map(({ name }) => name)

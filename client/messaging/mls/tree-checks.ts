@@ -17,10 +17,10 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { credentialName, type Engine } from './engine.js'
 import { memberOf } from './group.js'
-import { factsType } from './group-facts.js'
+import { groupMetadataType } from './group-facts.js'
 
 /** Whether the caller will check later that the device key (33 bytes) belongs to the name. */
-export type IsForLater = (name: string, deviceKey: Uint8Array) => boolean
+export type IsCheckDeferred = (name: string, deviceKey: Uint8Array) => boolean
 
 /**
  * Validates the structure, hashes, signatures and credentials of the tree in a Welcome.
@@ -30,7 +30,7 @@ export async function expectValidTree(
   engine: Engine,
   tree: RatchetTree,
   context: GroupContext,
-  isForLater: IsForLater = () => false,
+  isCheckDeferred: IsCheckDeferred = () => false,
 ): Promise<void> {
   expectSoundTree(tree)
   const { suite } = engine
@@ -44,7 +44,7 @@ export async function expectValidTree(
     if (node?.nodeType !== 'leaf') continue
     await expectValidLeaf(engine, node.leaf, i / 2, context)
     const { name, deviceKey } = memberOf(i / 2, node.leaf)
-    if (!isForLater(name, deviceKey)) await expectCertified(engine, node.leaf)
+    if (!isCheckDeferred(name, deviceKey)) await expectCertified(engine, node.leaf)
   }
 }
 
@@ -78,13 +78,13 @@ function isSound(tree: RatchetTree): boolean {
  */
 function expectSoundTree(tree: RatchetTree): void {
   // A full tree of the next power of two is less than twice as wide; half of its nodes are leaves.
-  const isTooLarge = tree.length >= 4 * groupDevicesMax || leavesOf(tree) > groupDevicesMax
+  const isTooLarge = tree.length >= 4 * groupDevicesMax || countLeaves(tree) > groupDevicesMax
   if (isTooLarge) throw new Error('The tree is too large.')
   expectStructure(tree)
   expectUniqueKeys(tree)
 }
 
-export function leavesOf(tree: RatchetTree): number {
+export function countLeaves(tree: RatchetTree): number {
   return tree.filter((node) => node?.nodeType === 'leaf').length
 }
 
@@ -128,7 +128,7 @@ function expectUnmerged(tree: RatchetTree, leaf: number, parent: number, width: 
  */
 export function expectUniqueKeys(tree: RatchetTree, added: readonly LeafNode[] = []): void {
   const owners = new Map<string, string>()
-  const note = (owner: string, purpose: string, key: Uint8Array) => {
+  const recordKey = (owner: string, purpose: string, key: Uint8Array) => {
     const id = `${purpose} ${bytesToHex(key)}`
     const other = owners.get(id)
     if (other !== undefined) {
@@ -139,12 +139,12 @@ export function expectUniqueKeys(tree: RatchetTree, added: readonly LeafNode[] =
   const leaves = tree.flatMap((node) => (node?.nodeType === 'leaf' ? [node.leaf] : []))
   for (const { credential, hpkePublicKey, signaturePublicKey } of [...leaves, ...added]) {
     const owner = `'${credentialName(credential)}'`
-    note(owner, 'encryption', hpkePublicKey)
-    note(owner, 'signature', signaturePublicKey)
+    recordKey(owner, 'encryption', hpkePublicKey)
+    recordKey(owner, 'signature', signaturePublicKey)
   }
   for (const node of tree) {
     if (node?.nodeType !== 'parent') continue
-    note('a branch of the tree', 'encryption', node.parent.hpkePublicKey)
+    recordKey('a branch of the tree', 'encryption', node.parent.hpkePublicKey)
   }
 }
 
@@ -158,8 +158,8 @@ async function expectValidLeaf(
   if (!(await isSigned(leaf, groupId, leafIndex, suite))) {
     throw new Error('A leaf is not signed by its device.')
   }
-  const isAble = capabilities.extensions.includes(factsType) && leaf.extensions.length === 0
-  if (!isAble || !capabilities.credentials.includes('basic')) {
+  const isCapable = capabilities.extensions.includes(groupMetadataType) && leaf.extensions.length === 0
+  if (!isCapable || !capabilities.credentials.includes('basic')) {
     throw new Error('A leaf cannot do what the group needs.')
   }
 }

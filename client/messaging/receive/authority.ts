@@ -5,14 +5,14 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Content } from '../content/content.js'
-import { isTitle } from '../content/group-title.js'
-import { hasKey, leavesOf } from '../groups/group-states.js'
+import { isValidTitle } from '../content/group-title.js'
+import { hasKey, memberDevicesOf } from '../groups/group-states.js'
 import { removalGraceMs, removedAtMs, unlistedAtMs } from '../groups/removed-senders.js'
-import { type Action, isAdmin, may, mayRecreate } from '../groups/roles/permissions.js'
+import { type Action, isAdmin, hasPermission, mayRecreate } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { GroupRow } from '../store/message-store.js'
-import type { Reading } from '../store/transactions.js'
+import type { RowReader } from '../store/transactions.js'
 
 /**
  * The result of the check. `after-removal` is for a text that arrived shortly after its sender's removal: it is shown
@@ -59,11 +59,11 @@ export interface Arrival {
  * Checks a content against the rules, and against the time at which its sender lost the right to send.
  * @throws LookupNeeded
  */
-export function checkAuthority(parts: MessengerParts, reading: Reading, arrival: Arrival): Verdict {
-  if (!followsRule(parts, reading, arrival) || !isInRange(reading, arrival)) return 'refused'
+export function checkAuthority(deps: MessengerDeps, reading: RowReader, arrival: Arrival): Verdict {
+  if (!followsRule(deps, reading, arrival) || !isInRange(reading, arrival)) return 'refused'
   const endMs = isOpenToFormerMembers(arrival)
-    ? (unlistedAtMs(parts, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
-    : authorityEndMs(parts, reading, arrival)
+    ? (unlistedAtMs(deps, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
+    : authorityEndMs(deps, reading, arrival)
   const lateMs = arrival.arrivedAtMs - endMs
   const { name, deviceKey } = arrival.sender
   const mayBeLost = hasKey(reading.find('contacts', name)?.lostEarlier ?? [], deviceKey)
@@ -76,40 +76,40 @@ export function checkAuthority(parts: MessengerParts, reading: Reading, arrival:
  * @throws LookupNeeded
  */
 export function checkUnreadable(
-  parts: MessengerParts,
-  reading: Reading,
+  deps: MessengerDeps,
+  reading: RowReader,
   arrival: Omit<Arrival, 'content'>,
 ): Verdict {
-  return arrival.arrivedAtMs < authorityEndMs(parts, reading, arrival) ? 'accepted' : 'refused'
+  return arrival.arrivedAtMs < authorityEndMs(deps, reading, arrival) ? 'accepted' : 'refused'
 }
 
 function authorityEndMs(
-  parts: MessengerParts,
-  reading: Reading,
+  deps: MessengerDeps,
+  reading: RowReader,
   { group, sender }: Omit<Arrival, 'content'>,
 ): number {
   return Math.min(
-    unlistedAtMs(parts, reading, sender) ?? Number.POSITIVE_INFINITY,
+    unlistedAtMs(deps, reading, sender) ?? Number.POSITIVE_INFINITY,
     removedAtMs(reading, group, sender) ?? Number.POSITIVE_INFINITY,
   )
 }
 
 function followsRule(
-  parts: MessengerParts,
-  reading: Reading,
+  deps: MessengerDeps,
+  reading: RowReader,
   { group, sender, content }: Arrival,
 ): boolean {
   const rule = rules[content.kind]
   const isPair = group.conversation.startsWith('@')
   if (rule.in === (isPair ? 'group' : 'pair')) return false
   if (content.kind === 'group-note' && content.note === 'recreated') {
-    return mayRecreate(parts, reading, group, sender.name)
+    return mayRecreate(deps, reading, group, sender.name)
   }
   const action = actionOf(content)
-  if (action !== undefined && !may(group, sender.name, action)) return false
+  if (action !== undefined && !hasPermission(group, sender.name, action)) return false
   if (content.kind === 'deletion' && content.writer !== undefined)
     return isAdmin(group, sender.name)
-  if (rule.from === 'own-device') return sender.name === parts.name
+  if (rule.from === 'own-device') return sender.name === deps.name
   return !(rule.from === 'unblocked' && isPair && reading.find('contacts', sender.name)?.isBlocked)
 }
 
@@ -122,9 +122,9 @@ function actionOf(content: Content): Action | undefined {
 }
 
 /** Checks the values that `decodeContent` cannot judge, or that it has to accept from older clients. */
-function isInRange(reading: Reading, { sender, content }: Arrival): boolean {
+function isInRange(reading: RowReader, { sender, content }: Arrival): boolean {
   if (content.kind !== 'group-note') return true
-  if (content.note === 'renamed') return isTitle(content.text)
+  if (content.note === 'renamed') return isValidTitle(content.text)
   if (content.note !== 'recreated') return true
   // The sender must have created the successor. Otherwise a member could close a group by naming any other group.
   const successor = reading.find('conversations', bytesToHex(content.groupId))
@@ -137,7 +137,7 @@ function isInRange(reading: Reading, { sender, content }: Arrival): boolean {
  */
 function isOpenToFormerMembers({ group, sender, content }: Arrival): boolean {
   if (content.kind === 'group-note' && content.note === 'left') {
-    return hasKey(leavesOf(group, sender.name), sender.deviceKey)
+    return hasKey(memberDevicesOf(group, sender.name), sender.deviceKey)
   }
   return content.kind === 'receipt' || (content.kind === 'text-state' && content.state !== 'wanted')
 }

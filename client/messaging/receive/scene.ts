@@ -1,13 +1,13 @@
 /** Defines the context of an incoming message, and decides whether the message is stored or withheld. */
 import type { Member } from '../mls/group.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { ConversationRow, GroupRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { type Come, hold, owe } from './receipts.js'
-import { withText } from './strangers.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { type ReceiptTarget, withholdMessage, scheduleReceipt } from './receipts.js'
+import { countAgainstQuota } from './strangers.js'
 
 /** The group, conversation, sender and arrival time of an incoming message. */
-export interface Scene {
+export interface MessageContext {
   readonly group: GroupRow
   readonly conversation: ConversationRow
   readonly sender: Member
@@ -20,11 +20,11 @@ export interface Scene {
   readonly isAfterRemoval?: boolean
 }
 
-export function comeOf(
+export function receiptTargetOf(
   conversation: string,
-  { sender, isByEarlierVersion }: Pick<Scene, 'sender' | 'isByEarlierVersion'>,
+  { sender, isByEarlierVersion }: Pick<MessageContext, 'sender' | 'isByEarlierVersion'>,
   id: Uint8Array,
-): Come {
+): ReceiptTarget {
   return { conversation, sender: sender.name, id, isByEarlierVersion }
 }
 
@@ -32,8 +32,8 @@ export function comeOf(
  * Returns the conversation with one more message counted, or undefined if the message must be withheld because its
  * sender is blocked or over the quota.
  */
-export function keeping(
-  reading: Reading,
+export function admitMessage(
+  reading: RowReader,
   conversation: ConversationRow,
   sender: string,
   text: { readonly length: number },
@@ -41,29 +41,29 @@ export function keeping(
   const isBlocked = reading.find('contacts', sender)?.isBlocked
   if (isBlocked && conversation.kind === 'pair') return undefined
   if (conversation.standing !== 'request') return conversation
-  return withText(reading, conversation, sender, text)
+  return countAgainstQuota(reading, conversation, sender, text)
 }
 
 /**
  * Returns whether a message update is accepted, and schedules its receipt. It is withheld wherever a message would be.
  */
-export function admit(
-  parts: MessengerParts,
+export function admitUpdate(
+  deps: MessengerDeps,
   transaction: Transaction,
-  scene: Scene,
+  context: MessageContext,
   id: Uint8Array,
   text: string,
 ): boolean {
-  const { conversation, sender } = scene
-  if (sender.name === parts.name) return true
+  const { conversation, sender } = context
+  if (sender.name === deps.name) return true
   if (conversation.standing === 'left') return false
-  const kept = keeping(transaction, conversation, sender.name, text)
-  const come = comeOf(conversation.key, scene, id)
+  const kept = admitMessage(transaction, conversation, sender.name, text)
+  const target = receiptTargetOf(conversation.key, context, id)
   if (kept === undefined) {
-    hold(parts, transaction, come)
+    withholdMessage(deps, transaction, target)
     return false
   }
   if (kept !== conversation) transaction.put('conversations', kept)
-  owe(parts, transaction, come)
+  scheduleReceipt(deps, transaction, target)
   return true
 }

@@ -8,31 +8,31 @@ import { contactOf, pinContact } from '../contacts/contacts.js'
 import { removeProfile } from '../contacts/take-profile.js'
 import type { DecisionContent } from '../content/content.js'
 import { rememberDeleted } from '../conversations/early-amendments.js'
-import { rowsOf } from '../conversations/history.js'
+import { readHistoryRows } from '../conversations/history.js'
 import { clearHistory, emitRemoved } from '../conversations/message-removal.js'
 import { conversationOf } from '../conversations/views.js'
 import type { Contact } from '../events.js'
-import { decline } from '../groups/declining.js'
-import { groupsOf } from '../groups/group-states.js'
+import { declineInvitation } from '../groups/declining.js'
+import { groupKeysOf } from '../groups/group-states.js'
 import {
   firstCharactersMax,
   requestCharactersMax,
-  requestsCharactersMax,
-  requestTextsMax,
+  allRequestsCharactersMax,
+  requestMessagesMax,
 } from '../runtime/limits.js'
-import { type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
-import { stepAsking } from '../runtime/step-asking.js'
-import { tellOwnDevices } from '../send/own-devices.js'
+import { type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
+import { stepWithLookups } from '../runtime/step-asking.js'
+import { sendDecisionToOwnDevices } from '../send/own-devices.js'
 import type { ConversationRow, HistoryRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { forgetHeld, isHolding, wantHeld, wantLater } from './receipts.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { markWithheldDeleted, isWithholding, requestWithheld, pauseWithheldRequests } from './receipts.js'
 
 /**
  * Counts a message against the quota of a message request.
  * @returns The updated conversation, or undefined if the message must be withheld.
  */
-export function withText(
-  reading: Reading,
+export function countAgainstQuota(
+  reading: RowReader,
   conversation: ConversationRow,
   sender: string,
   { length }: { readonly length: number },
@@ -40,22 +40,22 @@ export function withText(
   const { key, requestCharacters: before = 0 } = conversation
   const requestTexts = conversation.requestTexts + 1
   const requestCharacters = before + length
-  const isOver = requestTexts > requestTextsMax || requestCharacters > requestCharactersMax
-  if (isOver || isHolding(reading, key, sender)) return undefined
+  const isOver = requestTexts > requestMessagesMax || requestCharacters > requestCharactersMax
+  if (isOver || isWithholding(reading, key, sender)) return undefined
   if (requestCharacters > firstCharactersMax) {
     const all = reading.list('conversations').filter(({ standing }) => standing === 'request')
-    const sum = all.reduce((so, row) => so + (row.requestCharacters ?? 0), length)
-    if (sum > requestsCharactersMax) return undefined
+    const sum = all.reduce((total, row) => total + (row.requestCharacters ?? 0), length)
+    if (sum > allRequestsCharactersMax) return undefined
   }
   return { ...conversation, requestTexts, requestCharacters }
 }
 
 /** Accepts a message request, and tells our other devices. */
-export async function openRequest(parts: MessengerParts, key: string): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
-    if (!takeUp(parts, transaction, key)) return
+export async function acceptMessageRequest(deps: MessengerDeps, key: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
+    if (!markRequestAccepted(deps, transaction, key)) return
     const name = key.startsWith('@') ? key.slice(1) : ''
-    await tell(parts, transaction, key, 'accepted', name)
+    await sendDecision(deps, transaction, key, 'accepted', name)
   })
 }
 
@@ -63,35 +63,35 @@ export async function openRequest(parts: MessengerParts, key: string): Promise<v
  * Opens a message request on this device.
  * @returns False if the conversation is not a request.
  */
-export function takeUp(parts: MessengerParts, transaction: Transaction, key: string): boolean {
+export function markRequestAccepted(deps: MessengerDeps, transaction: Transaction, key: string): boolean {
   const before = transaction.find('conversations', key)
   if (before?.standing !== 'request') return false
-  const after = opened(parts, transaction, before)
+  const after = asAccepted(deps, transaction, before)
   transaction.put('conversations', after)
-  const conversation = conversationOf(transaction, after, parts.name)
+  const conversation = conversationOf(transaction, after, deps.name)
   transaction.tell({ kind: 'group-changed', conversation })
   return true
 }
 
-function tell(
-  parts: MessengerParts,
+function sendDecision(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   decision: DecisionContent['decision'],
   name: string,
-  atMs = parts.timeMs(),
+  atMs = deps.timeMs(),
 ): Promise<void> {
   const content = { kind: 'decision', decision, name, atMs } as const
-  return tellOwnDevices(parts, transaction, conversation, content)
+  return sendDecisionToOwnDevices(deps, transaction, conversation, content)
 }
 
 /** Returns the row of a conversation that the user has accepted, and requests its withheld messages. */
-export function opened(
-  parts: MessengerParts,
+export function asAccepted(
+  deps: MessengerDeps,
   transaction: Transaction,
   { requestCharacters: _, ...before }: ConversationRow,
 ): ConversationRow {
-  wantHeld(parts, transaction, before.key)
+  requestWithheld(deps, transaction, before.key)
   const name = before.key.slice(1)
   // The stranger's profile becomes visible with the acceptance.
   if (transaction.find('profiles', name)?.said) transaction.tell({ kind: 'profile-changed', name })
@@ -102,18 +102,18 @@ export function opened(
  * Deletes a message request and its messages, but keeps its keys, so a later message can be decrypted and starts a new
  * request. An invitation to a group is declined.
  */
-export async function dismiss(parts: MessengerParts, key: string): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
+export async function dismissMessageRequest(deps: MessengerDeps, key: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
     if (transaction.find('conversations', key)?.standing !== 'request') return
-    const texts = await rowsOf(transaction, key)
-    await forget(parts, transaction, key)
+    const texts = await readHistoryRows(transaction, key)
+    await discardRequest(deps, transaction, key)
     if (!key.startsWith('@')) return
     const lastAtMs = texts.reduce((last, { arrivedAtMs }) => Math.max(last, arrivedAtMs), 0)
-    await tell(parts, transaction, key, 'deleted', key.slice(1), lastAtMs)
+    await sendDecision(deps, transaction, key, 'deleted', key.slice(1), lastAtMs)
   })
 }
 
-async function forget(parts: MessengerParts, transaction: Transaction, key: string): Promise<void> {
+async function discardRequest(deps: MessengerDeps, transaction: Transaction, key: string): Promise<void> {
   const row = transaction.find('conversations', key)
   if (row?.standing !== 'request') return
   if (row.kind === 'group') {
@@ -122,25 +122,25 @@ async function forget(parts: MessengerParts, transaction: Transaction, key: stri
       kind: 'decision',
       decision: 'cleared',
       name: '',
-      atMs: parts.timeMs(),
+      atMs: deps.timeMs(),
     } as const
-    await tellOwnDevices(parts, transaction, key, content, { isUrgent: true })
+    await sendDecisionToOwnDevices(deps, transaction, key, content, { isUrgent: true })
   }
   await removeRequest(transaction, key)
   if (row.kind === 'pair') return removeProfile(transaction, key.slice(1))
-  for (const group of groupsOf(transaction, key)) await decline(parts, transaction, group)
+  for (const group of groupKeysOf(transaction, key)) await declineInvitation(deps, transaction, group)
 }
 
 /** Removes a group request that the user has declined or deleted on another device. */
-export async function takeDeclining(transaction: Transaction, key: string): Promise<void> {
+export async function handleDeclinedElsewhere(transaction: Transaction, key: string): Promise<void> {
   await removeRequest(transaction, key)
   transaction.tell({ kind: 'conversation-deleted', conversation: key })
 }
 
 async function removeRequest(transaction: Transaction, key: string): Promise<void> {
   transaction.remove('conversations', key)
-  await clearRequest(transaction, key, await rowsOf(transaction, key), Number.POSITIVE_INFINITY)
-  forgetHeld(transaction, key)
+  await clearRequest(transaction, key, await readHistoryRows(transaction, key), Number.POSITIVE_INFINITY)
+  markWithheldDeleted(transaction, key)
 }
 
 /**
@@ -167,23 +167,23 @@ async function clearRequest(
  * with it stay.
  * @throws ClientError `unknown-name` if the name is not a contact
  */
-export function block(parts: MessengerParts, name: string): Promise<Contact> {
-  return stepAsking(parts, async (transaction) => {
-    if (isInOurGroups(transaction, name)) pinContact(parts, transaction, name)
-    const atMs = parts.timeMs()
+export function blockName(deps: MessengerDeps, name: string): Promise<Contact> {
+  return stepWithLookups(deps, async (transaction) => {
+    if (isInOurGroups(transaction, name)) pinContact(deps, transaction, name)
+    const atMs = deps.timeMs()
     const contact = setBlocked(transaction, name, { isBlocked: true, blockedAtMs: atMs })
-    await tell(parts, transaction, pairKey(name), 'blocked', name, atMs)
-    wantLater(transaction, pairKey(name))
+    await sendDecision(deps, transaction, directConversationKey(name), 'blocked', name, atMs)
+    pauseWithheldRequests(transaction, directConversationKey(name))
     const requests = transaction.list('conversations').filter(({ key, inviter }) => {
-      return key === pairKey(name) || inviter === name
+      return key === directConversationKey(name) || inviter === name
     })
-    for (const { key } of requests) await forget(parts, transaction, key)
+    for (const { key } of requests) await discardRequest(deps, transaction, key)
     return contact
   })
 }
 
 /** Whether the name is a member of one of our groups, or asks to join one. Such a name may never have been looked up. */
-function isInOurGroups(reading: Reading, name: string): boolean {
+function isInOurGroups(reading: RowReader, name: string): boolean {
   const members = reading.list('groups').flatMap((group) => group.members)
   const requesters = reading.list('conversations').flatMap(({ door }) => door?.knocks ?? [])
   return [...members, ...requesters].some((one) => one.name === name)
@@ -193,12 +193,12 @@ function isInOurGroups(reading: Reading, name: string): boolean {
  * Unblocks a name, and requests the messages that were withheld.
  * @throws ClientError as `blockName`
  */
-export function unblock(parts: MessengerParts, name: string): Promise<Contact> {
-  return parts.transactions.step(async (transaction) => {
-    const atMs = parts.timeMs()
+export function unblockName(deps: MessengerDeps, name: string): Promise<Contact> {
+  return deps.transactions.step(async (transaction) => {
+    const atMs = deps.timeMs()
     const contact = setBlocked(transaction, name, { isBlocked: false, blockedAtMs: atMs })
-    await tell(parts, transaction, pairKey(name), 'unblocked', name, atMs)
-    wantHeld(parts, transaction, pairKey(name))
+    await sendDecision(deps, transaction, directConversationKey(name), 'unblocked', name, atMs)
+    requestWithheld(deps, transaction, directConversationKey(name))
     return contact
   })
 }
@@ -207,46 +207,46 @@ export function unblock(parts: MessengerParts, name: string): Promise<Contact> {
  * Applies a decision that the user has made on another of our devices.
  * @throws LookupNeeded
  */
-export async function takeDecision(
-  parts: MessengerParts,
+export async function handleDecision(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   { decision, name, atMs }: DecisionContent,
 ): Promise<void> {
-  const key = name === '' ? conversation : pairKey(name)
+  const key = name === '' ? conversation : directConversationKey(name)
   if (decision === 'accepted') {
-    takeUp(parts, transaction, key)
+    markRequestAccepted(deps, transaction, key)
     return
   }
-  if (decision === 'undecided') return ask(parts, transaction, key)
-  if (decision === 'deleted') return forgetUntil(parts, transaction, key, atMs)
-  pinContact(parts, transaction, name)
+  if (decision === 'undecided') return revertToRequest(deps, transaction, key)
+  if (decision === 'deleted') return discardRequestUntil(deps, transaction, key, atMs)
+  pinContact(deps, transaction, name)
   const contact = transaction.find('contacts', name)
   // The latest decision wins, regardless of the order of arrival.
   if (contact === undefined || (contact.blockedAtMs ?? 0) >= atMs) return
   const isBlocked = decision === 'blocked'
   setBlocked(transaction, name, { isBlocked, blockedAtMs: atMs })
-  if (!isBlocked) return wantHeld(parts, transaction, key)
-  wantLater(transaction, key)
-  await forget(parts, transaction, key)
+  if (!isBlocked) return requestWithheld(deps, transaction, key)
+  pauseWithheldRequests(transaction, key)
+  await discardRequest(deps, transaction, key)
 }
 
 /**
  * Turns a conversation that this device assumed to be accepted back into a request, because the user has not answered
  * it on any device.
  */
-async function ask(parts: MessengerParts, transaction: Transaction, key: string): Promise<void> {
+async function revertToRequest(deps: MessengerDeps, transaction: Transaction, key: string): Promise<void> {
   const row = transaction.find('conversations', key)
   if (row?.standing !== 'open' || !row.isAssumed) return
-  const texts = await rowsOf(transaction, key, ({ kind }) => kind === 'text')
-  if (texts.some(({ sender }) => sender === parts.name)) return
+  const texts = await readHistoryRows(transaction, key, ({ kind }) => kind === 'text')
+  if (texts.some(({ sender }) => sender === deps.name)) return
   const { isAssumed: _, ...others } = row
   const requestCharacters = texts.reduce((sum, { text }) => sum + text.length, 0)
   const inviter = row.kind === 'group' && { inviter: row.creator }
   const standing = 'request' as const
   const after = { ...others, standing, requestTexts: texts.length, requestCharacters, ...inviter }
   transaction.put('conversations', after)
-  const conversation = conversationOf(transaction, after, parts.name)
+  const conversation = conversationOf(transaction, after, deps.name)
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
@@ -254,24 +254,24 @@ async function ask(parts: MessengerParts, transaction: Transaction, key: string)
  * Deletes the messages of a request that the user has dismissed on another device. Messages after `untilMs` stay, as a
  * new request.
  */
-async function forgetUntil(
-  parts: MessengerParts,
+async function discardRequestUntil(
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   untilMs: number,
 ): Promise<void> {
   const row = transaction.find('conversations', key)
   if (row?.standing !== 'request') return
-  const texts = await rowsOf(transaction, key)
+  const texts = await readHistoryRows(transaction, key)
   const later = texts.filter(({ arrivedAtMs }) => arrivedAtMs > untilMs)
   if (later.length === 0) {
-    await forget(parts, transaction, key)
+    await discardRequest(deps, transaction, key)
   } else {
     await clearRequest(transaction, key, texts, untilMs)
     const requestCharacters = later.reduce((sum, { text }) => sum + text.length, 0)
     const requestTexts = later.length
     transaction.put('conversations', { ...row, requestTexts, requestCharacters })
-    forgetHeld(transaction, key)
+    markWithheldDeleted(transaction, key)
   }
   const contact = transaction.find('contacts', key.slice(1))
   if (contact) transaction.tell({ kind: 'contact-changed', contact: contactOf(contact) })
@@ -298,7 +298,7 @@ function setBlocked(
  * Asserts that the user has not blocked the name.
  * @throws ClientError `refused`
  */
-export function expectNotBlocked(reading: Reading, name: string): void {
+export function assertNotBlocked(reading: RowReader, name: string): void {
   if (!reading.find('contacts', name)?.isBlocked) return
   throw new ClientError('refused', { code: 'contact-blocked', name })
 }

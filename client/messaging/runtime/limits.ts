@@ -6,18 +6,18 @@
  * The maximum number of groups to which one stranger can add us before the user has accepted any. Further invitations
  * are declined.
  */
-export const requestsOfInviterMax = 8
+export const requestsPerInviterMax = 8
 /**
  * The maximum number of messages, and of their characters, that are stored for one message request. Further messages
  * are held.
  */
-export const requestTextsMax = 500
+export const requestMessagesMax = 500
 export const requestCharactersMax = 200_000
 /**
  * The maximum number of characters in all message requests together. Beyond it, each request keeps only its first few
  * messages (`firstCharactersMax`), so that the next sender still has space.
  */
-export const requestsCharactersMax = 10_000_000
+export const allRequestsCharactersMax = 10_000_000
 export const firstCharactersMax = 4_000
 /**
  * The maximum number of ids of held messages that are remembered per sender, the newest ones. The sender knows the
@@ -25,7 +25,7 @@ export const firstCharactersMax = 4_000
  */
 export const heldIdsMax = 512
 /** The maximum number of times that a sender is asked to resend held messages. It covers about a year. */
-export const wantedTriesMax = 40
+export const resendRequestsMax = 40
 /** The maximum number of older MLS groups of a direct conversation that are still read, besides the newest. */
 export const pairGroupsMax = 8
 /** The maximum number of conversations. A Welcome to a further one waits until there is space. */
@@ -34,18 +34,18 @@ export const conversationsMax = 10_000
  * The maximum number of message ids that are remembered for a deleted conversation, so that a resent message does not
  * reappear.
  */
-export const rememberedTextsMax = 2_000
+export const deletedMessageIdsMax = 2_000
 /** The maximum number of stored versions of an edited message: the original and the most recent ones. */
-export const textVersionsMax = 10
+export const messageVersionsMax = 10
 /**
  * The maximum number of messages that cannot be decrypted yet, per group and in total. Each has at most 65,000 bytes.
  */
-export const waitingOfGroupMax = 256
+export const waitingPerGroupMax = 256
 export const waitingMax = 512
 /** The number of processed envelopes that are remembered, to recognise duplicates. */
-export const seenMax = 50_000
+export const seenEnvelopesMax = 50_000
 /** The maximum number of single-use key packages whose secrets are stored, whether published or about to be. */
-export const packagesMax = 512
+export const keyPackageSecretsMax = 512
 /**
  * The maximum number of last-resort packages whose secrets are stored. At most one is made a day, and each is kept for
  * four weeks after it was replaced.
@@ -57,42 +57,42 @@ export const unsentMax = 5_000
  * The maximum number of unsent envelopes of one conversation. Its further messages are encrypted only when these have
  * been sent.
  */
-export const lettersOfGroupMax = 256
+export const envelopesPerGroupMax = 256
 /** The maximum number of drafts that are encrypted in one transaction. */
 export const draftsAtOnceMax = 32
 /** The maximum number of times that an unconfirmed message is resent. */
-export const timesAgainMax = 2
+export const resendsMax = 2
 /** The maximum number of pending changes of one group. Further ones are refused. */
-export const changesOfGroupMax = 64
+export const changesPerGroupMax = 64
 /**
  * The maximum number of a group's commits that are applied while its sequencer does not answer. A group state is stored
  * for each.
  */
-export const unprovenMax = 16
+export const unprovenCommitsMax = 16
 /** The maximum number of attempts for a change whose commit keeps losing its slot. The change is then abandoned. */
 export const commitTriesMax = 30
 /**
  * The number of messages after which a device renews its keys, so that a member who has missed most of them can still
  * decrypt later ones.
  */
-export const encryptedMax = 500
+export const messagesPerLeafKeyMax = 500
 /** All released clients keep the keys of this many past epochs, and silently drop older messages. */
 export const pastEpochsMax = 5
 /** Leaf updates of this many epochs are kept for members who were away. A member who has missed more is added again. */
 export const keptUpdatesMax = 32
 /** The number of attempts, over a minute or two, to decrypt waiting messages before a resync asks other members. */
-export const readingTriesMax = 6
+export const decryptTriesMax = 6
 /**
  * The maximum number of members who are asked at once whether our group state is current. The others are asked later.
  */
-export const askedAtOnceMax = 5
+export const membersAskedAtOnceMax = 5
 /** The maximum number of messages in one page of history. */
 export const historyPageMax = 200
 /** The maximum number of pending join requests in a group. Further requests from strangers are ignored. */
-export const knocksMax = 20
+export const joinRequestsMax = 20
 /** The maximum number of join requests per group and day. A published link attracts strangers all day long. */
-export const knocksOfDayMax = 50
+export const joinRequestsPerDayMax = 50
 /** The number of a group's withdrawn join links that are still recognised as such. */
 export const formerLinksMax = 8
 /** The maximum number of our own join requests that are stored. The oldest are dropped. */
-export const joiningMax = 50
+export const ownJoinRequestsMax = 50

@@ -10,7 +10,7 @@ import type { Transactions } from '../store/transactions.js'
 import type { NameCache } from './name-cache.js'
 import { backoffMs, type Timings } from './timings.js'
 
-export interface MessengerParts {
+export interface MessengerDeps {
   readonly name: string
   readonly federationId: Uint8Array
   readonly engine: Engine
@@ -39,18 +39,18 @@ export interface MessengerParts {
   readonly signal: AbortSignal
 }
 
-export function callDeadline({ clock, timings, signal }: MessengerParts): Deadline {
+export function callDeadline({ clock, timings, signal }: MessengerDeps): Deadline {
   return backgroundDeadline(clock, timings.callTimeoutMs, signal)
 }
 
 /** Returns when to retry an operation that has failed this number of times. */
-export function repeatAtMs(parts: MessengerParts, attempts: number): number {
-  const { clock, timings, random } = parts
+export function retryAtMs(deps: MessengerDeps, attempts: number): number {
+  const { clock, timings, random } = deps
   return clock.nowMs() + backoffMs(attempts, timings.repeatFromMs, timings.repeatMaxMs, random)
 }
 
 /** Whether at least one of our home nodes is currently reachable. */
-export function isOnline({ homes }: Pick<MessengerParts, 'homes'>): boolean {
+export function isOnline({ homes }: Pick<MessengerDeps, 'homes'>): boolean {
   return homes().some(({ state }) => state === 'live')
 }
 
@@ -58,24 +58,24 @@ export function isOnline({ homes }: Pick<MessengerParts, 'homes'>): boolean {
  * Whether an outgoing message has waited longer than `outboxMs`. Only the nodes' time decides that, because a local
  * clock that is ahead for an hour must not cost a message. So while no node is reachable, the message keeps waiting.
  */
-export function isPast(parts: MessengerParts, madeAtMs: number): boolean {
-  const { earliestTimeMs, timings } = parts
-  return isOnline(parts) && earliestTimeMs() - madeAtMs > timings.outboxMs
+export function hasOutboxExpired(deps: MessengerDeps, madeAtMs: number): boolean {
+  const { earliestTimeMs, timings } = deps
+  return isOnline(deps) && earliestTimeMs() - madeAtMs > timings.outboxMs
 }
 
 /** The most that a node's clock can be ahead. */
-const aheadMsMax = 86_400_000
+const clockAheadMsMax = 86_400_000
 
 /**
  * Whether a setting claims a time far in the future. Normally the later of two settings wins, but such a setting yields
  * to any other. Otherwise it could never be changed again.
  */
-export function isFromFuture({ timeMs }: MessengerParts, setAtMs: number): boolean {
-  return setAtMs > timeMs() + aheadMsMax
+export function isFromFuture({ timeMs }: MessengerDeps, setAtMs: number): boolean {
+  return setAtMs > timeMs() + clockAheadMsMax
 }
 
 /** Returns the longest delay before a retry, a delivery check or a request for missing commits. */
-export function delayMsMaxOf({ catchUpMs, checkMaxMs, repeatMaxMs }: Timings): number {
+export function longestRetryDelayMs({ catchUpMs, checkMaxMs, repeatMaxMs }: Timings): number {
   return Math.max(catchUpMs, checkMaxMs, repeatMaxMs)
 }
 
@@ -83,7 +83,7 @@ export function delayMsMaxOf({ catchUpMs, checkMaxMs, repeatMaxMs }: Timings): n
  * Returns the due time of work that was postponed by at most `delayMsMax`. If it seems to be due later than that, the
  * clock was ahead when it was postponed, so it is due now.
  */
-export function dueWithin({ clock }: MessengerParts, dueAtMs: number, delayMsMax: number): number {
+export function clampDueTime({ clock }: MessengerDeps, dueAtMs: number, delayMsMax: number): number {
   return dueAtMs > clock.nowMs() + delayMsMax ? 0 : dueAtMs
 }
 
@@ -91,7 +91,7 @@ export function dueWithin({ clock }: MessengerParts, dueAtMs: number, delayMsMax
  * Whether a failed operation may succeed when it is retried. If not, the error's message says why.
  * @throws the error itself if it is a failure of the store or a bug, rather than that of a node request
  */
-export function canRepeat(error: unknown): boolean {
+export function isRetryable(error: unknown): boolean {
   if (!(error instanceof ClientError)) throw error
   switch (error.code) {
     case 'refused':
@@ -110,17 +110,17 @@ export function canRepeat(error: unknown): boolean {
   }
 }
 
-export function sentenceOf(error: unknown): string {
+export function errorMessageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
-export function pairKey(name: string): string {
+export function directConversationKey(name: string): string {
   return `@${name}`
 }
 
 /**
  * Returns the key of a message. It includes the sender, so that no member can take over the id of another's message.
  */
-export function textKey(conversation: string, sender: string, id: Uint8Array): string {
+export function messageKeyOf(conversation: string, sender: string, id: Uint8Array): string {
   return `${conversation}/${sender}/${bytesToHex(id)}`
 }

@@ -7,17 +7,17 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock } from '../../core/ports.js'
 import type { Deadline } from '../../core/waiting.js'
-import type { Addressee, AddresseeOptions, Mail } from '../mail/mail.js'
+import type { RecipientInfo, RecipientLookupOptions, Mail } from '../mail/mail.js'
 
 /** Thrown when a transaction needs a name that was not looked up recently. */
-export class NotAsked extends Error {
-  override readonly name = 'NotAsked'
+export class LookupNeeded extends Error {
+  override readonly name = 'LookupNeeded'
   readonly isFresh: boolean
 
   /** @param options With `isFresh`, the lookup must bypass the cache. */
   constructor(
     readonly asked: string,
-    { isFresh = false }: AddresseeOptions = {},
+    { isFresh = false }: RecipientLookupOptions = {},
   ) {
     super(`The registration of '${asked}' is not known yet.`)
     this.isFresh = isFresh
@@ -28,50 +28,50 @@ export class NotAsked extends Error {
  * The maximum age of a lookup result that a transaction may use. Sending refreshes a name after five minutes, but
  * merely checking a sender is no reason to show nodes again whom we know.
  */
-const validMs = 15 * 60_000
+const resultMaxAgeMs = 15 * 60_000
 /**
  * How long the result that a device is not listed is trusted. The device may have been added just now, so nodes are
  * asked again, but not for every message.
  */
-const denialMs = 60_000
+const unlistedTrustMs = 60_000
 
-export interface NameCacheParts {
+export interface NameCacheDeps {
   readonly mail: Pick<Mail, 'addressee' | 'remembered'>
   readonly clock: Clock
   /** Called with each lookup result, before any other code acts on it. */
-  readonly onAnswer: (addressee: Addressee) => Promise<void>
+  readonly onAnswer: (addressee: RecipientInfo) => Promise<void>
 }
 
 /** The time for which a lookup counts as just made: about one round trip on the public network. */
 const justAskedMs = 1_000
 
 export class NameCache {
-  readonly #parts: NameCacheParts
+  readonly #deps: NameCacheDeps
   /**
    * The results that have been passed to `onAnswer`. `Mail` also looks names up by itself. With such a result, a
    * transaction could admit a device that the stored contact does not list yet, and the next one would remove it again.
    */
-  readonly #followed = new WeakSet<Addressee>()
+  readonly #handledResults = new WeakSet<RecipientInfo>()
   /**
    * The time of each name's last lookup, if that one bypassed the cache. The recipient of a first message is looked up
    * that way too, and may add a device right afterwards. So the next message, whose lookup uses the cache, clears the
    * entry and ends the `unlistedTrustMs` period.
    */
-  readonly #askedAfreshMs = new Map<string, number>()
+  readonly #freshLookupAtMs = new Map<string, number>()
 
-  constructor(parts: NameCacheParts) {
-    this.#parts = parts
+  constructor(deps: NameCacheDeps) {
+    this.#deps = deps
   }
 
   /**
    * Returns the cached registration of a name, or undefined if the name is not registered.
    * @throws LookupNeeded
    */
-  known(name: string): Addressee | undefined {
-    const answer = this.#parts.mail.remembered(name)
-    if (answer === undefined || answer.ageMs > validMs) throw new NotAsked(name)
+  known(name: string): RecipientInfo | undefined {
+    const answer = this.#deps.mail.remembered(name)
+    if (answer === undefined || answer.ageMs > resultMaxAgeMs) throw new LookupNeeded(name)
     const { addressee } = answer
-    if (addressee && !this.#followed.has(addressee)) throw new NotAsked(name)
+    if (addressee && !this.#handledResults.has(addressee)) throw new LookupNeeded(name)
     return addressee
   }
 
@@ -82,9 +82,9 @@ export class NameCache {
   isListed(name: string, deviceKey: Uint8Array): boolean {
     const addressee = this.known(name)
     if (addressee?.devices.some((device) => equalBytes(device, deviceKey))) return true
-    const askedMs = this.#askedAfreshMs.get(name) ?? Number.NEGATIVE_INFINITY
-    if (this.#parts.clock.elapsedMs() - askedMs > denialMs)
-      throw new NotAsked(name, { isFresh: true })
+    const askedMs = this.#freshLookupAtMs.get(name) ?? Number.NEGATIVE_INFINITY
+    if (this.#deps.clock.elapsedMs() - askedMs > unlistedTrustMs)
+      throw new LookupNeeded(name, { isFresh: true })
     return false
   }
 
@@ -95,15 +95,15 @@ export class NameCache {
    */
   isUnlisted(name: string, deviceKey: Uint8Array): boolean {
     if (!this.known(name)?.devices.some((device) => equalBytes(device, deviceKey))) return true
-    const ageMs = this.#parts.mail.remembered(name)?.ageMs ?? 0
-    if (ageMs > denialMs) throw new NotAsked(name, { isFresh: true })
+    const ageMs = this.#deps.mail.remembered(name)?.ageMs ?? 0
+    if (ageMs > unlistedTrustMs) throw new LookupNeeded(name, { isFresh: true })
     return false
   }
 
   /** Whether the name was looked up a moment ago, so that another lookup would bring nothing newer. */
   wasJustAsked(name: string): boolean {
-    const askedMs = this.#askedAfreshMs.get(name) ?? Number.NEGATIVE_INFINITY
-    return this.#parts.clock.elapsedMs() - askedMs < justAskedMs
+    const askedMs = this.#freshLookupAtMs.get(name) ?? Number.NEGATIVE_INFINITY
+    return this.#deps.clock.elapsedMs() - askedMs < justAskedMs
   }
 
   /**
@@ -113,21 +113,21 @@ export class NameCache {
   async ask(
     name: string,
     deadline: Deadline,
-    { isFresh = false }: AddresseeOptions = {},
-  ): Promise<Addressee> {
-    const { mail, clock, onAnswer } = this.#parts
-    const noteAsked = () => {
-      if (isFresh) this.#askedAfreshMs.set(name, clock.elapsedMs())
-      else this.#askedAfreshMs.delete(name)
+    { isFresh = false }: RecipientLookupOptions = {},
+  ): Promise<RecipientInfo> {
+    const { mail, clock, onAnswer } = this.#deps
+    const recordLookup = () => {
+      if (isFresh) this.#freshLookupAtMs.set(name, clock.elapsedMs())
+      else this.#freshLookupAtMs.delete(name)
     }
     try {
       const addressee = await mail.addressee(name, deadline, { isFresh })
-      noteAsked()
-      this.#followed.add(addressee)
+      recordLookup()
+      this.#handledResults.add(addressee)
       await onAnswer(addressee)
       return addressee
     } catch (error) {
-      if (error instanceof ClientError && error.code === 'unknown-name') noteAsked()
+      if (error instanceof ClientError && error.code === 'unknown-name') recordLookup()
       throw error
     }
   }

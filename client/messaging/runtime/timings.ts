@@ -164,20 +164,20 @@ export const defaultTimings: Timings = {
  * Derives timings from the user's receipt delay, which also scales the other delays that hinder timing analysis.
  * @param logsInBriefly Whether the program logs in and soon ends.
  */
-export function paceOf(
+export function timingsForReceiptDelay(
   receiptDelayMs = defaultTimings.receiptDelayMs,
   logsInBriefly = false,
 ): Partial<Timings> {
-  const ofDefault = receiptDelayMs / defaultTimings.receiptDelayMs
+  const scale = receiptDelayMs / defaultTimings.receiptDelayMs
   return {
     receiptDelayMs,
-    spreadMs: Math.max(second, Math.min(1, ofDefault) * defaultTimings.spreadMs),
+    spreadMs: Math.max(second, Math.min(1, scale) * defaultTimings.spreadMs),
     ...(logsInBriefly && { loginPatienceMs: Math.min(day, 100 * receiptDelayMs) }),
   }
 }
 
 /** Returns a random integer from 0 up to, but not including, `bound`. */
-export function drawnBelow(bound: number, random: RandomBytes): number {
+export function randomBelow(bound: number, random: RandomBytes): number {
   const [a = 0, b = 0] = random(2)
   return Math.floor((bound * (a * 256 + b)) / 65_536)
 }
@@ -187,7 +187,7 @@ export function drawnBelow(bound: number, random: RandomBytes): number {
  * `longestDelayMs`.
  */
 export function randomDelayMs(averageMs: number, random: RandomBytes): number {
-  const share = (drawnBelow(65_536, random) + 1) / 65_536
+  const share = (randomBelow(65_536, random) + 1) / 65_536
   return Math.min(longestDelayMs(averageMs), Math.round(-averageMs * Math.log(share)))
 }
 
@@ -207,5 +207,5 @@ export function backoffMs(
   random: RandomBytes,
 ): number {
   const wholeMs = retryDelayMs(attempts, { firstMs: fromMs, longestMs: maxMs })
-  return Math.round(wholeMs / 2 + drawnBelow(wholeMs / 2, random))
+  return Math.round(wholeMs / 2 + randomBelow(wholeMs / 2, random))
 }

@@ -11,7 +11,7 @@ export interface WorkQueue {
 }
 
 /** Merges the entries of each queue into one, with the earliest due time. */
-export function soonest(all: Iterable<WorkQueue>): WorkQueue[] {
+export function earliestPerQueue(all: Iterable<WorkQueue>): WorkQueue[] {
   const queues = new Map<string, number>()
   for (const { queue, dueAtMs } of all) {
     queues.set(queue, Math.min(dueAtMs, queues.get(queue) ?? dueAtMs))
@@ -19,7 +19,7 @@ export function soonest(all: Iterable<WorkQueue>): WorkQueue[] {
   return [...queues].map(([queue, dueAtMs]) => ({ queue, dueAtMs }))
 }
 
-export interface WorkQueuesParts {
+export interface WorkQueuesDeps {
   readonly clock: Clock
   readonly runningMax: number
   /** Returns how long a queue is paused after its task has thrown this error. */
@@ -35,32 +35,32 @@ export interface WorkQueuesParts {
  * again, such as one whose row is never postponed, then slows the rest of the program down but does not stop it.
  */
 const startsMax = 256
-const breathMs = 1
+const yieldMs = 1
 
 export class WorkQueues {
-  readonly #parts: WorkQueuesParts
+  readonly #deps: WorkQueuesDeps
   readonly #running = new Map<string, Promise<void>>()
   /** When each paused queue may run again, by the monotonic clock. */
   readonly #pausedUntilMs = new Map<string, number>()
-  #cancel: (() => void) | undefined
+  #cancelTimer: (() => void) | undefined
   /** The number of tasks started since timers last ran. */
   #starts = 0
   /** Set while the scheduler yields to the event loop. */
-  #breath: Promise<void> | undefined
+  #yielding: Promise<void> | undefined
   #isClosed = false
 
-  constructor(parts: WorkQueuesParts) {
-    this.#parts = parts
+  constructor(deps: WorkQueuesDeps) {
+    this.#deps = deps
   }
 
   /** Starts the queues that are due, and sets a timer for the next one. */
-  poke(): void {
+  wake(): void {
     if (this.#isClosed) return
-    this.#cancel?.()
-    this.#cancel = undefined
-    const { clock, due, runningMax } = this.#parts
+    this.#cancelTimer?.()
+    this.#cancelTimer = undefined
+    const { clock, due, runningMax } = this.#deps
     if (this.#starts >= startsMax) {
-      this.#breathe()
+      this.#yieldToEventLoop()
       return
     }
     const nowMs = clock.nowMs()
@@ -75,38 +75,38 @@ export class WorkQueues {
     if (nextMs === Number.POSITIVE_INFINITY) return
     // Timers in browsers and Node.js overflow beyond 24 days. Checking again once an hour is often enough.
     const delayMs = Math.min(nextMs - nowMs, 3_600_000)
-    this.#cancel = clock.startTimer(delayMs, () => {
+    this.#cancelTimer = clock.startTimer(delayMs, () => {
       this.#starts = 0
-      this.poke()
+      this.wake()
     })
   }
 
   /** Whether no task is running or due now. */
   get isIdle(): boolean {
-    return this.#running.size === 0 && this.#breath === undefined
+    return this.#running.size === 0 && this.#yielding === undefined
   }
 
   /** Resolves when the scheduler is idle. */
   async idle(): Promise<void> {
     while (!this.isIdle) {
-      const breath = this.#breath === undefined ? [] : [this.#breath]
-      await Promise.race([...this.#running.values(), ...breath])
+      const yielding = this.#yielding === undefined ? [] : [this.#yielding]
+      await Promise.race([...this.#running.values(), ...yielding])
     }
   }
 
   /** Starts no further task, and waits for the running ones. */
   async close(): Promise<void> {
     this.#isClosed = true
-    this.#cancel?.()
+    this.#cancelTimer?.()
     await Promise.all(this.#running.values())
   }
 
-  #breathe(): void {
-    this.#breath ??= new Promise((resolve) => {
-      this.#parts.clock.startTimer(breathMs, () => {
+  #yieldToEventLoop(): void {
+    this.#yielding ??= new Promise((resolve) => {
+      this.#deps.clock.startTimer(yieldMs, () => {
         this.#starts = 0
-        this.#breath = undefined
-        this.poke()
+        this.#yielding = undefined
+        this.wake()
         resolve()
       })
     })
@@ -115,16 +115,16 @@ export class WorkQueues {
   #start(queue: string): void {
     this.#starts += 1
     this.#pausedUntilMs.delete(queue)
-    const running = this.#parts
+    const running = this.#deps
       .run(queue)
       .catch((fault: unknown) => {
-        const { clock, pauseMs } = this.#parts
+        const { clock, pauseMs } = this.#deps
         this.#pausedUntilMs.set(queue, clock.elapsedMs() + pauseMs(fault))
-        if (!this.#isClosed) this.#parts.onFault(fault)
+        if (!this.#isClosed) this.#deps.onFault(fault)
       })
       .finally(() => {
         this.#running.delete(queue)
-        this.poke()
+        this.wake()
       })
     this.#running.set(queue, running)
   }

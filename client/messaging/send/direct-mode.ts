@@ -4,62 +4,62 @@
  * if none arrives. The recipient recognizes the duplicate by its id.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { expectTrusted } from '../contacts/contacts.js'
-import { leavesOf, writingGroup } from '../groups/group-states.js'
-import { dueWithin, type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
+import { assertKeysTrusted } from '../contacts/contacts.js'
+import { memberDevicesOf, activeGroupOf } from '../groups/group-states.js'
+import { clampDueTime, type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import type { ConversationRow, OutboxRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { queueContent } from './outgoing-messages.js'
 
 /**
  * Returns the recipient's mixnet address, or undefined if the envelope must go to a home node. Direct mode needs a
  * direct conversation with a recipient that has one device, because only a mailbox delivers to several.
  */
-export function directAddressOf(parts: MessengerParts, row: OutboxRow): string | undefined {
-  const { transactions, clock, isDirect } = parts
+export function directAddressOf(deps: MessengerDeps, row: OutboxRow): string | undefined {
+  const { transactions, clock, isDirect } = deps
   const group = transactions.find('groups', row.group)
-  if (!isDirect || group?.conversation !== pairKey(row.recipient)) return undefined
-  const [device, ...others] = leavesOf(group, row.recipient)
+  if (!isDirect || group?.conversation !== directConversationKey(row.recipient)) return undefined
+  const [device, ...others] = memberDevicesOf(group, row.recipient)
   if (device === undefined || others.length > 0) return undefined
-  const told = transactions.find('contacts', row.recipient)?.addresses[bytesToHex(device)]
-  if (told === undefined || told.untilMs <= clock.nowMs()) return undefined
-  expectTrusted(transactions, [row.recipient])
-  return told.address
+  const announced = transactions.find('contacts', row.recipient)?.addresses[bytesToHex(device)]
+  if (announced === undefined || announced.untilMs <= clock.nowMs()) return undefined
+  assertKeysTrusted(transactions, [row.recipient])
+  return announced.address
 }
 
 /**
  * Returns when each contact is due to be sent our address. Only contacts who have written in an open direct
  * conversation get it.
  */
-export function dueAddresses(parts: MessengerParts): WorkQueue[] {
-  if (!parts.isDirect) return []
-  return pairs(parts.transactions).flatMap(({ key }) => {
-    const contact = parts.transactions.find('contacts', key.slice(1))
+export function dueAddressAnnouncements(deps: MessengerDeps): WorkQueue[] {
+  if (!deps.isDirect) return []
+  return confirmedDirectConversations(deps.transactions).flatMap(({ key }) => {
+    const contact = deps.transactions.find('contacts', key.slice(1))
     if (contact === undefined) return []
-    const halfMs = parts.timings.directLifetimeMs / 2
-    const dueAtMs = dueWithin(parts, contact.toldUntilMs - halfMs, halfMs)
+    const halfMs = deps.timings.directLifetimeMs / 2
+    const dueAtMs = clampDueTime(deps, contact.toldUntilMs - halfMs, halfMs)
     return [{ queue: key, dueAtMs }]
   })
 }
 
-function pairs(reading: Reading): ConversationRow[] {
+function confirmedDirectConversations(reading: RowReader): ConversationRow[] {
   return reading
     .list('conversations')
     .filter((row) => row.kind === 'pair' && row.standing === 'open')
-    .filter((row) => writingGroup(reading, row)?.isConfirmed)
+    .filter((row) => activeGroupOf(reading, row)?.isConfirmed)
 }
 
-export async function runAddresses(parts: MessengerParts, key: string): Promise<void> {
-  const { mail, clock, timings } = parts
-  await parts.transactions.step(async (transaction: Transaction) => {
+export async function runAddressAnnouncement(deps: MessengerDeps, key: string): Promise<void> {
+  const { mail, clock, timings } = deps
+  await deps.transactions.step(async (transaction: Transaction) => {
     const name = key.slice(1)
     const contact = transaction.find('contacts', name)
-    const group = writingGroup(transaction, transaction.find('conversations', key))
+    const group = activeGroupOf(transaction, transaction.find('conversations', key))
     if (contact === undefined || group === undefined) return
     const expiresAtMs = clock.nowMs() + timings.directLifetimeMs
     const content = { kind: 'direct-address', address: mail.address, expiresAtMs } as const
     transaction.put('contacts', { ...contact, toldUntilMs: expiresAtMs })
-    await queueContent(parts, transaction, group, content, { names: [name] })
+    await queueContent(deps, transaction, group, content, { names: [name] })
   })
 }

@@ -5,14 +5,14 @@
  */
 
 import { describeReason } from '../../../proto/reasons.js'
-import { tellProfile } from '../contacts/tell-profile.js'
+import { sendProfile } from '../contacts/tell-profile.js'
 import { putDelivery } from '../conversations/history.js'
-import { namesOf, writingGroup } from '../groups/group-states.js'
-import { draftsAtOnceMax, lettersOfGroupMax } from '../runtime/limits.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import { memberNamesOf, activeGroupOf } from '../groups/group-states.js'
+import { draftsAtOnceMax, envelopesPerGroupMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { DraftRow, GroupRow, HistoryRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { queueText } from './outgoing-messages.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { queueMessage } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 
 /**
@@ -20,12 +20,12 @@ import { isWaitingCopy } from './own-copies.js'
  * @param timesAgain How often the message has been resent for lack of a receipt.
  */
 export function putDraft(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   { key, conversation }: Pick<HistoryRow, 'key' | 'conversation'>,
   timesAgain = 0,
 ): void {
-  const nowMs = parts.clock.nowMs()
+  const nowMs = deps.clock.nowMs()
   const place = transaction.nextNumber()
   transaction.put('drafts', {
     key,
@@ -39,27 +39,27 @@ export function putDraft(
 }
 
 /** Returns the drafts of a conversation in the order in which they were queued. */
-export function draftsOf(reading: Reading, conversation: string): DraftRow[] {
+export function draftsOf(reading: RowReader, conversation: string): DraftRow[] {
   const own = reading.list('drafts').filter((draft) => draft.conversation === conversation)
   return own.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
 }
 
 /** Whether a new message must become a draft, because earlier messages of its conversation are still waiting. */
-export function isBehindDrafts(reading: Reading, group: GroupRow): boolean {
-  return draftsOf(reading, group.conversation).length > 0 || isCrowded(reading, group.key)
+export function mustQueueAsDraft(reading: RowReader, group: GroupRow): boolean {
+  return draftsOf(reading, group.conversation).length > 0 || isOutboxFull(reading, group.key)
 }
 
 /** Whether so many envelopes of a group are waiting that its next messages stay drafts. */
-export function isCrowded(reading: Reading, group: string): boolean {
+export function isOutboxFull(reading: RowReader, group: string): boolean {
   let count = 0
   for (const row of reading.list('outbox')) {
     if (row.group === group && row.stage === 'waiting' && !isWaitingCopy(row)) count += 1
   }
-  return count >= lettersOfGroupMax
+  return count >= envelopesPerGroupMax
 }
 
 /** Counts the messages that no node has accepted yet. Each counts once, however many recipients it has. */
-export function countUnsent(reading: Reading): number {
+export function countUnsent(reading: RowReader): number {
   const texts = new Set(reading.list('drafts').map(({ key }) => key))
   for (const row of reading.list('outbox')) {
     const { text, stage } = row
@@ -73,42 +73,42 @@ export function countUnsent(reading: Reading): number {
  * @returns False if the conversation has no MLS group to send them in.
  */
 export async function queueDrafts(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
 ): Promise<boolean> {
-  const group = writingGroup(transaction, transaction.find('conversations', conversation))
+  const group = activeGroupOf(transaction, transaction.find('conversations', conversation))
   if (group === undefined) return false
   for (const draft of draftsOf(transaction, conversation).slice(0, draftsAtOnceMax)) {
-    if (isCrowded(transaction, group.key)) break
+    if (isOutboxFull(transaction, group.key)) break
     transaction.remove('drafts', draft.key)
     const row = await transaction.get('history', draft.key)
     const current = transaction.find('groups', group.key)
     if (row === undefined || current === undefined) continue
-    await queueText(parts, transaction, current, row, recipientsOf(row, current), draft.timesAgain)
-    await tellProfile(parts, transaction, conversation)
+    await queueMessage(deps, transaction, current, row, pendingRecipientsOf(row, current), draft.timesAgain)
+    await sendProfile(deps, transaction, conversation)
   }
   return true
 }
 
 /** Returns the recipients that still need a message and are still in the group. */
-export function recipientsOf(
+export function pendingRecipientsOf(
   { conversation, deliveries = {} }: HistoryRow,
   group: GroupRow,
 ): string[] {
   if (conversation.startsWith('@')) return [conversation.slice(1)]
-  const members = namesOf(group)
+  const members = memberNamesOf(group)
   return Object.entries(deliveries).flatMap(([name, { state }]) => {
-    const isMeant = state === 'waiting' || state === 'held'
-    return isMeant && members.includes(name) ? [name] : []
+    const isPending = state === 'waiting' || state === 'held'
+    return isPending && members.includes(name) ? [name] : []
   })
 }
 
 /** Encrypts the drafts of a group. If we are no longer a member, their messages are marked as failed. */
-export async function runGroupDrafts(parts: MessengerParts, conversation: string): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
+export async function runGroupDrafts(deps: MessengerDeps, conversation: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
     const isOpen = transaction.find('conversations', conversation)?.standing === 'open'
-    if (isOpen && (await queueDrafts(parts, transaction, conversation))) return
+    if (isOpen && (await queueDrafts(deps, transaction, conversation))) return
     const reason = describeReason({ code: 'own-leave' })
     for (const draft of draftsOf(transaction, conversation)) {
       transaction.remove('drafts', draft.key)

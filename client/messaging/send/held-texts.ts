@@ -4,33 +4,33 @@
  */
 
 import { describeReason } from '../../../proto/reasons.js'
-import { deliveryBy } from '../conversations/early-answers.js'
-import { putDelivery, rowsOf } from '../conversations/history.js'
-import { answeringGroup } from '../groups/group-states.js'
-import { type MessengerParts, textKey } from '../runtime/messenger-parts.js'
-import { amendmentsShelf } from '../store/amendment-shelf.js'
+import { deliveryFromReceipt } from '../conversations/early-answers.js'
+import { putDelivery, readHistoryRows } from '../conversations/history.js'
+import { receiptGroupOf } from '../groups/group-states.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-parts.js'
+import { updatesPartitionOf } from '../store/amendment-shelf.js'
 import type { HistoryRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { putDraft } from './drafts.js'
-import { letterKey } from './letters.js'
-import { queueRow } from './outgoing-messages.js'
+import { outboxKeyOf } from './letters.js'
+import { queueHistoryRow } from './outgoing-messages.js'
 
 /**
  * Handles a recipient's report that it has withheld or refused a message.
  * @returns False if the message is waiting to be sent or resent, so that the report cannot refer to this attempt.
  */
-export async function takeNotShown(
+export async function handleWithheldOrRefused(
   transaction: Transaction,
   conversation: string,
   text: string,
   name: string,
   answer: 'held' | 'refused',
 ): Promise<boolean> {
-  if (isLeaving(transaction, text, name)) return false
-  await putDelivery(transaction, text, name, deliveryBy(answer, name), 'recipient')
-  if (answer === 'held') markHeld(transaction, conversation, name)
-  const letter = letterKey(text, name)
-  if (transaction.find('outbox', letter) !== undefined) transaction.remove('outbox', letter)
+  if (isWaitingToSend(transaction, text, name)) return false
+  await putDelivery(transaction, text, name, deliveryFromReceipt(answer, name), 'recipient')
+  if (answer === 'held') markWithheldBy(transaction, conversation, name)
+  const outboxKey = outboxKeyOf(text, name)
+  if (transaction.find('outbox', outboxKey) !== undefined) transaction.remove('outbox', outboxKey)
   return true
 }
 
@@ -38,38 +38,38 @@ export async function takeNotShown(
  * Records that a name withholds messages of ours. Without this record, the history would have to be searched for them
  * on each of its receipts.
  */
-export function markHeld(transaction: Transaction, conversation: string, name: string): void {
+export function markWithheldBy(transaction: Transaction, conversation: string, name: string): void {
   const row = transaction.find('conversations', conversation)
   if (row === undefined || row.heldBy?.includes(name)) return
   transaction.put('conversations', { ...row, heldBy: [...(row.heldBy ?? []), name] })
 }
 
 /** Whether a message is waiting to be sent to a name. */
-function isLeaving(reading: Reading, text: string, name: string): boolean {
+function isWaitingToSend(reading: RowReader, text: string, name: string): boolean {
   const isDraft = reading.find('drafts', text) !== undefined
-  return isDraft || reading.find('outbox', letterKey(text, name))?.stage === 'waiting'
+  return isDraft || reading.find('outbox', outboxKeyOf(text, name))?.stage === 'waiting'
 }
 
 /**
  * Handles a recipient's request to resend the messages that it withheld.
  * @param ids The messages that the requesting device lacks, even if another device of the name has confirmed them.
  */
-export async function resendWanted(
-  parts: MessengerParts,
+export async function resendRequested(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   name: string,
   ids: readonly Uint8Array[],
 ): Promise<void> {
-  await resendHeld(parts, transaction, conversation, name)
+  await resendWithheld(deps, transaction, conversation, name)
   for (const id of ids) {
-    const text = await transaction.get('history', textKey(conversation, parts.name, id))
+    const text = await transaction.get('history', messageKeyOf(conversation, deps.name, id))
     // Only an original recipient gets the message, so a member cannot request messages from before it joined.
     const before = text?.deliveries?.[name]
-    const group = answeringGroup(transaction, conversation)
+    const group = receiptGroupOf(transaction, conversation)
     if (text === undefined || before === undefined || group === undefined) continue
-    if (before.state === 'held' || isLeaving(transaction, text.key, name)) continue
-    await queueRow(parts, transaction, group, text, { names: [name], isExpendable: true })
+    if (before.state === 'held' || isWaitingToSend(transaction, text.key, name)) continue
+    await queueHistoryRow(deps, transaction, group, text, { names: [name], isExpendable: true })
   }
 }
 
@@ -78,8 +78,8 @@ export async function resendWanted(
  * withholds all later ones, so the confirmation shows that it has stopped. Its resend request was lost, or the
  * withholding device is gone.
  */
-export async function resendHeldBefore(
-  parts: MessengerParts,
+export async function resendWithheldBefore(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   name: string,
@@ -89,23 +89,23 @@ export async function resendHeldBefore(
   let last = 0
   for (const key of confirmed)
     last = Math.max(last, (await transaction.get('history', key))?.place ?? 0)
-  await resendHeld(parts, transaction, conversation, name, last)
+  await resendWithheld(deps, transaction, conversation, name, last)
 }
 
 /**
  * Queues the messages that a name has withheld as drafts again.
  * @param before Only messages before this history position are resent.
  */
-async function resendHeld(
-  parts: MessengerParts,
+async function resendWithheld(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   name: string,
   before = Number.MAX_SAFE_INTEGER,
 ): Promise<void> {
   const isHeld = ({ deliveries }: HistoryRow) => deliveries?.[name]?.state === 'held'
-  const all = await rowsOf(transaction, conversation, isHeld)
-  all.push(...(await rowsOf(transaction, amendmentsShelf(conversation), isHeld)))
+  const all = await readHistoryRows(transaction, conversation, isHeld)
+  all.push(...(await readHistoryRows(transaction, updatesPartitionOf(conversation), isHeld)))
   const row = transaction.find('conversations', conversation)
   if (all.length === 0 && row?.heldBy !== undefined) {
     const { heldBy, ...others } = row
@@ -114,11 +114,11 @@ async function resendHeld(
   }
   const reason = describeReason({ code: 'recipient-accepts-now', name })
   for (const { key, place = 0 } of all) {
-    const isOnItsWay =
-      isLeaving(transaction, key, name) ||
-      transaction.find('outbox', letterKey(key, name)) !== undefined
-    if (place >= before || isOnItsWay) continue
+    const isInOutbox =
+      isWaitingToSend(transaction, key, name) ||
+      transaction.find('outbox', outboxKeyOf(key, name)) !== undefined
+    if (place >= before || isInOutbox) continue
     await putDelivery(transaction, key, name, { state: 'held', reason }, 'recipient')
-    putDraft(parts, transaction, { key, conversation })
+    putDraft(deps, transaction, { key, conversation })
   }
 }

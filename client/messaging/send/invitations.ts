@@ -6,64 +6,64 @@
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { describeReason } from '../../../proto/reasons.js'
-import { isChanged } from '../contacts/contacts.js'
-import { hasKey, leavesOf, openGroup } from '../groups/group-states.js'
-import { livingGroups, othersBefore, putChange } from '../groups/pending-changes.js'
-import { may } from '../groups/roles/permissions.js'
+import { hasKeyChanged } from '../contacts/contacts.js'
+import { hasKey, memberDevicesOf, loadGroup } from '../groups/group-states.js'
+import { activeGroups, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
+import { hasPermission } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
-import { knowsTextStates } from '../mls/versions.js'
+import { supportsMessageStates } from '../mls/versions.js'
 import { historyPageMax } from '../runtime/limits.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { GroupRow, OutboxRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { settleUnread } from './repeats.js'
+import { failAsUnreadable } from './repeats.js'
 
 /**
  * Re-invites the devices whose Welcome has expired unfetched. The old row stays in the outbox until a new Welcome
  * replaces it.
  */
 export async function repeatInvitation(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
 ): Promise<void> {
-  const { clock, earliestTimeMs, timings } = parts
+  const { clock, earliestTimeMs, timings } = deps
   const { recipient: name, invited = [], invitedAtMs = row.madeAtMs } = row
-  const group = livingGroups(transaction).find(({ key }) => key === row.group)
-  const leaves = group === undefined ? [] : leavesOf(group, name)
+  const group = activeGroups(transaction).find(({ key }) => key === row.group)
+  const leaves = group === undefined ? [] : memberDevicesOf(group, name)
   const lost = invited.filter((key) => hasKey(leaves, key))
   if (group === undefined || lost.length === 0) return transaction.remove('outbox', row.key)
   if (earliestTimeMs() - invitedAtMs > timings.invitedMs) {
-    return takeBack(parts, transaction, group, row)
+    return withdrawInvitation(deps, transaction, group, row)
   }
   const dueAtMs = clock.nowMs() + timings.inviteAgainMs
   transaction.put('outbox', { ...row, stage: 'unfetched', envelope: new Uint8Array(), dueAtMs })
   const contact = transaction.find('contacts', name)
   // After a key change the name may belong to a different person, so the user has to accept the key first.
-  if (contact !== undefined && isChanged(contact)) return
+  if (contact !== undefined && hasKeyChanged(contact)) return
   for (const deviceKey of lost)
-    putChange(parts, transaction, group.key, { want: 'renew', name, deviceKey })
+    queueGroupChange(deps, transaction, group.key, { want: 'renew', name, deviceKey })
 }
 
 /** Removes devices that cannot be invited from the group. Warns the user if that leaves the name without a device. */
-export async function takeBack(
-  parts: MessengerParts,
+export async function withdrawInvitation(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   { key, recipient: name, invited = [] }: OutboxRow,
 ): Promise<void> {
   transaction.remove('outbox', key)
-  const leaves = leavesOf(group, name)
+  const leaves = memberDevicesOf(group, name)
   const lost = invited.filter((one) => hasKey(leaves, one))
   for (const deviceKey of lost) {
-    putChange(parts, transaction, group.key, { want: 'remove', name, deviceKey })
+    queueGroupChange(deps, transaction, group.key, { want: 'remove', name, deviceKey })
   }
   if (lost.length === 0 || lost.length < leaves.length) return
-  for (const letter of transaction.list('outbox')) {
-    const isUnread = letter.group === group.key && letter.recipient === name
-    if (isUnread) await settleUnread(transaction, letter)
+  for (const outboxRow of transaction.list('outbox')) {
+    const isUnread = outboxRow.group === group.key && outboxRow.recipient === name
+    if (isUnread) await failAsUnreadable(transaction, outboxRow)
   }
-  const sentence = may(group, parts.name, 'manage')
+  const sentence = hasPermission(group, deps.name, 'manage')
     ? describeReason({ code: 'group-invitation-expired', name })
     : describeReason({ code: 'group-invitation-expired-needs-admin', name })
   transaction.tell({
@@ -79,27 +79,27 @@ export async function takeBack(
  * been in it: her invitation expired, and whoever made it is no longer there to repeat it. The same holds if we have not heard
  * of her since she got a new device: a lost device may have added that one, which then refused the Welcome or never got it.
  */
-export async function inviteUnheard(
-  parts: MessengerParts,
+export async function reinviteSilentMember(
+  deps: MessengerDeps,
   transaction: Transaction,
   { group: key, recipient: name }: OutboxRow,
 ): Promise<void> {
-  const row = livingGroups(transaction).find((one) => one.key === key)
+  const row = activeGroups(transaction).find((one) => one.key === key)
   if (row === undefined || row.conversation.startsWith('@')) return
   const sinceMs = transaction.find('contacts', name)?.devicesSinceMs
-  if (await isHeard(transaction, row.conversation, name, sinceMs)) return
-  const group = await openGroup(parts, transaction, key)
-  const delayMs = othersBefore(row, '', leavesOf(row, name)) * parts.timings.turnMs
+  if (await hasHeardFrom(transaction, row.conversation, name, sinceMs)) return
+  const group = await loadGroup(deps, transaction, key)
+  const delayMs = ownTurnIndex(row, '', memberDevicesOf(row, name)) * deps.timings.turnMs
   for (const leaf of row.members) {
     // Older clients are skipped, because they cannot report that they were in the group all along.
-    if (leaf.name !== name || !knowsTextStates(group, leaf.leafIndex)) continue
+    if (leaf.name !== name || !supportsMessageStates(group, leaf.leafIndex)) continue
     const { deviceKey } = leaf
-    putChange(parts, transaction, key, { want: 'renew', name, deviceKey, delayMs })
+    queueGroupChange(deps, transaction, key, { want: 'renew', name, deviceKey, delayMs })
   }
 }
 
 /** Whether a name has recently sent or confirmed a message in a conversation. */
-export async function isHeard(
+export async function hasHeardFrom(
   transaction: Transaction,
   conversation: string,
   name: string,
@@ -108,8 +108,8 @@ export async function isHeard(
   const newest = await transaction.page(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
   return newest.some(({ kind, sender, deliveries, arrivedAtMs, isAfterRemoval }) => {
     if (arrivedAtMs < sinceMs || isAfterRemoval) return false
-    const told = deliveries?.[name]
-    const isConfirmed = told?.state === 'delivered' && told.reason === undefined
+    const delivery = deliveries?.[name]
+    const isConfirmed = delivery?.state === 'delivered' && delivery.reason === undefined
     return isConfirmed || (kind === 'text' && sender === name)
   })
 }
@@ -124,8 +124,8 @@ export function settleInvitations(
   { name, deviceKey }: Member,
 ): void {
   for (const { key, group: of, recipient, invited = [] } of transaction.list('outbox')) {
-    const isOf = of === group && recipient === name
-    if (isOf && hasKey(invited, deviceKey)) transaction.remove('outbox', key)
+    const matches = of === group && recipient === name
+    if (matches && hasKey(invited, deviceKey)) transaction.remove('outbox', key)
   }
 }
 

@@ -6,34 +6,34 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { devicesMax, receiptKeyBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { ClientError } from '../../core/errors.js'
-import { letterId } from '../contacts/contact-words.js'
+import { createEnvelopeId } from '../contacts/contact-words.js'
 import { encodeInner, type InnerKind } from '../content/envelope-content.js'
-import { seal } from '../envelope/envelope.js'
+import { sealEnvelope } from '../envelope/envelope.js'
 import { hasKey } from '../groups/group-states.js'
-import type { Letter } from '../mail/mail.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
-import { drawnBelow } from '../runtime/timings.js'
-import type { LetterPart, OutboxRow } from '../store/message-store.js'
+import type { OutgoingEnvelope } from '../mail/mail.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import { randomBelow } from '../runtime/timings.js'
+import type { StoredEnvelope, OutboxRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { copyDueAtMs, copyLane } from './own-copies.js'
+import { nextCopyDueAtMs, copyQueueOf } from './own-copies.js'
 
 /**
  * Seals a message for the given devices of one name.
  * @throws ClientError `invalid-input` if the message is too large for an envelope
  */
-export async function sealLetter(
-  parts: MessengerParts,
+export async function sealEnvelopeFor(
+  deps: MessengerDeps,
   recipient: string,
   deviceKeys: readonly Uint8Array[],
   message: Uint8Array,
   kind: InnerKind = 'mls',
-): Promise<LetterPart> {
-  const { federationId, random } = parts
+): Promise<StoredEnvelope> {
+  const { federationId, random } = deps
   const inner = encodeInner(message, kind)
   try {
-    const envelope = await seal({ federationId, name: recipient, deviceKeys, inner, random })
+    const envelope = await sealEnvelope({ federationId, name: recipient, deviceKeys, inner, random })
     const receiptKey = random(receiptKeyBytes)
-    return { messageId: letterId(parts, recipient, receiptKey), receiptKey, envelope }
+    return { messageId: createEnvelopeId(deps, recipient, receiptKey), receiptKey, envelope }
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
     throw new ClientError(
@@ -45,12 +45,12 @@ export async function sealLetter(
   }
 }
 
-export function letterOf(recipient: string, part: LetterPart): Letter {
+export function outgoingEnvelopeOf(recipient: string, part: StoredEnvelope): OutgoingEnvelope {
   const { messageId, envelope, receiptKey } = part
   return { recipient, messageId, envelope, receiptHash: sha256(receiptKey) }
 }
 
-export interface Mailing {
+export interface OutgoingMessage {
   readonly conversation: string
   readonly group: string
   readonly message: Uint8Array
@@ -83,25 +83,25 @@ export interface Mailing {
  * Seals a message for each recipient and puts the envelopes into the outbox. They are sent once the transaction is
  * stored.
  */
-export async function putLetters(
-  parts: MessengerParts,
+export async function queueEnvelopes(
+  deps: MessengerDeps,
   transaction: Transaction,
-  mailing: Mailing,
+  outgoing: OutgoingMessage,
 ): Promise<void> {
-  const { conversation, group, text, isExpendable = false, isInvitation = false } = mailing
-  const { timesAgain = 0, delayMs = 0 } = mailing
-  const aside = mailing.isAside ? '>aside' : ''
-  const nowMs = parts.clock.nowMs()
+  const { conversation, group, text, isExpendable = false, isInvitation = false } = outgoing
+  const { timesAgain = 0, delayMs = 0 } = outgoing
+  const aside = outgoing.isAside ? '>aside' : ''
+  const nowMs = deps.clock.nowMs()
   let dueAtMs = nowMs + delayMs
-  for (const [recipient, deviceKeys] of mailing.recipients) {
-    const isCopy = mailing.isCopy ?? (text !== undefined && recipient === parts.name)
-    const keys = sealedFor(parts, transaction, recipient, deviceKeys)
+  for (const [recipient, deviceKeys] of outgoing.recipients) {
+    const isCopy = outgoing.isCopy ?? (text !== undefined && recipient === deps.name)
+    const keys = recipientKeysOf(deps, transaction, recipient, deviceKeys)
     if (keys.length === 0) continue
-    const part = await sealLetter(parts, recipient, keys, mailing.message, mailing.messageKind)
+    const part = await sealEnvelopeFor(deps, recipient, keys, outgoing.message, outgoing.messageKind)
     transaction.put('outbox', {
-      key: text === undefined ? bytesToHex(part.messageId) : letterKey(text, recipient),
+      key: text === undefined ? bytesToHex(part.messageId) : outboxKeyOf(text, recipient),
       place: transaction.nextNumber(),
-      lane: isCopy ? copyLane(conversation) : `${conversation}>${recipient}${aside}`,
+      lane: isCopy ? copyQueueOf(conversation) : `${conversation}>${recipient}${aside}`,
       recipient,
       group,
       isExpendable,
@@ -109,17 +109,17 @@ export async function putLetters(
       ...(text !== undefined && { text, epoch: transaction.find('groups', group)?.epoch }),
       ...(isInvitation && {
         invited: keys,
-        invitedAtMs: mailing.invitedAtMs?.get(recipient) ?? parts.timeMs(),
+        invitedAtMs: outgoing.invitedAtMs?.get(recipient) ?? deps.timeMs(),
       }),
-      ...(mailing.isChange && !conversation.startsWith('@') && { needsSpare: true }),
+      ...(outgoing.isChange && !conversation.startsWith('@') && { needsSpare: true }),
       ...(timesAgain > 0 && { timesAgain }),
       stage: 'waiting',
       attempts: 0,
-      dueAtMs: isCopy ? copyDueAtMs(parts, transaction) : dueAtMs,
+      dueAtMs: isCopy ? nextCopyDueAtMs(deps, transaction) : dueAtMs,
       madeAtMs: nowMs,
     })
     // The first envelope is due at once, and the others at random times within `spreadMs`.
-    if (!isCopy) dueAtMs = nowMs + delayMs + drawnBelow(parts.timings.spreadMs, parts.random)
+    if (!isCopy) dueAtMs = nowMs + delayMs + randomBelow(deps.timings.spreadMs, deps.random)
   }
 }
 
@@ -129,8 +129,8 @@ export async function putLetters(
  * down when the recipient returns.
  * @param alreadyAt The home node that already has the envelope.
  */
-export function putSpare(
-  { mail, clock }: MessengerParts,
+export function queueRedundantCopy(
+  { mail, clock }: MessengerDeps,
   transaction: Transaction,
   {
     recipient,
@@ -138,7 +138,7 @@ export function putSpare(
     messageId,
     envelope,
     receiptKey,
-  }: LetterPart & Pick<OutboxRow, 'recipient' | 'group'>,
+  }: StoredEnvelope & Pick<OutboxRow, 'recipient' | 'group'>,
   alreadyAt: Uint8Array,
 ): void {
   if (mail.remembered(recipient)?.addressee?.homeNodes.length === 1) return
@@ -162,7 +162,7 @@ export function putSpare(
 }
 
 /** Returns the outbox key of the envelope that carries a message to one name. */
-export function letterKey(text: string, recipient: string): string {
+export function outboxKeyOf(text: string, recipient: string): string {
   return `${text}>${recipient}`
 }
 
@@ -170,8 +170,8 @@ export function letterKey(text: string, recipient: string): string {
  * Returns the device keys to seal an envelope for, without this device. If there are more than the eight that fit, only
  * listed devices are kept.
  */
-function sealedFor(
-  { name, engine }: MessengerParts,
+function recipientKeysOf(
+  { name, engine }: MessengerDeps,
   transaction: Transaction,
   recipient: string,
   deviceKeys: readonly Uint8Array[],

@@ -4,32 +4,32 @@
  * before that commit, and is not repeated.
  */
 import { decodeContent } from '../content/content.js'
-import { namesOf } from '../groups/group-states.js'
+import { memberNamesOf } from '../groups/group-states.js'
 import { sentSettings } from '../groups/sent-settings.js'
 import { pastEpochsMax } from '../runtime/limits.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { GroupRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
-import { queueContent, queueRow } from './outgoing-messages.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { queueContent, queueHistoryRow } from './outgoing-messages.js'
 
 /**
  * The margin before the start of a resync. A device notices its absence only when it has read its mailbox, and the user
  * may have written before that.
  */
-const beforeDoubtMs = 86_400_000
+const beforeResyncMs = 86_400_000
 
 /**
  * Returns the time from which our messages may have been posted after a commit. After a long absence that is earlier
  * than the commit's arrival, because the commit may be a repeat.
  * @param arrivedAtMs When the commit reached our mailbox.
  */
-export function behindSinceMs(reading: Reading, group: string, arrivedAtMs: number): number {
-  const doubt = reading.find('doubts', group)
-  return doubt ? Math.min(arrivedAtMs, doubt.sinceMs - beforeDoubtMs) : arrivedAtMs
+export function behindSinceMs(reading: RowReader, group: string, arrivedAtMs: number): number {
+  const resync = reading.find('doubts', group)
+  return resync ? Math.min(arrivedAtMs, resync.sinceMs - beforeResyncMs) : arrivedAtMs
 }
 
 export async function resendOutdatedSettings(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   sinceMs: number,
@@ -39,13 +39,13 @@ export async function resendOutdatedSettings(
     if (row.setting === undefined || group === undefined || !isOutdated(group, row)) continue
     transaction.remove('returns', row.key)
     if (row.atMs < sinceMs) continue
-    const names = row.setting.names.filter((name) => namesOf(group).includes(name))
-    await queueContent(parts, transaction, group, decodeContent(row.setting.content), { names })
+    const names = row.setting.names.filter((name) => memberNamesOf(group).includes(name))
+    await queueContent(deps, transaction, group, decodeContent(row.setting.content), { names })
   }
 }
 
-export async function resendOutdatedTexts(
-  parts: MessengerParts,
+export async function resendOutdatedMessages(
+  deps: MessengerDeps,
   transaction: Transaction,
   current: GroupRow,
   sinceMs: number,
@@ -59,12 +59,12 @@ export async function resendOutdatedTexts(
     const text = await transaction.get('history', textKey ?? '')
     const group = transaction.find('groups', current.key)
     if (text === undefined || group === undefined) continue
-    const letters = rows.filter((row) => row.text === textKey)
-    const names = letters
+    const envelopes = rows.filter((row) => row.text === textKey)
+    const names = envelopes
       .map(({ recipient }) => recipient)
-      .filter((name) => namesOf(group).includes(name))
-    const timesAgain = letters[0]?.timesAgain
-    await queueRow(parts, transaction, group, text, { names, text: text.key, timesAgain })
+      .filter((name) => memberNamesOf(group).includes(name))
+    const timesAgain = envelopes[0]?.timesAgain
+    await queueHistoryRow(deps, transaction, group, text, { names, text: text.key, timesAgain })
   }
 }
 

@@ -5,34 +5,34 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import { ClientError } from '../../core/errors.js'
-import { isReacting, reactingNames } from '../contacts/reacting-devices.js'
+import { supportsMessageUpdates, namesSupportingUpdates } from '../contacts/reacting-devices.js'
 import { type Content, encodeContent, type TextContent } from '../content/content.js'
-import { textInstead } from '../content/earlier-content.js'
-import { forEarlierVersions } from '../content/earlier-text.js'
+import { toFallbackText } from '../content/earlier-content.js'
+import { adaptContentForOlderClients } from '../content/earlier-text.js'
 import { dropDeliveries } from '../conversations/amendments.js'
 import { putDelivery } from '../conversations/history.js'
 import { lastEdit } from '../conversations/text-versions.js'
 import {
   hasKey,
-  keepAfterMessage,
-  leavesOf,
-  namesOf,
-  olderNames,
-  openGroup,
-  writingGroup,
+  saveGroupAfterMessage,
+  memberDevicesOf,
+  memberNamesOf,
+  namesWithOlderClients,
+  loadGroup,
+  activeGroupOf,
 } from '../groups/group-states.js'
 import { isRemoved } from '../groups/membership.js'
-import { putChange } from '../groups/pending-changes.js'
-import { repeatOwnUpdates } from '../groups/resync/missed-updates.js'
-import { keepSetting } from '../groups/sent-settings.js'
+import { queueGroupChange } from '../groups/pending-changes.js'
+import { repeatOwnLeafUpdates } from '../groups/resync/missed-updates.js'
+import { recordSentSetting } from '../groups/sent-settings.js'
 import type { Group } from '../mls/group.js'
 import { encrypt } from '../mls/messages.js'
-import { takesWholeTexts } from '../mls/versions.js'
-import { encryptedMax } from '../runtime/limits.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import { groupAcceptsFullText } from '../mls/versions.js'
+import { messagesPerLeafKeyMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { ConversationRow, GroupRow, HistoryRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { type Mailing, putLetters } from './letters.js'
+import { type OutgoingMessage, queueEnvelopes } from './letters.js'
 
 export interface Addressing {
   /** The recipients. Defaults to all members of the group. */
@@ -51,7 +51,7 @@ export interface Addressing {
 
 /** Encrypts a content for the group and queues an envelope for each recipient. */
 export async function queueContent(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   content: Content,
@@ -60,19 +60,19 @@ export async function queueContent(
   const { devices, text, isExpendable, isCopy, isAside, timesAgain, delayMs } = addressing
   const names = await withoutRemoved(transaction, group, addressing)
   const keysOf = (name: string) =>
-    leavesOf(group, name).filter((key) => devices === undefined || hasKey(devices, key))
-  const opened = await openGroup(parts, transaction, group.key)
-  const said = withOwnWord(parts, transaction, { group, opened, names }, content)
-  const bytes = encodeContent(takesWholeTexts(opened) ? said : forEarlierVersions(said))
-  const encrypted = await encrypt(parts.engine, opened, bytes)
-  keepAfterMessage(parts, transaction, encrypted.group, {
+    memberDevicesOf(group, name).filter((key) => devices === undefined || hasKey(devices, key))
+  const opened = await loadGroup(deps, transaction, group.key)
+  const payload = withContactToken(deps, transaction, { group, opened, names }, content)
+  const bytes = encodeContent(groupAcceptsFullText(opened) ? payload : adaptContentForOlderClients(payload))
+  const encrypted = await encrypt(deps.engine, opened, bytes)
+  saveGroupAfterMessage(deps, transaction, encrypted.group, {
     ...group,
     encrypted: group.encrypted + 1,
   })
-  if (group.encrypted + 1 === encryptedMax) {
-    putChange(parts, transaction, group.key, { want: 'refresh', name: parts.name })
+  if (group.encrypted + 1 === messagesPerLeafKeyMax) {
+    queueGroupChange(deps, transaction, group.key, { want: 'refresh', name: deps.name })
   }
-  const mailing: Mailing = {
+  const outgoing: OutgoingMessage = {
     conversation: group.conversation,
     group: group.key,
     message: encrypted.message,
@@ -84,17 +84,17 @@ export async function queueContent(
     ...(timesAgain && { timesAgain }),
     ...(delayMs && { delayMs }),
   }
-  await putLetters(parts, transaction, mailing)
-  if (devices === undefined) keepSetting(parts, transaction, group, content, names)
-  if (!isExpendable && names.some((name) => name !== parts.name))
-    await repeatOwnUpdates(parts, transaction, transaction.find('groups', group.key) ?? group)
+  await queueEnvelopes(deps, transaction, outgoing)
+  if (devices === undefined) recordSentSetting(deps, transaction, group, content, names)
+  if (!isExpendable && names.some((name) => name !== deps.name))
+    await repeatOwnLeafUpdates(deps, transaction, transaction.find('groups', group.key) ?? group)
 }
 
 /** Returns the recipients without names whose removal is announced. A message that still waited for one of them fails. */
 async function withoutRemoved(
   transaction: Transaction,
   group: GroupRow,
-  { names = namesOf(group), text, includesRemoved }: Addressing,
+  { names = memberNamesOf(group), text, includesRemoved }: Addressing,
 ): Promise<string[]> {
   const current = transaction.find('groups', group.key) ?? group
   const removed = includesRemoved ? [] : names.filter((name) => isRemoved(current, name))
@@ -108,22 +108,22 @@ async function withoutRemoved(
 }
 
 /** Attaches our contact token to a message, if every recipient's client supports it. */
-function withOwnWord(
-  { name }: MessengerParts,
+function withContactToken(
+  { name }: MessengerDeps,
   transaction: Transaction,
   { group, opened, names }: { group: GroupRow; opened: Group; names: readonly string[] },
   content: Content,
 ): Content {
   const [contactWord] = transaction.find('words', name)?.words ?? []
   if (content.kind !== 'text' || contactWord === undefined) return content
-  const areKnowing = names.every((one) => isReacting(transaction, group, opened, one))
-  return areKnowing ? { ...content, contactWord } : content
+  const allSupportTokens = names.every((one) => supportsMessageUpdates(transaction, group, opened, one))
+  return allSupportTokens ? { ...content, contactWord } : content
 }
 
 /** Converts a history row to the content that is sent for it. */
 function contentOf(row: HistoryRow): Content {
   const { id, text, sentAtMs, replyTo, file, amends, lifetime } = row
-  const said = {
+  const payload = {
     text,
     ...(replyTo && { replyTo }),
     ...(file && { file }),
@@ -131,8 +131,8 @@ function contentOf(row: HistoryRow): Content {
   }
   if (amends === undefined) {
     const edit = lastEdit(row)
-    if (edit === undefined) return { kind: 'text', id, sentAtMs, ...said }
-    return { kind: 'edit', id: edit.id, of: id, sentAtMs, editedAtMs: edit.atMs, ...said }
+    if (edit === undefined) return { kind: 'text', id, sentAtMs, ...payload }
+    return { kind: 'edit', id: edit.id, of: id, sentAtMs, editedAtMs: edit.atMs, ...payload }
   }
   const { what, writer, id: of } = amends
   if (what === 'reaction') return { kind: 'reaction', id, writer, of, emoji: text, sentAtMs }
@@ -142,24 +142,24 @@ function contentOf(row: HistoryRow): Content {
     const set = { seconds: Number(text), setAtMs: sentAtMs }
     return { kind: 'lifetime', id, lifetime: set, isKnown: false }
   }
-  return { kind: 'edit', id, of, sentAtMs: amends.sentAtMs, editedAtMs: sentAtMs, ...said }
+  return { kind: 'edit', id, of, sentAtMs: amends.sentAtMs, editedAtMs: sentAtMs, ...payload }
 }
 
 /** Returns the plain text that older clients get instead of a content, or undefined if they get nothing. */
 function plainTextOf(row: HistoryRow, content: Content): TextContent | undefined {
   if (content.kind !== 'text' && content.kind !== 'edit') return undefined
-  if (row.amends !== undefined || content.kind === 'text') return textInstead(content)
+  if (row.amends !== undefined || content.kind === 'text') return toFallbackText(content)
   // The edited message is sent under its original id. Recipients that have it ignore it, and the others get the current
   // text.
-  return textInstead({ ...content, kind: 'text', id: row.id })
+  return toFallbackText({ ...content, kind: 'text', id: row.id })
 }
 
 /**
  * Encrypts and queues a history row, always under the row's own id. Names whose clients do not support its content get
  * a plain text instead, if there is one.
  */
-export async function queueRow(
-  parts: MessengerParts,
+export async function queueHistoryRow(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   row: HistoryRow,
@@ -170,21 +170,21 @@ export async function queueRow(
   if (row.isDeleted) return
   const content = contentOf(row)
   if (content.kind === 'text' && content.file === undefined && content.lifetime === undefined) {
-    return queueContent(parts, transaction, group, content, addressing)
+    return queueContent(deps, transaction, group, content, addressing)
   }
   const { names } = addressing
-  const older = content.kind === 'deletion' && content.writer ? olderNames(group) : []
+  const older = content.kind === 'deletion' && content.writer ? namesWithOlderClients(group) : []
   const able = names.filter((name) => !older.includes(name))
-  const knowing = await reactingNames(parts, transaction, group, able)
-  const others = names.filter((name) => !knowing.includes(name))
-  if (knowing.length > 0) {
-    await queueContent(parts, transaction, group, content, { ...addressing, names: knowing })
+  const supporting = await namesSupportingUpdates(deps, transaction, group, able)
+  const others = names.filter((name) => !supporting.includes(name))
+  if (supporting.length > 0) {
+    await queueContent(deps, transaction, group, content, { ...addressing, names: supporting })
   }
   if (others.length === 0) return
   const text = plainTextOf(row, content)
   if (text === undefined) return dropDeliveries(transaction, row.key, others)
   const current = transaction.find('groups', group.key) ?? group
-  await queueContent(parts, transaction, current, text, { ...addressing, names: others })
+  await queueContent(deps, transaction, current, text, { ...addressing, names: others })
 }
 
 /**
@@ -192,29 +192,29 @@ export async function queueRow(
  * @param names The recipients that do not have it yet.
  * @param timesAgain How often it has been resent. Our other devices get a copy only the first time.
  */
-export async function queueText(
-  parts: MessengerParts,
+export async function queueMessage(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   row: HistoryRow,
   names: readonly string[],
   timesAgain = 0,
 ): Promise<void> {
-  const all = timesAgain === 0 ? [...names, parts.name] : names
-  await queueRow(parts, transaction, group, row, { names: all, text: row.key, timesAgain })
+  const all = timesAgain === 0 ? [...names, deps.name] : names
+  await queueHistoryRow(deps, transaction, group, row, { names: all, text: row.key, timesAgain })
 }
 
 /**
  * Returns the MLS group in which to write in a conversation.
  * @throws ClientError `refused` if we are not a member, or the group has been replaced
  */
-export function expectWriting(transaction: Transaction, conversation: ConversationRow): GroupRow {
+export function requireWritableGroup(transaction: Transaction, conversation: ConversationRow): GroupRow {
   // Only a successor that we have joined closes this group, because any member can name one that does not exist.
   const { successor } = conversation
   if (successor !== undefined && transaction.find('conversations', successor) !== undefined) {
     throw new ClientError('refused', { code: 'group-replaced' })
   }
-  const group = writingGroup(transaction, conversation)
+  const group = activeGroupOf(transaction, conversation)
   if (conversation.standing === 'open' && group !== undefined) return group
   throw new ClientError('refused', { code: 'not-in-group' })
 }

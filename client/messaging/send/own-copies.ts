@@ -4,56 +4,56 @@
  * device that the user is looking at asks for them, and gets them at once.
  */
 import { flushReadReceipts } from '../conversations/read-receipts.js'
-import { dueWithin, type MessengerParts } from '../runtime/messenger-parts.js'
-import { drawnBelow, longestDelayMs, randomDelayMs } from '../runtime/timings.js'
+import { clampDueTime, type MessengerDeps } from '../runtime/messenger-parts.js'
+import { randomBelow, longestDelayMs, randomDelayMs } from '../runtime/timings.js'
 import type { OutboxRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 /** The suffix of the queues for copies. They are separate so that commits do not wait behind copies. */
-const laneEnd = '>copies'
+const copyQueueSuffix = '>copies'
 
-export function copyLane(conversation: string): string {
-  return `${conversation}${laneEnd}`
+export function copyQueueOf(conversation: string): string {
+  return `${conversation}${copyQueueSuffix}`
 }
 
 /** Whether an outbox row is a copy for our other devices that has not been sent yet. */
 export function isWaitingCopy({ lane, stage }: Pick<OutboxRow, 'lane' | 'stage'>): boolean {
-  return stage === 'waiting' && lane.endsWith(laneEnd)
+  return stage === 'waiting' && lane.endsWith(copyQueueSuffix)
 }
 
 /**
  * Returns when to send a new copy. It joins the copies that are already waiting, so that the timing does not reveal how
  * many messages were written or when.
  */
-export function copyDueAtMs(parts: MessengerParts, reading: Reading): number {
-  const { clock, timings, random } = parts
-  const before = waitingCopies(reading).map((row) => copyDueAtOf(parts, row))
+export function nextCopyDueAtMs(deps: MessengerDeps, reading: RowReader): number {
+  const { clock, timings, random } = deps
+  const before = waitingCopies(reading).map((row) => copyDueAtOf(deps, row))
   if (before.length > 0) return Math.min(...before)
   return clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
 }
 
 /** Returns when a waiting copy is due, correcting for a clock that was changed meanwhile. */
-export function copyDueAtOf(parts: MessengerParts, { dueAtMs }: OutboxRow): number {
-  const { receiptDelayMs, repeatMaxMs } = parts.timings
-  return dueWithin(parts, dueAtMs, Math.max(longestDelayMs(receiptDelayMs), repeatMaxMs))
+export function copyDueAtOf(deps: MessengerDeps, { dueAtMs }: OutboxRow): number {
+  const { receiptDelayMs, repeatMaxMs } = deps.timings
+  return clampDueTime(deps, dueAtMs, Math.max(longestDelayMs(receiptDelayMs), repeatMaxMs))
 }
 
 /**
  * Makes the waiting copies due within `withinMs`, because the client is about to exit or another device asks for them.
  * Read receipts become due at once.
  */
-export async function hurryCopies(
-  parts: MessengerParts,
+export async function flushCopies(
+  deps: MessengerDeps,
   transaction: Transaction,
   withinMs: number,
 ): Promise<void> {
   flushReadReceipts(transaction)
-  const dueAtMs = parts.clock.nowMs() + drawnBelow(withinMs, parts.random)
+  const dueAtMs = deps.clock.nowMs() + randomBelow(withinMs, deps.random)
   for (const row of waitingCopies(transaction)) {
     if (row.dueAtMs > dueAtMs) transaction.put('outbox', { ...row, dueAtMs })
   }
 }
 
-function waitingCopies(reading: Reading): OutboxRow[] {
+function waitingCopies(reading: RowReader): OutboxRow[] {
   return reading.list('outbox').filter(isWaitingCopy)
 }

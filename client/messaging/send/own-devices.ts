@@ -3,12 +3,12 @@
  * and sent with the copies of messages.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { tellOwnDevice } from '../contacts/tell-profile.js'
+import { resendProfileToOwnDevice } from '../contacts/tell-profile.js'
 import type { DecisionContent, HistoryContent } from '../content/content.js'
-import { answeringGroup, hasKey, openGroup } from '../groups/group-states.js'
+import { receiptGroupOf, hasKey, loadGroup } from '../groups/group-states.js'
 import type { Member } from '../mls/group.js'
-import { announcesReactions, knowsTextStates } from '../mls/versions.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import { announcesMessageUpdates, supportsMessageStates } from '../mls/versions.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { GroupRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { queueContent } from './outgoing-messages.js'
@@ -17,21 +17,21 @@ import { queueContent } from './outgoing-messages.js'
  * Tells our newly added devices at once if the conversation is still a request or its peer is blocked. A device that
  * another of ours adds assumes that the conversation is accepted, and knows of no blocked names.
  */
-export async function tellNewOwnDevices(
-  parts: MessengerParts,
+export async function syncNewOwnDevices(
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   added: readonly Pick<Member, 'name' | 'deviceKey'>[],
 ): Promise<void> {
-  const devices = added.filter(({ name }) => name === parts.name).map((one) => one.deviceKey)
+  const devices = added.filter(({ name }) => name === deps.name).map((one) => one.deviceKey)
   const group = transaction.find('groups', key)
   if (group === undefined || devices.length === 0) return
-  await tellOwnDevice(parts, transaction, group)
+  await resendProfileToOwnDevice(deps, transaction, group)
   const name = group.conversation.startsWith('@') ? group.conversation.slice(1) : ''
   const standing = transaction.find('conversations', group.conversation)?.standing ?? 'request'
   const { isBlocked, blockedAtMs } = transaction.find('contacts', name) ?? {}
   const decisions: DecisionContent[] = []
-  const atMs = parts.timeMs()
+  const atMs = deps.timeMs()
   if (standing === 'request') {
     decisions.push({ kind: 'decision', decision: 'undecided', name, atMs })
   }
@@ -39,19 +39,19 @@ export async function tellNewOwnDevices(
     decisions.push({ kind: 'decision', decision: 'blocked', name, atMs: blockedAtMs ?? atMs })
   }
   if (decisions.length === 0) return
-  const knowing = await knowingOf(parts, transaction, group, devices)
-  if (knowing.length === 0) return
+  const supporting = await devicesSupportingDecisions(deps, transaction, group, devices)
+  if (supporting.length === 0) return
   for (const content of decisions) {
     const current = transaction.find('groups', key) ?? group
-    await queueContent(parts, transaction, current, content, {
-      names: [parts.name],
-      devices: knowing,
+    await queueContent(deps, transaction, current, content, {
+      names: [deps.name],
+      devices: supporting,
     })
   }
 }
 
 /** The number of other groups that are searched for devices which are not in the conversation itself. */
-const groupsAskedMax = 3
+const groupsSearchedMax = 3
 
 /**
  * Sends a decision of the user to each of our other devices that supports decisions. It uses the conversation's own
@@ -59,26 +59,26 @@ const groupsAskedMax = 3
  * @param conversation The conversation that the decision is about.
  * @param options With `isUrgent`, the decision does not wait for the copies, because we are about to leave the group.
  */
-export async function tellOwnDevices(
-  parts: MessengerParts,
+export async function sendDecisionToOwnDevices(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   content: DecisionContent,
   { isUrgent = false } = {},
 ): Promise<void> {
-  const { name, engine } = parts
+  const { name, engine } = deps
   const own = transaction.find('contacts', name)?.devices ?? []
   let others = own.filter((key) => !hasKey([engine.deviceKey], key))
   if (others.length === 0) return
-  const itself = answeringGroup(transaction, conversation)
+  const conversationGroup = receiptGroupOf(transaction, conversation)
   const isShared = ({ key, members, isSuperseded }: GroupRow) =>
-    key !== itself?.key && !isSuperseded && members.some((leaf) => hasKey(others, leaf.deviceKey))
+    key !== conversationGroup?.key && !isSuperseded && members.some((leaf) => hasKey(others, leaf.deviceKey))
   // A decision about a group names no conversation, so it can only be sent in that group.
   const elsewhere = content.name === '' ? [] : transaction.list('groups').filter(isShared)
-  for (const group of [...(itself ? [itself] : []), ...elsewhere.slice(-groupsAskedMax)]) {
-    const devices = await knowingOf(parts, transaction, group, others)
+  for (const group of [...(conversationGroup ? [conversationGroup] : []), ...elsewhere.slice(-groupsSearchedMax)]) {
+    const devices = await devicesSupportingDecisions(deps, transaction, group, others)
     if (devices.length === 0) continue
-    await queueContent(parts, transaction, group, content, {
+    await queueContent(deps, transaction, group, content, {
       names: [name],
       devices,
       isCopy: !isUrgent,
@@ -92,23 +92,23 @@ export async function tellOwnDevices(
  * normally get no receipts, so this sends one to that device alone. It is repeated now and then, because it may be
  * lost.
  */
-export async function tellProgram(
-  parts: MessengerParts,
+export async function announceUpdateSupport(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   { deviceKey }: Member,
   text: Uint8Array,
 ): Promise<void> {
-  const { name, timings, timeMs } = parts
+  const { name, timings, timeMs } = deps
   const own = transaction.find('contacts', name)
   const device = bytesToHex(deviceKey)
-  const toldMs = own?.toldDevices?.[device] ?? 0
-  if (own === undefined || Math.abs(timeMs() - toldMs) < timings.wantedMaxMs) return
+  const announcedAtMs = own?.toldDevices?.[device] ?? 0
+  if (own === undefined || Math.abs(timeMs() - announcedAtMs) < timings.wantedMaxMs) return
   const toldDevices = { ...own.toldDevices, [device]: timeMs() }
   transaction.put('contacts', { ...own, toldDevices })
   const content = { kind: 'receipt', ids: [text], knowsReactions: true } as const
   const addressing = { names: [name], devices: [deviceKey], isCopy: true, isExpendable: true }
-  await queueContent(parts, transaction, group, content, addressing)
+  await queueContent(deps, transaction, group, content, addressing)
 }
 
 /**
@@ -117,40 +117,40 @@ export async function tellProgram(
  * - `absent`: the device shares no usable group with this one yet.
  * - `earlier`: the device runs an older client that does not support it.
  */
-export type Reached = 'told' | 'absent' | 'earlier'
+export type Reachability = 'told' | 'absent' | 'earlier'
 
 /**
  * Sends a control message of a history transfer to another of our devices, in any group that both are in.
  * @param attempt The number of the attempt. Each uses another group if there are several, because one may be broken.
  */
-export async function tellDevice(
-  parts: MessengerParts,
+export async function sendTransferMessage(
+  deps: MessengerDeps,
   transaction: Transaction,
   device: Uint8Array,
   content: HistoryContent,
   attempt = 0,
-): Promise<Reached> {
-  const groups = await groupsToTellIn(parts, transaction, device)
+): Promise<Reachability> {
+  const groups = await groupsReaching(deps, transaction, device)
   if (typeof groups === 'string') return groups
   const group = groups[attempt % groups.length]
   if (group === undefined) return 'absent'
-  await queueContent(parts, transaction, group, content, { names: [parts.name], devices: [device] })
+  await queueContent(deps, transaction, group, content, { names: [deps.name], devices: [device] })
   return 'told'
 }
 
 /** Checks whether `sendTransferMessage` could reach a device now. */
-export async function reachDevice(
-  parts: MessengerParts,
+export async function checkReachability(
+  deps: MessengerDeps,
   transaction: Transaction,
   device: Uint8Array,
-): Promise<Reached> {
-  const groups = await groupsToTellIn(parts, transaction, device)
+): Promise<Reachability> {
+  const groups = await groupsReaching(deps, transaction, device)
   return typeof groups === 'string' ? groups : 'told'
 }
 
 /** Returns at least one group in which a device can be sent transfer messages, or the reason why there is none. */
-async function groupsToTellIn(
-  parts: MessengerParts,
+async function groupsReaching(
+  deps: MessengerDeps,
   transaction: Transaction,
   device: Uint8Array,
 ): Promise<readonly GroupRow[] | 'absent' | 'earlier'> {
@@ -161,28 +161,28 @@ async function groupsToTellIn(
     return isSure && leafIn(group) !== undefined
   })
   if (shared.length === 0) return 'absent'
-  const heard = transaction.find('contacts', parts.name)?.reactingDevices ?? []
-  const knowing: GroupRow[] = []
-  for (const group of shared.slice(-groupsAskedMax)) {
+  const knownSupporters = transaction.find('contacts', deps.name)?.reactingDevices ?? []
+  const supporting: GroupRow[] = []
+  for (const group of shared.slice(-groupsSearchedMax)) {
     const leafIndex = leafIn(group)?.leafIndex ?? 0
-    const isKnowing =
-      hasKey(heard, device) ||
-      announcesReactions(await openGroup(parts, transaction, group.key), leafIndex)
-    if (isKnowing) knowing.push(group)
+    const isSupported =
+      hasKey(knownSupporters, device) ||
+      announcesMessageUpdates(await loadGroup(deps, transaction, group.key), leafIndex)
+    if (isSupported) supporting.push(group)
   }
-  return knowing.length === 0 ? 'earlier' : knowing
+  return supporting.length === 0 ? 'earlier' : supporting
 }
 
 /** Returns the given devices that are in the group and whose clients support decisions. */
-async function knowingOf(
-  parts: MessengerParts,
+async function devicesSupportingDecisions(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   devices: readonly Uint8Array[],
 ): Promise<readonly Uint8Array[]> {
-  const opened = await openGroup(parts, transaction, group.key)
+  const opened = await loadGroup(deps, transaction, group.key)
   return group.members
     .filter(({ deviceKey }) => hasKey(devices, deviceKey))
-    .filter(({ leafIndex }) => knowsTextStates(opened, leafIndex))
+    .filter(({ leafIndex }) => supportsMessageStates(opened, leafIndex))
     .map(({ deviceKey }) => deviceKey)
 }

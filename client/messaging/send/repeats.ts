@@ -7,33 +7,33 @@
 import { describeReason } from '../../../proto/reasons.js'
 import type { Reporter } from '../conversations/delivery-states.js'
 import { putDelivery } from '../conversations/history.js'
-import { hasKey, leavesOf, openGroup, writingGroup } from '../groups/group-states.js'
+import { hasKey, memberDevicesOf, loadGroup, activeGroupOf } from '../groups/group-states.js'
 import { activeNames } from '../groups/membership.js'
 import type { Member } from '../mls/group.js'
-import { knowsTextStates } from '../mls/versions.js'
-import { timesAgainMax } from '../runtime/limits.js'
-import { type MessengerParts, pairKey } from '../runtime/messenger-parts.js'
+import { supportsMessageStates } from '../mls/versions.js'
+import { resendsMax } from '../runtime/limits.js'
+import { type MessengerDeps, directConversationKey } from '../runtime/messenger-parts.js'
 import type { Delivery, GroupRow, OutboxRow } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { putDraft } from './drafts.js'
-import { queueRow, queueText } from './outgoing-messages.js'
+import { queueHistoryRow, queueMessage } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 
 /** Whether the envelope carries a message that has resends left. */
-export function isToResend({ text, timesAgain = 0 }: OutboxRow): boolean {
-  return text !== undefined && timesAgain < timesAgainMax
+export function canResend({ text, timesAgain = 0 }: OutboxRow): boolean {
+  return text !== undefined && timesAgain < resendsMax
 }
 
 /** Resends the message of an envelope that got no receipt. */
-export async function resend(
-  parts: MessengerParts,
+export async function resendMessage(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
 ): Promise<void> {
   transaction.remove('outbox', row.key)
   const text = row.text === undefined ? undefined : await transaction.get('history', row.text)
   const conversation = text && transaction.find('conversations', text.conversation)
-  const group = writingGroup(transaction, conversation)
+  const group = activeGroupOf(transaction, conversation)
   if (text === undefined || conversation === undefined) return
   if (conversation.standing !== 'open') {
     if (conversation.kind === 'pair') return
@@ -47,14 +47,14 @@ export async function resend(
   const timesAgain = (row.timesAgain ?? 0) + 1
   if (conversation.kind === 'pair') {
     // If the peer has never written, or this is the second resend, it may be unable to decrypt messages of this group.
-    const isDoubtful = group?.key === row.group && (!group.isConfirmed || timesAgain > 1)
-    if (isDoubtful) await beginAnew(parts, transaction, group)
-    return putDraft(parts, transaction, text, timesAgain)
+    const mayBeUnreadable = group?.key === row.group && (!group.isConfirmed || timesAgain > 1)
+    if (mayBeUnreadable) await restartDirectConversation(deps, transaction, group)
+    return putDraft(deps, transaction, text, timesAgain)
   }
   if (group === undefined) return
   const isMember = activeNames(group).includes(row.recipient)
-  if (isMember) return queueText(parts, transaction, group, text, [row.recipient], timesAgain)
-  if (await wasFetched(transaction, row)) return settleUnread(transaction, row)
+  if (isMember) return queueMessage(deps, transaction, group, text, [row.recipient], timesAgain)
+  if (await wasFetched(transaction, row)) return failAsUnreadable(transaction, row)
   const reason = describeReason({ code: 'recipient-left', name: row.recipient })
   await putDelivery(transaction, text.key, row.recipient, { state: 'expired', reason })
 }
@@ -63,14 +63,14 @@ export async function resend(
  * Whether a device has fetched a message again without ever confirming it. Its client has run in between, and would
  * have sent a receipt if it could decrypt the message. It may lack a commit or its Welcome.
  */
-export async function isFetchedInVain(
-  parts: MessengerParts,
+export async function isFetchedButUnreadable(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
 ): Promise<boolean> {
   if (!row.timesAgain) return false
-  const isAgain = !isToResend(row) || (await wasFetched(transaction, row))
-  return isAgain && isAnswering(parts, transaction, row)
+  const isAgain = !canResend(row) || (await wasFetched(transaction, row))
+  return isAgain && reportsEveryOutcome(deps, transaction, row)
 }
 
 /** Whether a home node has reported that this envelope, or an earlier one with the same message, was fetched. */
@@ -84,15 +84,15 @@ export async function wasFetched(transaction: Transaction, row: OutboxRow): Prom
  * Records that an envelope will not arrive. A message that only a home node had reported as delivered becomes
  * `expired`, because it can no longer be confirmed.
  */
-export async function putEnd(
-  parts: MessengerParts,
+export async function recordUndeliverable(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
   delivery: Delivery,
 ): Promise<void> {
   const { text, recipient } = row
   if (text === undefined) return
-  if (!((await wasFetched(transaction, row)) && (await isAnswering(parts, transaction, row)))) {
+  if (!((await wasFetched(transaction, row)) && (await reportsEveryOutcome(deps, transaction, row)))) {
     return putDelivery(transaction, text, recipient, delivery)
   }
   const reason = describeReason({ code: 'received-never-confirmed', name: recipient })
@@ -100,7 +100,7 @@ export async function putEnd(
 }
 
 /** Moves a message that only the home node reported as delivered back to `stored`. A receipt can still arrive. */
-export function putUnconfirmed(
+export function revertToUnconfirmed(
   transaction: Transaction,
   { text = '', recipient }: OutboxRow,
 ): Promise<void> {
@@ -112,49 +112,49 @@ export function putUnconfirmed(
  * Sets the final state of a message that is still unconfirmed after its last resend. The user can retry an expired one.
  */
 export async function settleUnconfirmed(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   row: OutboxRow,
 ): Promise<void> {
   transaction.remove('outbox', row.key)
   const { text, recipient, stage } = row
   if (text === undefined) return
-  const tell = (delivery: Delivery, reporter?: Reporter) =>
+  const report = (delivery: Delivery, reporter?: Reporter) =>
     putDelivery(transaction, text, recipient, delivery, reporter)
   if (stage !== 'fetched') {
     const reason = describeReason({ code: 'recipient-unconfirmed', name: recipient })
-    return putEnd(parts, transaction, row, { state: 'expired', reason })
+    return recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
   }
-  if (await isAnswering(parts, transaction, row)) {
+  if (await reportsEveryOutcome(deps, transaction, row)) {
     const reason = describeReason({ code: 'received-never-confirmed', name: recipient })
-    await tell({ state: 'expired', reason }, 'recipient')
+    await report({ state: 'expired', reason }, 'recipient')
     const group = transaction.find('groups', row.group)
-    const isInVain = group?.conversation === pairKey(recipient) && !group.isConfirmed
+    const isUnknownToPeer = group?.conversation === directConversationKey(recipient) && !group.isConfirmed
     // The peer may not know this MLS group, so the next message creates another one.
-    return isInVain && !group.isSuperseded ? beginAnew(parts, transaction, group) : undefined
+    return isUnknownToPeer && !group.isSuperseded ? restartDirectConversation(deps, transaction, group) : undefined
   }
   const reason = describeReason({ code: 'node-confirmed-recipient-never', name: recipient })
-  return tell({ state: 'delivered', reason })
+  return report({ state: 'delivered', reason })
 }
 
 /** Whether the recipient's client reports the outcome of every message. Older clients drop some silently. */
-async function isAnswering(
-  parts: MessengerParts,
+async function reportsEveryOutcome(
+  deps: MessengerDeps,
   transaction: Transaction,
   { group: key, recipient }: OutboxRow,
 ): Promise<boolean> {
   const row = transaction.find('groups', key)
   if (row === undefined) return false
-  const group = await openGroup(parts, transaction, key)
+  const group = await loadGroup(deps, transaction, key)
   const leaves = row.members.filter(({ name }) => name === recipient)
-  return leaves.some(({ leafIndex }) => knowsTextStates(group, leafIndex))
+  return leaves.some(({ leafIndex }) => supportsMessageStates(group, leafIndex))
 }
 
 /**
  * Marks a message as failed because its recipient is out of the group and never confirmed it. Whatever the nodes
  * report, the recipient could not decrypt it: a client that can sends its receipt within minutes, and before it leaves.
  */
-export async function settleUnread(transaction: Transaction, row: OutboxRow): Promise<void> {
+export async function failAsUnreadable(transaction: Transaction, row: OutboxRow): Promise<void> {
   transaction.remove('outbox', row.key)
   if (row.text === undefined) return
   const { recipient } = row
@@ -166,21 +166,21 @@ export async function settleUnread(transaction: Transaction, row: OutboxRow): Pr
  * The age beyond which a message is not resent. It is the longest time that an envelope can wait in its sender's outbox
  * and then in a mailbox.
  */
-export const saidAgeMsMax = 28 * 86_400_000
+export const resendAgeMsMax = 28 * 86_400_000
 
 /**
  * Resends messages to devices or names that a commit has re-added, because they cannot decrypt what was sent before.
  * Only unconfirmed, recent messages are resent, so that a message for a member who stays away is not repeated for ever.
  * @param before The group before the commit.
  */
-export async function resendToReturned(
-  parts: MessengerParts,
+export async function resendToRejoined(
+  deps: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
   added: readonly Pick<Member, 'name' | 'deviceKey'>[],
 ): Promise<void> {
   const back = added.filter(({ name, deviceKey }) => {
-    const had = leavesOf(before, name)
+    const had = memberDevicesOf(before, name)
     return had.length === 0 || hasKey(had, deviceKey)
   })
   const names = new Set(back.map(({ name }) => name))
@@ -191,18 +191,18 @@ export async function resendToReturned(
   for (const row of rows) {
     const text = await transaction.get('history', row.text ?? '')
     const group = transaction.find('groups', before.key)
-    if (text === undefined || group === undefined || row.recipient === parts.name) continue
-    const isOld = text.sentAtMs < parts.earliestTimeMs() - saidAgeMsMax
-    if (row.stage === 'taken' && isExpiring(parts, row)) {
+    if (text === undefined || group === undefined || row.recipient === deps.name) continue
+    const isOld = text.sentAtMs < deps.earliestTimeMs() - resendAgeMsMax
+    if (row.stage === 'taken' && isExpiring(deps, row)) {
       // The envelope is expiring and we may have been away, so the nodes are asked first whether it was fetched.
-      transaction.put('outbox', { ...row, dueAtMs: parts.clock.nowMs() })
+      transaction.put('outbox', { ...row, dueAtMs: deps.clock.nowMs() })
     } else if (row.stage === 'taken' && isOld) {
       transaction.remove('outbox', row.key)
       const reason = describeReason({ code: 'recipient-away', name: row.recipient })
-      await putEnd(parts, transaction, row, { state: 'expired', reason })
+      await recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
     } else if (!isOld) {
       const { recipient, timesAgain } = row
-      await queueRow(parts, transaction, group, text, {
+      await queueHistoryRow(deps, transaction, group, text, {
         names: [recipient],
         text: text.key,
         timesAgain,
@@ -215,19 +215,19 @@ export async function resendToReturned(
  * The margin within which an envelope counts as expiring. Clocks differ, and a message that expires this soon need not
  * be resent.
  */
-const expiringMs = 3_600_000
+const expiryMarginMs = 3_600_000
 
 /** Whether an envelope's retention has ended or is about to, so that its message is left to expire. */
-export function isExpiring({ earliestTimeMs }: MessengerParts, { untilMs }: OutboxRow): boolean {
-  return untilMs !== undefined && untilMs <= earliestTimeMs() + expiringMs
+export function isExpiring({ earliestTimeMs }: MessengerDeps, { untilMs }: OutboxRow): boolean {
+  return untilMs !== undefined && untilMs <= earliestTimeMs() + expiryMarginMs
 }
 
 /**
  * Marks the MLS group of a direct conversation as superseded, so that the next message creates a new one. Unconfirmed
  * messages become drafts, and are resent there in their order.
  */
-export async function beginAnew(
-  parts: MessengerParts,
+export async function restartDirectConversation(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
 ): Promise<void> {
@@ -237,22 +237,22 @@ export async function beginAnew(
     // Copies stay queued, because our other devices keep reading the old group.
     .filter((row) => row.group === group.key && !isWaitingCopy(row))
     // A message that is about to expire in a mailbox is not resent.
-    .filter((row) => row.stage === 'fetched' || !isExpiring(parts, row))
+    .filter((row) => row.stage === 'fetched' || !isExpiring(deps, row))
     .sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
-  const isPeer = ({ recipient }: OutboxRow) => pairKey(recipient) === group.conversation
-  const isLeaving = ({ invited, stage }: OutboxRow) => invited !== undefined && stage === 'waiting'
-  const isKnownToPeer = !rows.some((row) => isPeer(row) && isLeaving(row))
+  const isPeer = ({ recipient }: OutboxRow) => directConversationKey(recipient) === group.conversation
+  const isUnsentWelcome = ({ invited, stage }: OutboxRow) => invited !== undefined && stage === 'waiting'
+  const isKnownToPeer = !rows.some((row) => isPeer(row) && isUnsentWelcome(row))
   for (const row of rows) {
     // Unsent Welcomes for our own devices stay queued. A peer who knows the old group may still write in it, and all
     // our devices must be able to read that.
-    if (isKnownToPeer && isLeaving(row)) continue
+    if (isKnownToPeer && isUnsentWelcome(row)) continue
     const isText = isPeer(row) && row.text !== undefined
     // A message without resends left stays in the outbox, and is tracked to its final state.
-    if (isText && row.stage !== 'waiting' && !isToResend(row)) continue
+    if (isText && row.stage !== 'waiting' && !canResend(row)) continue
     transaction.remove('outbox', row.key)
     if (!isText) continue
     const text = await transaction.get('history', row.text ?? '')
     const timesAgain = row.stage === 'waiting' ? row.timesAgain : (row.timesAgain ?? 0) + 1
-    if (text !== undefined) putDraft(parts, transaction, text, timesAgain)
+    if (text !== undefined) putDraft(deps, transaction, text, timesAgain)
   }
 }

@@ -3,9 +3,9 @@
  * reachable again or the user is waiting.
  */
 
-import { isOnlyUpdating } from '../groups/pending-changes.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
-import type { ForUnready } from '../store/message-store.js'
+import { isOnlyLeafUpdatePending } from '../groups/pending-changes.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
+import type { AwaitsRecipient } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
 import { retryNowAtMs } from './unreachable-names.js'
 
@@ -15,32 +15,32 @@ import { retryNowAtMs } from './unreachable-names.js'
  * @param conversation Limits the retries to one conversation. Defaults to all.
  */
 export function retryNow(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation?: string,
 ): void {
-  const { clock, timings } = parts
+  const { clock, timings } = deps
   const nowMs = clock.nowMs()
-  const isMeant = (row: Tried, of: string | undefined) =>
+  const shouldRetry = (row: RetryState, of: string | undefined) =>
     row.attempts > 0 &&
     (row.unreadyAtMs !== undefined || row.dueAtMs <= nowMs + timings.repeatMaxMs) &&
     (conversation === undefined || conversation === of)
-  const anew = (row: Tried) =>
+  const resetBackoff = (row: RetryState) =>
     row.unreadyAtMs === undefined
       ? { attempts: 0, dueAtMs: Math.min(row.dueAtMs, nowMs) }
-      : { dueAtMs: retryNowAtMs(parts, row) }
+      : { dueAtMs: retryNowAtMs(deps, row) }
   const conversationOf = (group: string) => transaction.find('groups', group)?.conversation
   for (const row of transaction.list('drafts')) {
-    if (isMeant(row, row.conversation)) transaction.put('drafts', { ...row, ...anew(row) })
+    if (shouldRetry(row, row.conversation)) transaction.put('drafts', { ...row, ...resetBackoff(row) })
   }
   for (const row of transaction.list('outbox')) {
-    if (row.stage !== 'waiting' || !isMeant(row, conversationOf(row.group))) continue
-    transaction.put('outbox', { ...row, ...anew(row) })
+    if (row.stage !== 'waiting' || !shouldRetry(row, conversationOf(row.group))) continue
+    transaction.put('outbox', { ...row, ...resetBackoff(row) })
   }
   for (const row of transaction.list('pendings')) {
     // A leaf update is not retried early. While the sequencer is down, every command would wait for it before exiting.
-    if (isOnlyUpdating(transaction, row.key)) continue
-    if (isMeant(row, conversationOf(row.key))) transaction.put('pendings', { ...row, ...anew(row) })
+    if (isOnlyLeafUpdatePending(transaction, row.key)) continue
+    if (shouldRetry(row, conversationOf(row.key))) transaction.put('pendings', { ...row, ...resetBackoff(row) })
   }
 }
 
@@ -48,7 +48,7 @@ export function retryNow(
  * Makes the drafts of a conversation due at once, because a Welcome has supplied the MLS group that they waited for.
  */
 export function retryDraftsNow(
-  { clock }: MessengerParts,
+  { clock }: MessengerDeps,
   transaction: Transaction,
   conversation: string,
 ): void {
@@ -59,7 +59,7 @@ export function retryDraftsNow(
   }
 }
 
-interface Tried extends ForUnready {
+interface RetryState extends AwaitsRecipient {
   readonly attempts: number
   readonly dueAtMs: number
 }

@@ -2,24 +2,24 @@
 
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
-import { expectTrusted } from '../contacts/contacts.js'
-import { tellProfile } from '../contacts/tell-profile.js'
+import { assertKeysTrusted } from '../contacts/contacts.js'
+import { sendProfile } from '../contacts/tell-profile.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import { putDelivery, putText, writingTimeMs } from '../conversations/history.js'
+import { putDelivery, putMessage, nextSendTimeMs } from '../conversations/history.js'
 import { lastEdit } from '../conversations/text-versions.js'
-import { writingGroup } from '../groups/group-states.js'
+import { activeGroupOf } from '../groups/group-states.js'
 import { activeNames } from '../groups/membership.js'
-import { newPair } from '../groups/new-pair.js'
-import { expectNotBlocked, opened } from '../receive/strangers.js'
+import { newDirectConversation } from '../groups/new-pair.js'
+import { assertNotBlocked, asAccepted } from '../receive/strangers.js'
 import { unsentMax } from '../runtime/limits.js'
-import { type MessengerParts, pairKey, textKey } from '../runtime/messenger-parts.js'
+import { type MessengerDeps, directConversationKey, messageKeyOf } from '../runtime/messenger-parts.js'
 import type { Delivery, HistoryRow, Upload } from '../store/message-store.js'
 import type { Transaction } from '../store/transactions.js'
-import { countUnsent, isBehindDrafts, putDraft } from './drafts.js'
-import { expectWriting, queueText } from './outgoing-messages.js'
+import { countUnsent, mustQueueAsDraft, putDraft } from './drafts.js'
+import { requireWritableGroup, queueMessage } from './outgoing-messages.js'
 import { retryNow } from './retry-now.js'
 
-export interface Written {
+export interface MessageInput {
   readonly text: string
   readonly replyTo?: Uint8Array | undefined
   readonly file?: AttachedFile | undefined
@@ -32,28 +32,28 @@ export interface Written {
  * Stores a new message of ours in the history, before its MLS group is chosen.
  * @throws ClientError `refused` if too many messages are unsent
  */
-async function putOwnText(
-  parts: MessengerParts,
+async function putOwnMessage(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   names: readonly string[],
-  { text, replyTo, file, upload, id = parts.random(messageIdBytes) }: Written,
+  { text, replyTo, file, upload, id = deps.random(messageIdBytes) }: MessageInput,
 ): Promise<HistoryRow> {
   if (countUnsent(transaction) >= unsentMax) {
     throw new ClientError('refused', { code: 'too-many-unsent', limit: String(unsentMax) })
   }
   const waiting: Delivery = { state: 'waiting' }
-  return putText(parts, transaction, {
+  return putMessage(deps, transaction, {
     conversation,
-    sender: parts.name,
+    sender: deps.name,
     id,
     text,
     replyTo,
     file,
     upload,
     lifetime: transaction.find('conversations', conversation)?.lifetime,
-    sentAtMs: await writingTimeMs(parts, transaction, conversation),
-    arrivedAtMs: parts.timeMs(),
+    sentAtMs: await nextSendTimeMs(deps, transaction, conversation),
+    arrivedAtMs: deps.timeMs(),
     isWrittenHere: true,
     deliveries: Object.fromEntries(names.map((name) => [name, waiting])),
   })
@@ -63,55 +63,55 @@ async function putOwnText(
  * Sends a message to one name. It is encrypted at once if the direct conversation has an MLS group, and otherwise
  * becomes a draft (`./drafts.ts`).
  */
-export function writePair(
-  parts: MessengerParts,
+export function sendDirectMessage(
+  deps: MessengerDeps,
   peer: string,
-  written: Written,
+  input: MessageInput,
 ): Promise<HistoryRow> {
-  return parts.transactions.step(async (transaction) => {
-    expectTrusted(transaction, [peer])
-    expectNotBlocked(transaction, peer)
-    const key = pairKey(peer)
+  return deps.transactions.step(async (transaction) => {
+    assertKeysTrusted(transaction, [peer])
+    assertNotBlocked(transaction, peer)
+    const key = directConversationKey(peer)
     const known = transaction.find('conversations', key)
     // Replying to a stranger accepts the message request, even one that the user has deleted.
     const conversation =
       known?.standing === 'open'
         ? known
-        : opened(parts, transaction, known ?? newPair(parts, transaction, peer))
+        : asAccepted(deps, transaction, known ?? newDirectConversation(deps, transaction, peer))
     transaction.put('conversations', conversation)
-    const row = await putOwnText(parts, transaction, key, [peer], written)
-    const group = writingGroup(transaction, conversation)
+    const row = await putOwnMessage(deps, transaction, key, [peer], input)
+    const group = activeGroupOf(transaction, conversation)
     // A message must not overtake earlier drafts.
-    const isFree = group !== undefined && !isBehindDrafts(transaction, group)
-    if (isFree) {
-      await queueText(parts, transaction, group, row, [peer])
-      await tellProfile(parts, transaction, key)
-    } else putDraft(parts, transaction, row)
-    retryNow(parts, transaction, key)
+    const canSendNow = group !== undefined && !mustQueueAsDraft(transaction, group)
+    if (canSendNow) {
+      await queueMessage(deps, transaction, group, row, [peer])
+      await sendProfile(deps, transaction, key)
+    } else putDraft(deps, transaction, row)
+    retryNow(deps, transaction, key)
     return row
   })
 }
 
-export function writeGroup(
-  parts: MessengerParts,
+export function sendGroupMessage(
+  deps: MessengerDeps,
   key: string,
-  written: Written,
+  input: MessageInput,
 ): Promise<HistoryRow> {
-  return parts.transactions.step(async (transaction) => {
+  return deps.transactions.step(async (transaction) => {
     const conversation = transaction.find('conversations', key)
     if (conversation?.kind !== 'group') {
       throw new ClientError('unknown-name', 'Group not found.')
     }
-    const group = expectWriting(transaction, conversation)
-    const names = activeNames(group).filter((name) => name !== parts.name)
-    expectTrusted(transaction, names)
-    const row = await putOwnText(parts, transaction, key, names, written)
-    if (isBehindDrafts(transaction, group)) putDraft(parts, transaction, row)
+    const group = requireWritableGroup(transaction, conversation)
+    const names = activeNames(group).filter((name) => name !== deps.name)
+    assertKeysTrusted(transaction, names)
+    const row = await putOwnMessage(deps, transaction, key, names, input)
+    if (mustQueueAsDraft(transaction, group)) putDraft(deps, transaction, row)
     else {
-      await queueText(parts, transaction, group, row, names)
-      await tellProfile(parts, transaction, key)
+      await queueMessage(deps, transaction, group, row, names)
+      await sendProfile(deps, transaction, key)
     }
-    retryNow(parts, transaction, key)
+    retryNow(deps, transaction, key)
     return row
   })
 }
@@ -121,14 +121,14 @@ export function writeGroup(
  * @throws ClientError `unknown-name` if there is no such message of ours, `refused` if it needs no retry or cannot be
  *   retried
  */
-export async function retryText(parts: MessengerParts, key: string): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
+export async function retryFailedMessage(deps: MessengerDeps, key: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
     const text = await transaction.get('history', key)
     if (text?.deliveries === undefined) {
       throw new ClientError('unknown-name', 'Message not found.')
     }
-    const row = lostOf(text).length > 0 ? text : await lastEditOf(transaction, text)
-    const lost = lostOf(row)
+    const row = failedRecipientsOf(text).length > 0 ? text : await lastEditOf(transaction, text)
+    const lost = failedRecipientsOf(row)
     if (row === undefined || lost.length === 0) {
       throw new ClientError('refused', 'This message has not failed.')
     }
@@ -139,20 +139,20 @@ export async function retryText(parts: MessengerParts, key: string): Promise<voi
       await putDelivery(transaction, row.key, name, { state: 'waiting' }, 'user')
     }
     if (conversation.kind === 'pair') {
-      expectTrusted(transaction, lost)
-      return putDraft(parts, transaction, row)
+      assertKeysTrusted(transaction, lost)
+      return putDraft(deps, transaction, row)
     }
-    const group = expectWriting(transaction, conversation)
+    const group = requireWritableGroup(transaction, conversation)
     const members = activeNames(group)
     const names = lost.filter((name) => members.includes(name))
     if (names.length === 0) throw new ClientError('refused', { code: 'recipients-left' })
-    expectTrusted(transaction, names)
-    await queueText(parts, transaction, group, row, names)
+    assertKeysTrusted(transaction, names)
+    await queueMessage(deps, transaction, group, row, names)
   })
 }
 
 /** Returns the recipients for which a message has failed or expired. */
-function lostOf(row: HistoryRow | undefined): string[] {
+function failedRecipientsOf(row: HistoryRow | undefined): string[] {
   return Object.entries(row?.deliveries ?? {})
     .filter(([, { state }]) => state === 'failed' || state === 'expired')
     .map(([name]) => name)
@@ -164,5 +164,5 @@ async function lastEditOf(
   text: HistoryRow,
 ): Promise<HistoryRow | undefined> {
   const edit = lastEdit(text)
-  return edit && transaction.get('history', textKey(text.conversation, text.sender, edit.id))
+  return edit && transaction.get('history', messageKeyOf(text.conversation, text.sender, edit.id))
 }

@@ -4,30 +4,30 @@
  * copies.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { hasKey, writingGroup } from '../groups/group-states.js'
-import type { Addressee } from '../mail/mail.js'
+import { hasKey, activeGroupOf } from '../groups/group-states.js'
+import type { RecipientInfo } from '../mail/mail.js'
 import { historyPageMax } from '../runtime/limits.js'
-import type { MessengerParts } from '../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../runtime/messenger-parts.js'
 import type { ConversationRow, Delivery, GroupRow, HistoryRow } from '../store/message-store.js'
-import type { Reading, Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { putDraft } from './drafts.js'
-import { letterKey } from './letters.js'
-import { queueText } from './outgoing-messages.js'
-import { beginAnew, saidAgeMsMax } from './repeats.js'
+import { outboxKeyOf } from './letters.js'
+import { queueMessage } from './outgoing-messages.js'
+import { restartDirectConversation, resendAgeMsMax } from './repeats.js'
 
 /**
  * The maximum number of recent messages that are taken over per conversation. A member who was away for weeks finds
  * most of the messages in the mailbox anyway.
  */
-const textsMax = 200
+const messagesMax = 200
 
 /**
  * Returns our devices that a newer registration no longer lists. Returns none if this device is unlisted too, or if the
  * owner key has changed: then the devices were lost, and a thief may have written their messages.
  */
-function goneOf(
-  { name, engine, transactions }: MessengerParts,
-  addressee: Addressee,
+function unlistedOwnDevices(
+  { name, engine, transactions }: MessengerDeps,
+  addressee: RecipientInfo,
 ): readonly Uint8Array[] {
   const known = name === addressee.name ? transactions.find('contacts', name) : undefined
   const isNewer = known !== undefined && known.sequence < addressee.sequence
@@ -40,17 +40,17 @@ function goneOf(
  * Resends the unconfirmed messages of our devices that a registration unlists. Call it before the registration is
  * stored, so that it runs again after a crash in between.
  */
-export async function takeOverTexts(parts: MessengerParts, addressee: Addressee): Promise<void> {
-  const gone = goneOf(parts, addressee)
+export async function takeOverMessages(deps: MessengerDeps, addressee: RecipientInfo): Promise<void> {
+  const gone = unlistedOwnDevices(deps, addressee)
   if (gone.length === 0) return
-  await parts.transactions.step(async (transaction) => {
+  await deps.transactions.step(async (transaction) => {
     for (const conversation of transaction.list('conversations')) {
       const peer = transaction.find('contacts', conversation.key.slice(1))
       if (conversation.standing !== 'open' || peer?.isBlocked) continue
-      const group = writingGroup(transaction, conversation)
-      if (group && isUnheardOf(group, gone)) await beginAnew(parts, transaction, group)
-      for (const row of await unconfirmedCopies(parts, transaction, conversation)) {
-        await requeue(parts, transaction, conversation, row)
+      const group = activeGroupOf(transaction, conversation)
+      if (group && isOrphanedDirectGroup(group, gone)) await restartDirectConversation(deps, transaction, group)
+      for (const row of await unconfirmedCopies(deps, transaction, conversation)) {
+        await requeue(deps, transaction, conversation, row)
       }
     }
   })
@@ -60,47 +60,47 @@ export async function takeOverTexts(parts: MessengerParts, addressee: Addressee)
  * Whether an unlisted device created this direct conversation and the peer has never written in it. The peer refuses a
  * Welcome from such a device.
  */
-function isUnheardOf(
+function isOrphanedDirectGroup(
   { conversation, members, isConfirmed }: GroupRow,
   gone: readonly Uint8Array[],
 ): boolean {
-  const maker = members.find(({ leafIndex }) => leafIndex === 0)
-  return conversation.startsWith('@') && !isConfirmed && !!maker && hasKey(gone, maker.deviceKey)
+  const creatorLeaf = members.find(({ leafIndex }) => leafIndex === 0)
+  return conversation.startsWith('@') && !isConfirmed && !!creatorLeaf && hasKey(gone, creatorLeaf.deviceKey)
 }
 
 /** Returns the recent messages of our other devices that may not have arrived, oldest first. */
 async function unconfirmedCopies(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   { key }: ConversationRow,
 ): Promise<readonly HistoryRow[]> {
-  const sinceMs = parts.earliestTimeMs() - saidAgeMsMax
+  const sinceMs = deps.earliestTimeMs() - resendAgeMsMax
   const found: HistoryRow[] = []
   for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore; ) {
     const page = await transaction.page(key, before, historyPageMax)
     found.push(
-      ...page.filter((row) => row.sentAtMs >= sinceMs && missingOf(transaction, row).length > 0),
+      ...page.filter((row) => row.sentAtMs >= sinceMs && missingRecipientsOf(transaction, row).length > 0),
     )
     const last = page.at(-1)
     before = last?.place ?? 0
     isMore = page.length === historyPageMax && (last?.arrivedAtMs ?? 0) >= sinceMs
-    isMore &&= found.length < textsMax
+    isMore &&= found.length < messagesMax
   }
-  return found.slice(0, textsMax).reverse()
+  return found.slice(0, messagesMax).reverse()
 }
 
 /**
  * Returns the recipients that may lack a message of another of our devices. Messages written on this device are
  * skipped, because they are in the outbox or in a final state.
  */
-function missingOf(
-  reading: Reading,
+function missingRecipientsOf(
+  reading: RowReader,
   { key, isDeleted, isBrought = false, deliveries = {} }: HistoryRow,
 ): string[] {
   if (isDeleted || reading.find('drafts', key) !== undefined) return []
   return Object.entries(deliveries).flatMap(([name, delivery]) => {
-    const isLeaving = reading.find('outbox', letterKey(key, name)) !== undefined
-    return isOpen(delivery, isBrought) && !isLeaving ? [name] : []
+    const isInOutbox = reading.find('outbox', outboxKeyOf(key, name)) !== undefined
+    return isUnsettled(delivery, isBrought) && !isInOutbox ? [name] : []
   })
 }
 
@@ -108,7 +108,7 @@ function missingOf(
  * Whether a delivery still needs a resend. A transferred message carries the state that it had on the other device, so
  * more states count for it.
  */
-function isOpen({ state, reason }: Delivery, isBrought: boolean): boolean {
+function isUnsettled({ state, reason }: Delivery, isBrought: boolean): boolean {
   if (state === 'delivered') return isBrought && reason !== undefined
   return (
     ['waiting', 'sent', 'queued', 'stored'].includes(state) && (isBrought || reason === undefined)
@@ -116,16 +116,16 @@ function isOpen({ state, reason }: Delivery, isBrought: boolean): boolean {
 }
 
 async function requeue(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: ConversationRow,
   row: HistoryRow,
 ): Promise<void> {
-  if (conversation.kind === 'pair') return putDraft(parts, transaction, row, 1)
-  const group = writingGroup(transaction, conversation)
-  const names = missingOf(transaction, row).filter((name) =>
+  if (conversation.kind === 'pair') return putDraft(deps, transaction, row, 1)
+  const group = activeGroupOf(transaction, conversation)
+  const names = missingRecipientsOf(transaction, row).filter((name) =>
     group?.members.some((member) => member.name === name),
   )
   if (group !== undefined && names.length > 0)
-    await queueText(parts, transaction, group, row, names, 1)
+    await queueMessage(deps, transaction, group, row, names, 1)
 }

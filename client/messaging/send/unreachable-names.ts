@@ -3,12 +3,12 @@
  * devices has logged in. Messages for them wait, and are retried less and less often.
  */
 import { ClientError } from '../../core/errors.js'
-import type { Addressee } from '../mail/mail.js'
-import { dueWithin, type MessengerParts } from '../runtime/messenger-parts.js'
+import type { RecipientInfo } from '../mail/mail.js'
+import { clampDueTime, type MessengerDeps } from '../runtime/messenger-parts.js'
 import { backoffMs } from '../runtime/timings.js'
-import type { ForUnready, HistoryRow } from '../store/message-store.js'
+import type { AwaitsRecipient, HistoryRow } from '../store/message-store.js'
 
-interface Tried extends ForUnready {
+interface RetryState extends AwaitsRecipient {
   readonly attempts: number
   readonly dueAtMs: number
 }
@@ -17,7 +17,7 @@ interface Tried extends ForUnready {
  * Asserts that a name has a home node.
  * @throws ClientError `no-mailbox`
  */
-export function expectMailbox({ name, homeNodes }: Addressee): void {
+export function assertHasMailbox({ name, homeNodes }: RecipientInfo): void {
   if (homeNodes.length > 0) return
   throw new ClientError('no-mailbox', `'${name}' has no home node and cannot receive messages.`)
 }
@@ -32,26 +32,26 @@ export function isUnreachable(error: unknown): boolean {
  * failed, and the user would never see that a reaction or a deletion has failed.
  * @param message The history row that could not be sent.
  */
-export function isForLater(
+export function shouldWaitForUser(
   error: unknown,
   { timesAgain = 0, recipient = '' }: { timesAgain?: number; recipient?: string },
-  said: Pick<HistoryRow, 'amends' | 'deliveries'> | undefined,
+  message: Pick<HistoryRow, 'amends' | 'deliveries'> | undefined,
 ): boolean {
-  const isForNewKey = error instanceof ClientError && error.code === 'key-changed'
-  const isSeen = said?.amends === undefined || said.amends.what === 'edit'
-  const state = said?.deliveries?.[recipient]?.state
+  const isKeyChanged = error instanceof ClientError && error.code === 'key-changed'
+  const isFailureVisible = message?.amends === undefined || message.amends.what === 'edit'
+  const state = message?.deliveries?.[recipient]?.state
   const wasSent = timesAgain > 0 || state === 'stored' || state === 'delivered'
-  return isUnreachable(error) || (isForNewKey && (wasSent || !isSeen))
+  return isUnreachable(error) || (isKeyChanged && (wasSent || !isFailureVisible))
 }
 
 /**
  * Returns the retry state of a row whose recipient is unreachable. Earlier failures for other reasons do not count
  * towards the backoff.
  */
-export function askLater(
-  { clock, timings, random }: MessengerParts,
-  { attempts: before, unreadyAtMs }: Tried,
-): Required<Tried> {
+export function nextUnreachableRetry(
+  { clock, timings, random }: MessengerDeps,
+  { attempts: before, unreadyAtMs }: RetryState,
+): Required<RetryState> {
   const nowMs = clock.nowMs()
   const attempts = unreadyAtMs === undefined ? 1 : before + 1
   const delayMs = backoffMs(attempts, timings.unreadyFromMs, timings.unreadyMaxMs, random)
@@ -59,9 +59,9 @@ export function askLater(
 }
 
 /** Returns when a postponed row is due, correcting for a clock that was changed meanwhile. */
-export function dueAtOf(parts: MessengerParts, { dueAtMs, unreadyAtMs }: Tried): number {
-  const { repeatMaxMs, unreadyMaxMs } = parts.timings
-  return dueWithin(parts, dueAtMs, unreadyAtMs === undefined ? repeatMaxMs : unreadyMaxMs)
+export function retryDueAtOf(deps: MessengerDeps, { dueAtMs, unreadyAtMs }: RetryState): number {
+  const { repeatMaxMs, unreadyMaxMs } = deps.timings
+  return clampDueTime(deps, dueAtMs, unreadyAtMs === undefined ? repeatMaxMs : unreadyMaxMs)
 }
 
 /**
@@ -69,8 +69,8 @@ export function dueAtOf(parts: MessengerParts, { dueAtMs, unreadyAtMs }: Tried):
  * of several commands in a row.
  */
 export function retryNowAtMs(
-  { clock, timings }: MessengerParts,
-  { dueAtMs, unreadyAtMs = 0 }: Tried,
+  { clock, timings }: MessengerDeps,
+  { dueAtMs, unreadyAtMs = 0 }: RetryState,
 ): number {
   return Math.min(dueAtMs, Math.max(clock.nowMs(), unreadyAtMs + timings.unreadyFromMs))
 }

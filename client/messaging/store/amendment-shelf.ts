@@ -1,13 +1,13 @@
 /** Locates the history rows that hold our own message updates: edits, reactions and deletions. */
-import { textKey } from '../runtime/messenger-parts.js'
+import { messageKeyOf } from '../runtime/messenger-parts.js'
 import type { HistoryRow } from './message-store.js'
 
-export function amendmentsShelf(conversation: string): string {
+export function updatesPartitionOf(conversation: string): string {
   return `${conversation}/amendments`
 }
 
 /** Returns the key of the message that an edit or a reaction belongs to, or undefined for any other row. */
 export function targetKeyOf({ conversation, amends }: HistoryRow): string | undefined {
   if (amends?.what !== 'edit' && amends?.what !== 'reaction') return undefined
-  return textKey(conversation, amends.writer, amends.id)
+  return messageKeyOf(conversation, amends.writer, amends.id)
 }

@@ -5,15 +5,15 @@
  *
  * The names of tables and of row properties are stored as they are, and must not change.
  */
-import type { ContactWord } from '../../../proto/requests/contact-words.js'
+import type { ContactToken } from '../../../proto/requests/contact-words.js'
 import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { Receipt } from '../../core/polls/cast-ballot.js'
-import type { Draw } from '../../core/polls/draw-ticket.js'
+import type { TicketRequest } from '../../core/polls/draw-ticket.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { GroupEntry } from '../content/group-door.js'
 import type { HistoryPart } from '../content/history-content.js'
-import type { RefusalReason } from '../content/knock.js'
-import type { TextLifetime } from '../content/text-lifetime.js'
+import type { JoinRefusalReason } from '../content/knock.js'
+import type { MessageLifetime } from '../content/text-lifetime.js'
 import type { Roles } from '../mls/roles.js'
 import type { TextPage } from './bare-texts.js'
 
@@ -112,7 +112,7 @@ export type KeyChange =
   | 'claimed-again'
 
 /** One name's stored reaction to a message. */
-export interface ReactionPart {
+export interface StoredReaction {
   /** The emoji, or empty if the reaction was withdrawn. */
   readonly emoji: string
   /** The time of the reaction by its sender's clock. The latest reaction counts. */
@@ -120,10 +120,10 @@ export interface ReactionPart {
 }
 
 /** The reactions to a message, by the name that reacted. */
-export type Reactions = Readonly<Record<string, ReactionPart>>
+export type Reactions = Readonly<Record<string, StoredReaction>>
 
 /** One version of an edited message. */
-export interface TextVersion {
+export interface MessageVersion {
   /** The id of the original message, or of the edit that made this version. */
   readonly id: Uint8Array
   readonly text: string
@@ -132,7 +132,7 @@ export interface TextVersion {
 }
 
 /** The kind of a message update, and the message that it applies to. */
-export interface AmendedText {
+export interface UpdateTarget {
   /** The kind of update. `lifetime` applies to no single message, but to all later ones in the conversation. */
   readonly what: 'reaction' | 'edit' | 'deletion' | 'lifetime'
   /** The author of the updated message. */
@@ -178,7 +178,7 @@ export interface HistoryRow extends Row {
   readonly isAfterRemoval?: boolean
   readonly reactions?: Reactions
   /** The versions of an edited message, oldest first. The last is the current one. */
-  readonly versions?: readonly TextVersion[]
+  readonly versions?: readonly MessageVersion[]
   /** For a message that was edited on this device, the delivery state of the last edit by recipient name. */
   readonly editDeliveries?: Readonly<Record<string, Delivery>>
   /** True if the message was deleted for all members. None of its content remains in the row. */
@@ -189,14 +189,14 @@ export interface HistoryRow extends Row {
    */
   readonly isBrought?: boolean
   /** The conversation's lifetime setting, as the author knew it. Absent if none had ever been set. */
-  readonly lifetime?: TextLifetime
+  readonly lifetime?: MessageLifetime
   /** When the message disappears, by the nodes' clocks. Absent if it does not, or has not been sent yet. */
   readonly endsAtMs?: number
   /**
    * Set if the row is not a message, but our own update of one. It has an id and deliveries like a message, so that it
    * is delivered as reliably. Such rows have a partition of their own (`../conversations/amendments.ts`).
    */
-  readonly amends?: AmendedText
+  readonly amends?: UpdateTarget
 }
 
 /** Our membership status in a conversation. */
@@ -252,7 +252,7 @@ export interface ConversationRow extends Row {
    */
   readonly deletedUntilMs?: number
   /** The lifetime of new messages. Absent if it has never been set. */
-  readonly lifetime?: TextLifetime
+  readonly lifetime?: MessageLifetime
   /** The member who set the lifetime, if known. */
   readonly lifetimeBy?: string
   /** True if our inviter may not set the lifetime, and no member who may has stated it to us yet. */
@@ -265,7 +265,7 @@ export interface ConversationRow extends Row {
   /**
    * The group's join link and its join requests (`door` is the stored name). Absent if the group has never had a link.
    */
-  readonly door?: DoorPart
+  readonly door?: JoinLinkState
   /** The former members of the group. No link admits them without approval. */
   readonly formerMembers?: readonly string[]
 }
@@ -279,27 +279,27 @@ export interface SuccessorOffer {
 /**
  * The join link of a group, and the join requests that came through it. `knocks` is the stored name of join requests.
  */
-export interface DoorPart {
+export interface JoinLinkState {
   /** The current link. Absent if it is turned off. */
-  readonly link?: LinkPart
+  readonly link?: StoredJoinLink
   /** The time of the link's last change, by the clock of the member who made it, and the id of that change. */
   readonly setAtMs: number
   readonly id: Uint8Array
   /** The secrets of the most recently withdrawn links. */
   readonly former: readonly Uint8Array[]
-  readonly knocks: readonly KnockPart[]
+  readonly knocks: readonly StoredJoinRequest[]
   /** The number of join requests on one day. Days are counted from 1970, by the nodes' clocks. */
   readonly knocksOfDay?: { readonly day: number; readonly count: number }
 }
 
 /** The secret of a join link, and its admission rule. */
-export interface LinkPart {
+export interface StoredJoinLink {
   readonly secret: Uint8Array
   readonly entry: GroupEntry
 }
 
 /** A join request that this device has received, directly or from another member. */
-export interface KnockPart {
+export interface StoredJoinRequest {
   readonly name: string
   readonly id: Uint8Array
   readonly deviceKey: Uint8Array
@@ -324,7 +324,7 @@ export interface LeafRow {
 }
 
 /** A removal that was announced and is not committed yet. */
-export interface RemovalPart {
+export interface AnnouncedRemoval {
   /** When the announcement arrived, by the nodes' clocks. */
   readonly atMs: number
   readonly name: string
@@ -352,7 +352,7 @@ export interface GroupRow extends Row {
    * (`../groups/unknown-members.ts`).
    */
   readonly unchecked?: readonly Uint8Array[]
-  readonly removals?: readonly RemovalPart[]
+  readonly removals?: readonly AnnouncedRemoval[]
   /** The members that temporarily have no device in the group (`../groups/departures.ts`). */
   readonly awaited?: readonly string[]
   /** Whether another member has sent a message in the group. */
@@ -373,24 +373,24 @@ export interface GroupRow extends Row {
 }
 
 /** The secret state of an MLS group, as `encodeGroup` serialises it. */
-export interface StateRow extends Row {
+export interface GroupStateRow extends Row {
   readonly state: Uint8Array
 }
 
-export interface LetterPart {
+export interface StoredEnvelope {
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
   readonly receiptKey: Uint8Array
 }
 
 /** The envelope that submits a commit to the sequencer. */
-export interface OrderedPart extends LetterPart {
+export interface StoredCommitEnvelope extends StoredEnvelope {
   /** The slot that the commit claims. Absent in rows of earlier versions, where it is the group's id and `epoch`. */
   readonly order?: CommitOrder
 }
 
 /** A commit of ours that the sequencer has not confirmed yet. The key is the group. */
-export interface PendingRow extends Row, OrderedPart {
+export interface PendingCommitRow extends Row, StoredCommitEnvelope {
   readonly epoch: number
   readonly commit: Uint8Array
   readonly welcome?: Uint8Array
@@ -406,7 +406,7 @@ export interface PendingRow extends Row, OrderedPart {
 }
 
 /** The last commit of a group, until the sequencer has confirmed that it holds its slot. The key is the group. */
-export interface UnprovenRow extends Row, OrderedPart {
+export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
   /** The epoch whose slot the commit claims. */
   readonly epoch: number
   readonly commit: Uint8Array
@@ -421,7 +421,7 @@ export interface UnprovenRow extends Row, OrderedPart {
   /** Since when the sequencer has not answered, as in `PendingCommitRow`. */
   readonly silentSinceMs?: number | undefined
   /** The commits that followed while the sequencer did not answer. They are checked next, in this order. */
-  readonly later?: readonly UnprovenRow[]
+  readonly later?: readonly UnprovenCommitRow[]
 }
 
 /**
@@ -455,13 +455,13 @@ export interface GroupChangeRow extends Row {
 }
 
 /** The field of rows that may wait for a registered name that cannot receive messages yet. */
-export interface ForUnready {
+export interface AwaitsRecipient {
   /** When the name was last found unable to receive. Absent if the row does not wait for that. */
   readonly unreadyAtMs?: number | undefined
 }
 
 /** An outgoing message that is not encrypted yet. The key is that of its history row. */
-export interface DraftRow extends Row, ForUnready {
+export interface DraftRow extends Row, AwaitsRecipient {
   readonly conversation: string
   /** How often the message was resent, as in `OutboxRow`. */
   readonly timesAgain?: number
@@ -470,7 +470,7 @@ export interface DraftRow extends Row, ForUnready {
   readonly dueAtMs: number
 }
 
-export interface OutboxRow extends Row, LetterPart, ForUnready {
+export interface OutboxRow extends Row, StoredEnvelope, AwaitsRecipient {
   /** The epoch for which the envelope's message was encrypted. */
   readonly epoch?: number | undefined
   /** When a node accepted the envelope, by the nodes' clocks. */
@@ -539,7 +539,7 @@ export interface WaitingRow extends Row {
  * Pending receipts, or other answers that the sender of received messages has yet to get. `owed` is the table's stored
  * name.
  */
-export interface OwedRow extends Row {
+export interface PendingReceiptRow extends Row {
   readonly conversation: string
   readonly name: string
   readonly ids: readonly Uint8Array[]
@@ -560,7 +560,7 @@ export interface OwedRow extends Row {
 }
 
 /** One of our key packages, with its secrets. The key is the package's reference. */
-export interface PackageRow extends Row {
+export interface KeyPackageRow extends Row {
   readonly package: Uint8Array
   readonly secrets: Uint8Array
   readonly isLastResort: boolean
@@ -622,7 +622,7 @@ export interface ContactRow extends Row {
  * When our mailbox at a home node was last read. The key is the node (hex). An empty key stands for any node, from
  * before these rows were stored.
  */
-export interface HomeRow extends Row {
+export interface HomeNodeRow extends Row {
   /** When everything that the node held had last been fetched, by the node's clock. */
   readonly readAtMs: number
   /** The same time by our own clock. Absent if it was not recorded. */
@@ -633,7 +633,7 @@ export interface HomeRow extends Row {
  * A resync of a group that may have advanced while we were offline. No commit builds on our state until a member has
  * confirmed that it is current. The key is the group, and `doubts` is the table's stored name.
  */
-export interface DoubtRow extends Row {
+export interface ResyncRow extends Row {
   /** When the resync began, by the nodes' clocks. */
   readonly sinceMs: number
   /** The ids of our rejoin requests. A receipt for one of them confirms that our state is current. */
@@ -654,7 +654,7 @@ export interface DoubtRow extends Row {
  * Records that a member's device has asked to rejoin, or was added again. The key is the group and the device (hex).
  * Other modules use this table (`returns`) for the records that the optional fields describe.
  */
-export interface ReturnRow extends Row {
+export interface RejoinRow extends Row {
   /** Rejoin requests that are not later than this time count as handled. */
   readonly atMs: number
   /** Only in rows of `../groups/resync/missed-updates.ts`: a leaf update that is kept for absent members. */
@@ -687,13 +687,13 @@ export interface SeenRow extends Row {
  * Marks a received message as unread (`../conversations/unread-messages.ts`). The key is that of its history row, the
  * partition is its conversation, and `news` is the table's stored name.
  */
-export interface NewsRow extends Row {}
+export interface UnreadRow extends Row {}
 
 /**
  * Schedules the expiry of a disappearing message (`../conversations/endings.ts`). The key is that of its history row,
  * the partition is its conversation, and `endings` is the table's stored name.
  */
-export interface EndingRow extends Row {}
+export interface ExpiryRow extends Row {}
 
 /** A file that is stored on this device, completely or in part. The key is that of its message. */
 export interface FileRow extends Row {
@@ -707,7 +707,7 @@ export interface FileRow extends Row {
  * One chunk of a locally stored file. The key is the message and the chunk's number. The partition is the message, and
  * the position is the number.
  */
-export interface PieceRow extends Row {
+export interface ChunkRow extends Row {
   /** The encrypted chunk, as nodes store it. */
   readonly piece: Uint8Array
 }
@@ -756,7 +756,7 @@ export interface TransferRow extends Row {
 }
 
 /** The latest profile that a name has sent, without its picture. */
-export interface SaidProfile {
+export interface StoredProfile {
   /** The id of this version of the profile: 16 bytes. */
   readonly id: Uint8Array
   /** The display name, or empty for none. */
@@ -771,14 +771,14 @@ export interface SaidProfile {
 /** The profile of a name, and which of its devices have ours. The key is the name. Our own name has a row too. */
 export interface ProfileRow extends Row {
   /** The name's profile. Absent if it has sent none, or the profile was removed on this device. */
-  readonly said?: SaidProfile
+  readonly said?: StoredProfile
   /** The id of a profile that was removed on this device, so that it can be requested again. */
   readonly removedId?: Uint8Array
   /** For each of the name's devices (hex): the id of our profile that it was sent, and when, by the nodes' clocks. */
-  readonly told?: Readonly<Record<string, ToldProfile>>
+  readonly told?: Readonly<Record<string, SentProfile>>
 }
 
-export interface ToldProfile {
+export interface SentProfile {
   readonly id: Uint8Array
   readonly atMs: number
   /** Whether the device has confirmed that it has the profile. */
@@ -789,9 +789,9 @@ export interface ToldProfile {
  * The contact tokens by which a name's home nodes recognise envelopes from its contacts (`words` is their stored name).
  * The key is the name. Our own name has a row too.
  */
-export interface WordsRow extends Row {
+export interface ContactTokensRow extends Row {
   /** The tokens, newest first. For other names only the newest is kept. */
-  readonly words: readonly ContactWord[]
+  readonly words: readonly ContactToken[]
   /** When the newest token arrived or was created, by the nodes' clocks. */
   readonly sinceMs: number
   /** For another name, its owner key at that time. */
@@ -815,16 +815,16 @@ export interface JoiningRow extends Row {
   /** When we made the request, by the nodes' clocks. */
   readonly askedAtMs: number
   /** The members to whom the request was sent. */
-  readonly asked: readonly AskedPart[]
+  readonly asked: readonly AskedMember[]
   /** True if no member has admitted us within a week. */
   readonly isUnanswered?: boolean
 }
 
-export interface AskedPart {
+export interface AskedMember {
   readonly name: string
   readonly devices: readonly Uint8Array[]
   /** The reason that this member gave for refusing the request. */
-  readonly refusal?: RefusalReason
+  readonly refusal?: JoinRefusalReason
 }
 
 /**
@@ -837,7 +837,7 @@ export interface PollRow extends Row {
   readonly openedAtMs: number
   readonly endsAtMs: number
   /** The state of obtaining our ticket. Absent if the federation's members have not been asked yet. */
-  readonly draw?: Draw
+  readonly draw?: TicketRequest
   /** When a quorum had signed the ticket. */
   readonly drawnAtMs?: number
   /** An English sentence that says why this device requests no ticket. */
@@ -877,7 +877,7 @@ export interface PollDraftRow extends Row {
  */
 export interface PassRow extends Row {
   readonly endsAtMs: number
-  readonly draw: Draw
+  readonly draw: TicketRequest
   /** The pass, once a quorum has signed it. */
   readonly pass?: string
 }
@@ -885,30 +885,30 @@ export interface PassRow extends Row {
 export interface Tables {
   readonly conversations: ConversationRow
   readonly groups: GroupRow
-  readonly states: StateRow
-  readonly pendings: PendingRow
-  readonly unproven: UnprovenRow
+  readonly states: GroupStateRow
+  readonly pendings: PendingCommitRow
+  readonly unproven: UnprovenCommitRow
   readonly wishes: GroupChangeRow
   readonly drafts: DraftRow
   readonly outbox: OutboxRow
   readonly waiting: WaitingRow
-  readonly owed: OwedRow
-  readonly packages: PackageRow
+  readonly owed: PendingReceiptRow
+  readonly packages: KeyPackageRow
   readonly contacts: ContactRow
-  readonly homes: HomeRow
-  readonly doubts: DoubtRow
-  readonly returns: ReturnRow
+  readonly homes: HomeNodeRow
+  readonly doubts: ResyncRow
+  readonly returns: RejoinRow
   readonly history: HistoryRow
   readonly seen: SeenRow
-  readonly news: NewsRow
-  readonly endings: EndingRow
+  readonly news: UnreadRow
+  readonly endings: ExpiryRow
   readonly files: FileRow
-  readonly pieces: PieceRow
+  readonly pieces: ChunkRow
   readonly transfers: TransferRow
   readonly profiles: ProfileRow
   readonly pictures: PictureRow
   readonly joining: JoiningRow
-  readonly words: WordsRow
+  readonly words: ContactTokensRow
   readonly polls: PollRow
   readonly pollDrafts: PollDraftRow
   readonly passes: PassRow
@@ -916,7 +916,7 @@ export interface Tables {
 
 export type Table = keyof Tables
 
-export type Change =
+export type RowChange =
   | { readonly [T in Table]: { readonly table: T; readonly put: Tables[T] } }[Table]
   | { readonly table: Table; readonly remove: string }
   /** Removes the rows of a partition whose position is lower than `removeBelow`. */
@@ -927,7 +927,7 @@ export type Change =
  * may contain only strings, finite numbers, booleans and bytes, in plain objects and arrays, because not every
  * implementation preserves other types.
  */
-export interface MessageMemory {
+export interface MessageStore {
   /** Returns every row of a table, in any order. */
   all<T extends Table>(table: T): Promise<readonly Tables[T][]>
   get<T extends Table>(table: T, key: string): Promise<Tables[T] | undefined>
@@ -949,7 +949,7 @@ export interface MessageMemory {
    * Saves changes atomically. It resolves when all are durable. If it rejects, either all or none were saved.
    * @throws NothingSavedError if it is certain that none were saved
    */
-  commit(changes: readonly Change[]): Promise<void>
+  commit(changes: readonly RowChange[]): Promise<void>
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Reads a whole partition of a table, page by page. */
-import type { MessageMemory, Table, Tables } from './message-store.js'
+import type { MessageStore, Table, Tables } from './message-store.js'
 
 const pageRowsMax = 200
 
@@ -9,26 +9,26 @@ const pageRowsMax = 200
  * @param pageRows The number of rows that are read at a time.
  * @param start Only rows with a lower position are yielded.
  */
-export async function* rowsOf<T extends Table>(
-  memory: Pick<MessageMemory, 'page'>,
+export async function* readPartition<T extends Table>(
+  store: Pick<MessageStore, 'page'>,
   table: T,
-  shelf: string,
+  partition: string,
   pageRows = pageRowsMax,
   start = Number.MAX_SAFE_INTEGER,
 ): AsyncGenerator<Tables[T], void, undefined> {
   let before = start
   /** The keys of the rows already yielded at the position where the last page ended. */
-  let known = new Set<string>()
+  let yieldedKeys = new Set<string>()
   let limit = pageRows
   for (;;) {
-    const page = await memory.page(table, shelf, before, limit)
-    const added = page.filter(({ key }) => !known.has(key))
+    const page = await store.page(table, partition, before, limit)
+    const added = page.filter(({ key }) => !yieldedKeys.has(key))
     yield* added
     if (page.length < limit) return
     // More rows share one position than fit into a page, so the page must grow.
     if (added.length === 0) limit *= 2
-    const place = page.at(-1)?.place ?? 0
-    known = new Set(page.filter((row) => row.place === place).map(({ key }) => key))
-    before = place + 1
+    const position = page.at(-1)?.place ?? 0
+    yieldedKeys = new Set(page.filter((row) => row.place === position).map(({ key }) => key))
+    before = position + 1
   }
 }

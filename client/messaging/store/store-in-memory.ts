@@ -1,8 +1,8 @@
 /** Creates a message store that lasts only as long as the process, for tests and temporary conversations. */
-import type { Change, MessageMemory, Row, Table, Tables } from './message-store.js'
-import { placeOnShelf, rowCount } from './places.js'
+import type { RowChange, MessageStore, Row, Table, Tables } from './message-store.js'
+import { positionInPartition, normaliseLimit } from './places.js'
 
-export function forgetfulMessageMemory(): MessageMemory {
+export function createInMemoryMessageStore(): MessageStore {
   const tables = new Map<Table, Map<string, Row>>()
   const rowsOf = (table: Table): Map<string, Row> => {
     const rows = tables.get(table) ?? new Map<string, Row>()
@@ -18,23 +18,23 @@ export function forgetfulMessageMemory(): MessageMemory {
       const row = rowsOf(table).get(key)
       return row && copied<T>(row)
     },
-    async page<T extends Table>(table: T, shelf: string, before: number, limit: number) {
+    async page<T extends Table>(table: T, partition: string, before: number, limit: number) {
       return [...rowsOf(table).values()]
-        .filter((row) => row.shelf === shelf && (row.place ?? 0) < before)
+        .filter((row) => row.shelf === partition && (row.place ?? 0) < before)
         .sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
-        .slice(0, rowCount(limit))
+        .slice(0, normaliseLimit(limit))
         .map((row) => copied<T>(row))
     },
     async commit(changes) {
       // The changes are copied and checked first, so that an invalid row changes nothing.
       const copies = structuredClone(changes)
-      for (const change of copies) if ('put' in change) placeOnShelf(change.put)
+      for (const change of copies) if ('put' in change) positionInPartition(change.put)
       for (const change of copies) apply(rowsOf(change.table), change)
     },
   }
 }
 
-function apply(rows: Map<string, Row>, change: Change): void {
+function apply(rows: Map<string, Row>, change: RowChange): void {
   if ('put' in change) rows.set(change.put.key, change.put)
   else if ('remove' in change) rows.delete(change.remove)
   else {

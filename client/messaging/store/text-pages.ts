@@ -1,11 +1,11 @@
 /** Reads the texts of a conversation's messages page by page, for a search. */
 import type { BareText, TextPage } from './bare-texts.js'
-import type { HistoryRow, MessageMemory } from './message-store.js'
-import { rowsOf } from './row-pages.js'
+import type { HistoryRow, MessageStore } from './message-store.js'
+import { readPartition } from './row-pages.js'
 
 const pageRows = 200
 
-export function bareTexts(rows: readonly HistoryRow[]): BareText[] {
+export function toBareTexts(rows: readonly HistoryRow[]): BareText[] {
   return rows
     .filter(({ kind, text }) => kind === 'text' && text !== '')
     .map(({ key, place = 0, text, endsAtMs }) => {
@@ -14,17 +14,17 @@ export function bareTexts(rows: readonly HistoryRow[]): BareText[] {
 }
 
 /** Returns a page of message texts from the store's search index if it has one, and otherwise from the history rows. */
-export async function textPage(
-  memory: MessageMemory,
+export async function readTextPage(
+  store: MessageStore,
   conversation: string,
   before: number,
 ): Promise<TextPage> {
-  if (memory.texts !== undefined) return memory.texts(conversation, before)
+  if (store.texts !== undefined) return store.texts(conversation, before)
   const rows: HistoryRow[] = []
-  for await (const row of rowsOf(memory, 'history', conversation, pageRows + 1, before)) {
+  for await (const row of readPartition(store, 'history', conversation, pageRows + 1, before)) {
     const from = rows.at(-1)?.place ?? 0
-    if (rows.length >= pageRows && row.place !== from) return { texts: bareTexts(rows), from }
+    if (rows.length >= pageRows && row.place !== from) return { texts: toBareTexts(rows), from }
     rows.push(row)
   }
-  return { texts: bareTexts(rows), from: 0 }
+  return { texts: toBareTexts(rows), from: 0 }
 }

@@ -7,39 +7,39 @@ import { ClientError } from '../../core/errors.js'
 import type { MessengerEvent } from '../events.js'
 import type { TextPage } from './bare-texts.js'
 import {
-  type Change,
-  type EndingRow,
+  type RowChange,
+  type ExpiryRow,
   type FileRow,
   type HistoryRow,
-  type MessageMemory,
+  type MessageStore,
   NothingSavedError,
   type Row,
   type Table,
   type Tables,
 } from './message-store.js'
-import { textPage } from './text-pages.js'
+import { readTextPage } from './text-pages.js'
 
 /** The tables that are mirrored in memory. The others are large, and are read one row at a time. */
-const mirrored = [
+const mirroredTables = [
   ...(['conversations', 'groups', 'pendings', 'unproven', 'wishes'] as const),
   ...(['drafts', 'outbox', 'waiting', 'owed', 'packages', 'contacts'] as const),
   ...(['homes', 'doubts', 'returns', 'profiles', 'transfers', 'joining', 'words'] as const),
 ]
-export type MirroredTable = (typeof mirrored)[number]
+export type MirroredTable = (typeof mirroredTables)[number]
 
 /** Reads the mirrored rows as the last completed step left them. */
-export interface Reading {
+export interface RowReader {
   find<T extends MirroredTable>(table: T, key: string): Tables[T] | undefined
   list<T extends MirroredTable>(table: T): Tables[T][]
 }
 
 /** Reads and changes rows within a step. Reads include the step's own changes, unless a method says otherwise. */
-export interface Transaction extends Reading {
+export interface Transaction extends RowReader {
   get<T extends Table>(table: T, key: string): Promise<Tables[T] | undefined>
   /** Returns a page of a conversation's history, newest first. */
   page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]>
   /** Returns a conversation's expiry rows as they were before the step, the soonest first. */
-  endings(conversation: string, before: number, limit: number): Promise<readonly EndingRow[]>
+  endings(conversation: string, before: number, limit: number): Promise<readonly ExpiryRow[]>
   /** Returns the stored files as they were before the step. */
   files(): Promise<readonly FileRow[]>
   put<T extends Table>(table: T, row: Tables[T]): void
@@ -51,14 +51,14 @@ export interface Transaction extends Reading {
   nextNumber(): number
 }
 
-export const seenShelf = 'seen'
+export const seenPartition = 'seen'
 
-export class Transactions implements Reading {
-  readonly #memory: MessageMemory
-  readonly #tell: (event: MessengerEvent) => void
+export class Transactions implements RowReader {
+  readonly #store: MessageStore
+  readonly #emit: (event: MessengerEvent) => void
   readonly #onStep: () => void
   readonly #rows = new Map<Table, Map<string, Row>>()
-  #number = 0
+  #lastNumber = 0
   #tail: Promise<unknown> = Promise.resolve()
   #fault: unknown
   #isClosed = false
@@ -69,30 +69,30 @@ export class Transactions implements Reading {
    * @param onStep Is called after each step that changed rows, since there may be new work.
    */
   static async open(
-    memory: MessageMemory,
-    tell: (event: MessengerEvent) => void,
+    memory: MessageStore,
+    emit: (event: MessengerEvent) => void,
     onStep: () => void,
   ): Promise<Transactions> {
-    const transactions = new Transactions(memory, tell, onStep)
-    for (const table of mirrored) {
+    const transactions = new Transactions(memory, emit, onStep)
+    for (const table of mirroredTables) {
       const rows = await memory.all(table)
       transactions.#rows.set(table, new Map(rows.map((row) => [row.key, row])))
     }
-    const [newest] = await memory.page('seen', seenShelf, Number.MAX_SAFE_INTEGER, 1)
+    const [newest] = await memory.page('seen', seenPartition, Number.MAX_SAFE_INTEGER, 1)
     const numbered = (['outbox', 'drafts', 'waiting', 'packages'] as const).flatMap((table) =>
       transactions.list(table).map(({ place }: Row) => place ?? 0),
     )
-    transactions.#number = numbered.reduce((a, b) => Math.max(a, b), newest?.place ?? 0)
+    transactions.#lastNumber = numbered.reduce((a, b) => Math.max(a, b), newest?.place ?? 0)
     return transactions
   }
 
   private constructor(
-    memory: MessageMemory,
-    tell: (event: MessengerEvent) => void,
+    memory: MessageStore,
+    emit: (event: MessengerEvent) => void,
     onStep: () => void,
   ) {
-    this.#memory = memory
-    this.#tell = tell
+    this.#store = memory
+    this.#emit = emit
     this.#onStep = onStep
   }
 
@@ -106,11 +106,11 @@ export class Transactions implements Reading {
 
   /** Returns a page of a conversation's history, newest first. */
   page(conversation: string, before: number, limit: number): Promise<readonly HistoryRow[]> {
-    return this.#memory.page('history', conversation, before, limit)
+    return this.#store.page('history', conversation, before, limit)
   }
 
   texts(conversation: string, before: number): Promise<TextPage> {
-    return textPage(this.#memory, conversation, before)
+    return readTextPage(this.#store, conversation, before)
   }
 
   /**
@@ -137,22 +137,22 @@ export class Transactions implements Reading {
 
   async #run<Result>(work: (transaction: Transaction) => Promise<Result>): Promise<Result> {
     if (this.#isClosed) throw new ClientError('closed', 'The messenger is closed.')
-    if (this.#fault !== undefined) throw memoryError(this.#fault)
-    const transaction = new RunningTransaction(this, this.#memory, () => ++this.#number)
+    if (this.#fault !== undefined) throw storeFailedError(this.#fault)
+    const transaction = new RunningTransaction(this, this.#store, () => ++this.#lastNumber)
     const result = await work(transaction)
     if (transaction.changes.length > 0) await this.#commit(transaction.changes)
-    for (const event of transaction.events) this.#tell(event)
+    for (const event of transaction.events) this.#emit(event)
     if (transaction.changes.length > 0) this.#onStep()
     return result
   }
 
-  async #commit(changes: readonly Change[]): Promise<void> {
+  async #commit(changes: readonly RowChange[]): Promise<void> {
     try {
-      await this.#memory.commit(changes)
+      await this.#store.commit(changes)
     } catch (fault) {
-      if (fault instanceof NothingSavedError) throw nothingSaved(fault)
+      if (fault instanceof NothingSavedError) throw nothingSavedError(fault)
       this.#fault = fault
-      throw memoryError(fault)
+      throw storeFailedError(fault)
     }
     for (const change of changes) {
       const rows = this.#rows.get(change.table)
@@ -164,13 +164,13 @@ export class Transactions implements Reading {
 }
 
 class RunningTransaction implements Transaction {
-  readonly changes: Change[] = []
+  readonly changes: RowChange[] = []
   readonly events: MessengerEvent[] = []
   readonly #overlay = new Map<Table, Map<string, Row | undefined>>()
 
   constructor(
-    readonly transactions: Reading,
-    readonly memory: MessageMemory,
+    readonly transactions: RowReader,
+    readonly memory: MessageStore,
     readonly nextNumber: () => number,
   ) {}
 
@@ -208,7 +208,7 @@ class RunningTransaction implements Transaction {
       .slice(0, limit)
   }
 
-  endings(conversation: string, before: number, limit: number): Promise<readonly EndingRow[]> {
+  endings(conversation: string, before: number, limit: number): Promise<readonly ExpiryRow[]> {
     return this.memory.page('endings', conversation, before, limit)
   }
 
@@ -217,13 +217,13 @@ class RunningTransaction implements Transaction {
   }
 
   put<T extends Table>(table: T, row: Tables[T]): void {
-    this.changes.push({ table, put: row } as Change)
-    this.#note(table, row.key, row)
+    this.changes.push({ table, put: row } as RowChange)
+    this.#setOverlay(table, row.key, row)
   }
 
   remove(table: Table, key: string): void {
     this.changes.push({ table, remove: key })
-    this.#note(table, key, undefined)
+    this.#setOverlay(table, key, undefined)
   }
 
   removeBelow(table: Table, shelf: string, place: number): void {
@@ -234,24 +234,24 @@ class RunningTransaction implements Transaction {
     this.events.push(event)
   }
 
-  #note(table: Table, key: string, row: Row | undefined): void {
+  #setOverlay(table: Table, key: string, row: Row | undefined): void {
     const changed = this.#overlay.get(table) ?? new Map<string, Row | undefined>()
     this.#overlay.set(table, changed)
     changed.set(key, row)
   }
 }
 
-function nothingSaved(cause: NothingSavedError): ClientError {
-  const sentence = `Could not save: ${cause.message}`
-  return new ClientError('memory', sentence, {}, { cause })
+function nothingSavedError(cause: NothingSavedError): ClientError {
+  const message = `Could not save: ${cause.message}`
+  return new ClientError('memory', message, {}, { cause })
 }
 
 /** Whether a step failed only because the disk was full, so that a later one may succeed. */
-export function isForNow(error: unknown): boolean {
+export function isDiskFullError(error: unknown): boolean {
   return error instanceof ClientError && error.cause instanceof NothingSavedError
 }
 
-function memoryError(cause: unknown): ClientError {
-  const sentence = 'Saving messages failed, and the last ones may be lost. Restart Rookery.'
-  return new ClientError('memory', sentence, {}, { cause })
+function storeFailedError(cause: unknown): ClientError {
+  const message = 'Saving messages failed, and the last ones may be lost. Restart Rookery.'
+  return new ClientError('memory', message, {}, { cause })
 }

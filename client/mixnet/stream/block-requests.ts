@@ -11,7 +11,7 @@ const credit = { first: 200, max: 600, perMessage: 30, perSecond: 0.5 }
 const hashBytes = 32
 const addressBytes = 96
 
-export class BlockRequests {
+export class ReplyBlockLimiter {
   #credit = credit.first
   #creditAtMs = performance.now()
 

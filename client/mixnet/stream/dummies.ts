@@ -23,7 +23,7 @@ const stockMax = new Map([
 /** The number of reply blocks in a supply dummy: as many as fit into one packet. */
 const blocksPerSupply = 3
 /** The number of unused reply blocks above which supply dummies carry none. They look the same either way. */
-const spareBlocksMax = 100
+const unusedBlocksMax = 100
 /**
  * The time after which the client counts as stuck if it has not written a dummy's packet. The SDK writes none for a
  * reply whose block has expired.
@@ -40,14 +40,14 @@ export function dummyPrefix(secret: Uint8Array): Uint8Array {
   return blake3(secret, { context: new TextEncoder().encode('rookery dummy prefix'), dkLen: 16 })
 }
 
-export interface DummyParts {
+export interface DummyDeps {
   readonly enqueue: (queue: number, packet: Uint8Array) => void
   /** Called when the client no longer produces packets, and must be replaced. */
   readonly onStuck: () => void
 }
 
-export class Dummies {
-  readonly #parts: DummyParts
+export class DummyGenerator {
+  readonly #deps: DummyDeps
   readonly #stock = new Map([...stockMax.keys()].map((queue) => [queue, 0]))
   #client: NymClient | undefined
   #secret: Uint8Array | undefined
@@ -58,8 +58,8 @@ export class Dummies {
   /** The dummy that is being created. The client creates one at a time, so that we know the kind of each packet. */
   #making: { readonly queue: number; readonly timer: ReturnType<typeof setTimeout> } | undefined
 
-  constructor(parts: DummyParts) {
-    this.#parts = parts
+  constructor(deps: DummyDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -86,7 +86,7 @@ export class Dummies {
     clearTimeout(timer)
     this.#making = undefined
     this.#stock.set(queue, (this.#stock.get(queue) ?? 0) + 1)
-    this.#parts.enqueue(queue, packet)
+    this.#deps.enqueue(queue, packet)
     // Refill in a later turn, so that the thread can handle real messages in between.
     setTimeout(() => this.#refill())
   }
@@ -127,7 +127,7 @@ export class Dummies {
     const isReply = this.#blocks > 0 && fullness(replyDummies) <= fullness(supplyDummies)
     const queue = isReply ? replyDummies : supplyDummies
     if (fullness(queue) >= 1) return
-    this.#making = { queue, timer: setTimeout(this.#parts.onStuck, writeMsMax) }
+    this.#making = { queue, timer: setTimeout(this.#deps.onStuck, writeMsMax) }
     // If the client refuses the dummy, the timeout above reports it as stuck.
     this.#make(client, isReply).catch(() => {})
   }
@@ -137,7 +137,7 @@ export class Dummies {
       this.#blocks -= 1
       return client.send_reply(this.#mark, this.#ownTag)
     }
-    return this.#blocks > spareBlocksMax
+    return this.#blocks > unusedBlocksMax
       ? client.send_regular_message(this.#mark, client.selfAddress())
       : client.send_anonymous_message(this.#mark, client.selfAddress(), blocksPerSupply)
   }

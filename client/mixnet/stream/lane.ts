@@ -3,7 +3,7 @@
  * with its own sender tags.
  */
 import { PacketTraffic } from '../packet-traffic.js'
-import { BlockRequests } from './block-requests.js'
+import { ReplyBlockLimiter } from './block-requests.js'
 import type { PacketKind } from './pacer.js'
 import type { PausableClock } from './pausable-clock.js'
 import type { NymClient } from './sdk-bindings.js'
@@ -18,7 +18,7 @@ export type LaneJob =
     }
   | { readonly kind: 'reply'; senderTag: string; bytes: Uint8Array }
 
-export interface LaneParts {
+export interface LaneDeps {
   readonly clock: PausableClock
   readonly enqueue: (packet: Uint8Array, kind: PacketKind) => void
   /**
@@ -46,8 +46,8 @@ const dropMs = 1_000
 
 export class Lane {
   readonly traffic = new PacketTraffic()
-  readonly blockRequests = new BlockRequests()
-  readonly #parts: LaneParts
+  readonly blockRequests = new ReplyBlockLimiter()
+  readonly #deps: LaneDeps
   readonly #jobs = new Map<number, LaneJob>()
   /** The messages that the SDK has, each with the total number of sent packets at which it will have left. */
   #leaving: { readonly id: number; readonly packets: number }[] = []
@@ -59,8 +59,8 @@ export class Lane {
   #bulkUntil = 0
   #dropTimer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(parts: LaneParts) {
-    this.#parts = parts
+  constructor(deps: LaneDeps) {
+    this.#deps = deps
   }
 
   /** Starts feeding messages to the client, which has just started. */
@@ -80,7 +80,7 @@ export class Lane {
 
   /** Rejects the messages that have not been given to the SDK yet. */
   refuseWaiting(reason: unknown): void {
-    for (const id of this.#jobs.keys()) this.#parts.onDone(id, reason)
+    for (const id of this.#jobs.keys()) this.#deps.onDone(id, reason)
     this.#jobs.clear()
   }
 
@@ -88,21 +88,21 @@ export class Lane {
   write(packet: Uint8Array): void {
     this.#written += 1
     this.traffic.noteWritten()
-    const asked = this.#written <= this.#bulkUntil ? 'bulk' : 'message'
-    this.#parts.enqueue(packet, this.#written <= this.#expected ? asked : 'unasked')
-    if (this.#left < this.#written) this.#parts.clock.pause()
+    const expectedKind = this.#written <= this.#bulkUntil ? 'bulk' : 'message'
+    this.#deps.enqueue(packet, this.#written <= this.#expected ? expectedKind : 'unasked')
+    if (this.#left < this.#written) this.#deps.clock.pause()
   }
 
   noteLeft(): void {
     this.#left += 1
     this.traffic.noteLeft()
-    if (this.#left === this.#written) this.#parts.clock.resume()
+    if (this.#left === this.#written) this.#deps.clock.resume()
     this.proceed()
   }
 
   /** Reports the messages that have left, and gives the SDK further ones. Call it also when `isPaced` has changed. */
   proceed(): void {
-    this.#accept(this.#parts.isPaced() ? this.#left : Number.POSITIVE_INFINITY)
+    this.#accept(this.#deps.isPaced() ? this.#left : Number.POSITIVE_INFINITY)
     clearTimeout(this.#dropTimer)
     const isExpecting = this.#leaving.length > 0 || this.#expected > this.#written
     if (isExpecting) this.#dropTimer = setTimeout(() => this.#acceptDropped(), dropMs)
@@ -111,7 +111,7 @@ export class Lane {
 
   #accept(left: number): void {
     while (this.#leaving[0] !== undefined && this.#leaving[0].packets <= left) {
-      this.#parts.onDone(this.#leaving[0].id)
+      this.#deps.onDone(this.#leaving[0].id)
       this.#leaving.shift()
     }
   }
@@ -129,13 +129,13 @@ export class Lane {
   async #feed(client: NymClient): Promise<void> {
     for (const [id, job] of this.#jobs) {
       if (
-        this.#parts.isPaced() &&
+        this.#deps.isPaced() &&
         Math.max(this.#written, this.#expected) - this.#left > waitingMax
       )
         return
       this.#jobs.delete(id)
       this.#isFeeding = true
-      const packets = this.#expect(job)
+      const packets = this.#expectPackets(job)
       try {
         await handOver(client, job)
         this.#leaving.push({ id, packets })
@@ -143,7 +143,7 @@ export class Lane {
         // A trap leaves the instance in an unknown state. The uncaught error makes the transport start a new thread.
         if (error instanceof WebAssembly.RuntimeError) throw error
         this.#expected -= packetsOf(job)
-        this.#parts.onDone(id, error)
+        this.#deps.onDone(id, error)
       }
       this.proceed()
       this.#isFeeding = false
@@ -154,7 +154,7 @@ export class Lane {
    * Counts a message's expected packets. Returns the total number of sent packets at which it will have left, at the
    * earliest.
    */
-  #expect(job: LaneJob): number {
+  #expectPackets(job: LaneJob): number {
     const packets = packetsOf(job)
     this.#expected = Math.max(this.#written, this.#expected) + packets
     if (job.kind === 'send' && job.isBulk) this.#bulkUntil = this.#expected

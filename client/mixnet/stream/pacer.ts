@@ -24,7 +24,7 @@ const bulkBacklogMax = 4
  */
 const catchUpMsMax = 100
 
-export interface PacerParts {
+export interface PacerDeps {
   readonly send: (packet: Uint8Array) => void
   /** Called when a packet has left its queue. `bytes` is 0 if the packet was discarded. */
   readonly onLeft: (queue: number, bytes: number) => void
@@ -41,15 +41,15 @@ export interface PacerParts {
  */
 export type PacketKind = 'message' | 'bulk' | 'unasked'
 
-interface Waiting {
+interface QueuedPacket {
   readonly packet: Uint8Array
   readonly kind: PacketKind
 }
 
 export class Pacer {
-  readonly #parts: PacerParts
+  readonly #deps: PacerDeps
   /** The lanes that have waiting packets, in round-robin order, so that a message does not wait behind a file. */
-  readonly #lanes = new Map<number, Waiting[]>()
+  readonly #lanes = new Map<number, QueuedPacket[]>()
   readonly #dummies = new Map<number, Uint8Array[]>([
     [replyDummies, []],
     [supplyDummies, []],
@@ -62,9 +62,9 @@ export class Pacer {
   #suppliesDue = 0
   #cancelTimer: (() => void) | undefined
 
-  constructor(parts: PacerParts) {
-    this.#parts = parts
-    this.#activeAtMs = parts.nowMs()
+  constructor(deps: PacerDeps) {
+    this.#deps = deps
+    this.#activeAtMs = deps.nowMs()
   }
 
   /** Sets the rate of the stream. Without a pace, packets leave at once. */
@@ -87,7 +87,7 @@ export class Pacer {
 
   noteActivity(): void {
     const slotMs = this.#slotMs()
-    this.#activeAtMs = this.#parts.nowMs()
+    this.#activeAtMs = this.#deps.nowMs()
     if (this.#slotMs() !== slotMs) this.#restart()
   }
 
@@ -113,7 +113,7 @@ export class Pacer {
   discard(): void {
     const lanes = [...this.#lanes]
     this.#lanes.clear()
-    for (const [lane, waiting] of lanes) for (const _ of waiting) this.#parts.onLeft(lane, 0)
+    for (const [lane, waiting] of lanes) for (const _ of waiting) this.#deps.onLeft(lane, 0)
   }
 
   /**
@@ -124,12 +124,12 @@ export class Pacer {
     this.#cancelTimer?.()
     this.#cancelTimer = undefined
     if (!this.#isOpen) return
-    if (this.#pace !== undefined) this.#schedule(this.#parts.nowMs())
+    if (this.#pace !== undefined) this.#schedule(this.#deps.nowMs())
     else while (this.#sendReal());
   }
 
   #schedule(fromMs: number): void {
-    const { nowMs, random, startTimer } = this.#parts
+    const { nowMs, random, startTimer } = this.#deps
     const dueMs = fromMs - this.#slotMs() * Math.log(1 - random())
     this.#cancelTimer = startTimer(Math.max(0, dueMs - nowMs()), () => {
       this.#fillSlot()
@@ -143,7 +143,7 @@ export class Pacer {
   #slotMs(): number {
     const { slotMs = 0, idle, burst } = this.#pace ?? {}
     if (burst !== undefined && this.#burstSlots > 0) return burst.slotMs
-    const isIdle = idle !== undefined && this.#parts.nowMs() - this.#activeAtMs >= idle.afterMs
+    const isIdle = idle !== undefined && this.#deps.nowMs() - this.#activeAtMs >= idle.afterMs
     return isIdle ? idle.slotMs : slotMs
   }
 
@@ -162,7 +162,7 @@ export class Pacer {
    * could count the real packets from the missing supply dummies.
    */
   #fillSlot(): void {
-    if (this.#parts.random() < supplyShare)
+    if (this.#deps.random() < supplyShare)
       this.#suppliesDue = Math.min(this.#suppliesDue + 1, backlogMax)
     if (this.#sendReal()) return
     const order =
@@ -187,7 +187,7 @@ export class Pacer {
   }
 
   #send(queue: number, packet: Uint8Array): void {
-    this.#parts.send(packet)
-    this.#parts.onLeft(queue, packet.length)
+    this.#deps.send(packet)
+    this.#deps.onLeft(queue, packet.length)
   }
 }

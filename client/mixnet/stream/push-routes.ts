@@ -7,53 +7,53 @@
  */
 import { blake3 } from '@noble/hashes/blake3.js'
 
-const drawBytes = 16
+const randomValueBytes = 16
 /** The length of an ack's plaintext, which is its IV and the encrypted id of a fragment. */
 export const ackBytes = 21
 /**
  * The maximum number of entries per client, beyond which the oldest are evicted. A client has at most a few hundred
  * packets and reply blocks outstanding.
  */
-const namesMax = 8_192
+const entriesMax = 8_192
 
-export interface Route {
+export interface FrameRoute {
   readonly client: number
   /** The IV of the ack, or the key of the reply. */
   readonly drawn: Uint8Array
 }
 
-export class PushRoutes {
-  readonly #draws = new Map<number, Map<string, Uint8Array>>()
+export class FrameRouter {
+  readonly #valuesByClient = new Map<number, Map<string, Uint8Array>>()
 
   noteRandom(client: number, bytes: Uint8Array): void {
-    if (bytes.length !== drawBytes) return
+    if (bytes.length !== randomValueBytes) return
     const drawn = bytes.slice()
-    const draws = this.#draws.get(client) ?? new Map<string, Uint8Array>()
-    this.#draws.set(client, draws.set(nameOf(drawn), drawn).set(nameOf(blake3(drawn)), drawn))
-    for (const oldest of draws.keys()) {
-      if (draws.size <= namesMax) break
-      draws.delete(oldest)
+    const values = this.#valuesByClient.get(client) ?? new Map<string, Uint8Array>()
+    this.#valuesByClient.set(client, values.set(lookupKeyOf(drawn), drawn).set(lookupKeyOf(blake3(drawn)), drawn))
+    for (const oldest of values.keys()) {
+      if (values.size <= entriesMax) break
+      values.delete(oldest)
     }
   }
 
   /** Returns the route of the client that expects this plaintext, if any, and removes that route. */
-  take(plaintext: Uint8Array): Route | undefined {
-    const name = nameOf(plaintext)
-    for (const [client, draws] of this.#draws) {
-      const drawn = draws.get(name)
+  take(plaintext: Uint8Array): FrameRoute | undefined {
+    const lookupKey = lookupKeyOf(plaintext)
+    for (const [client, values] of this.#valuesByClient) {
+      const drawn = values.get(lookupKey)
       if (drawn === undefined) continue
-      draws.delete(nameOf(drawn))
-      draws.delete(nameOf(blake3(drawn)))
+      values.delete(lookupKeyOf(drawn))
+      values.delete(lookupKeyOf(blake3(drawn)))
       return { client, drawn }
     }
     return undefined
   }
 
   forget(client: number): void {
-    this.#draws.delete(client)
+    this.#valuesByClient.delete(client)
   }
 }
 
-function nameOf(bytes: Uint8Array): string {
+function lookupKeyOf(bytes: Uint8Array): string {
   return String.fromCharCode(...bytes.subarray(0, 8))
 }

@@ -15,10 +15,10 @@ export interface SdkEnvironment {
    * Called with the location in the SDK's source at which a client has panicked. The text of a panic could contain
    * anything, so it is dropped.
    */
-  readonly onPanic: (place: string) => void
+  readonly onPanic: (location: string) => void
 }
 
-export interface SdkClientParts {
+export interface SdkClientDeps {
   readonly clock: PausableClock
   readonly openSocket: (url: string) => object
   readonly onMessage: (bytes: Uint8Array, senderTag: string | undefined) => void
@@ -37,17 +37,17 @@ const senderTagBytes = 16
 
 export async function startSdkClient(
   { module, indexedDB, fetch, options, onPanic }: SdkEnvironment,
-  { clock, openSocket, onMessage, onRandom, stopped }: SdkClientParts,
+  { clock, openSocket, onMessage, onRandom, stopped }: SdkClientDeps,
 ): Promise<NymClient> {
   const silent = (): void => {}
   const error = (text: unknown): void => {
-    const place = /panicked at ([^\s:]+:\d+)/.exec(String(text))?.[1]
-    if (place !== undefined) onPanic(place)
+    const location = /panicked at ([^\s:]+:\d+)/.exec(String(text))?.[1]
+    if (location !== undefined) onPanic(location)
   }
   const scope = {
     ...clock.globals,
     fetch,
-    indexedDB: closingAt(stopped, indexedDB),
+    indexedDB: closeConnectionsOnAbort(stopped, indexedDB),
     // Silence the client, which logs every step, including addresses.
     console: { log: silent, info: silent, debug: silent, warn: silent, error },
     crypto: {
@@ -70,7 +70,7 @@ export async function startSdkClient(
  * Wraps IndexedDB so that its connections close when `stopped` fires. An open connection would keep the whole instance
  * in memory, and block the deletion of the database.
  */
-function closingAt(stopped: AbortSignal, factory: IDBFactory): Pick<IDBFactory, 'open'> {
+function closeConnectionsOnAbort(stopped: AbortSignal, factory: IDBFactory): Pick<IDBFactory, 'open'> {
   return {
     open(name, version) {
       const request = factory.open(name, version)

@@ -4,9 +4,9 @@
  */
 import { databaseName } from '../browser-messages.js'
 import { withTopology } from '../client-override.js'
-import { awaitGateway, GatewayChoiceError, ownAttempts } from '../gateway-choice.js'
+import { awaitGateway, GatewayChoiceError, ownGatewayAttempts } from '../gateway-choice.js'
 import { watchOutage } from '../gateway-outage.js'
-import { gatewayRoute } from '../gateway-route.js'
+import { createGatewayUrlResolver } from '../gateway-route.js'
 import type { PlainSocket } from '../gateway-websocket.js'
 import {
   type DatabaseContent,
@@ -30,7 +30,7 @@ export interface WorkerPlatform {
   readonly listen: (listener: (message: ToWorker) => void) => void
 }
 
-const trafficMs = 5_000
+const trafficReportIntervalMs = 5_000
 
 export async function runStreamWorker(start: WorkerStart, platform: WorkerPlatform): Promise<void> {
   try {
@@ -49,18 +49,18 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
   const name = databaseName(start.clientId)
   if (start.identity !== undefined) await writeDatabase(indexedDB, decodeIdentity(start.identity))
   const registered = registeredGateway(await readDatabase(indexedDB, name))
-  let own = registered
+  let ownGateway = registered
   const directory = new NetworkDirectory({
     apiUrls: start.apiUrls,
     fetch: globalThis.fetch.bind(globalThis),
     onRefreshed(directory) {
       const { rotations } = directory
       if (rotations !== undefined) tell({ kind: 'rotations', rotations })
-      if (own !== undefined) tell({ kind: 'listing', isListed: directory.isListed(own) })
+      if (ownGateway !== undefined) tell({ kind: 'listing', isListed: directory.isListed(ownGateway) })
     },
   })
   const hasFailed = registered !== undefined && start.failedBefore.includes(registered)
-  const attempt = hasFailed ? Math.max(start.attempt, ownAttempts) : start.attempt
+  const attempt = hasFailed ? Math.max(start.attempt, ownGatewayAttempts) : start.attempt
   const [gateway, module] = await Promise.all([
     awaitGateway(directory, { ...start.wish, registered }, attempt, (reason) =>
       tell({ kind: 'waiting', reason }),
@@ -68,8 +68,8 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
     platform.compileSdk(),
   ])
   const isRegistered = gateway.identity === registered && !start.isForgotten
-  own = gateway.identity
-  tell({ kind: 'starting', gateway: own })
+  ownGateway = gateway.identity
+  tell({ kind: 'starting', gateway: ownGateway })
   if (registered !== undefined && !isRegistered) await forgetRegistration(indexedDB, name)
   const loadIdentity = async (): Promise<DatabaseContent> => {
     const content = await readDatabase(indexedDB, name)
@@ -93,13 +93,13 @@ async function run(start: WorkerStart, platform: WorkerPlatform): Promise<void> 
         clientOverride: withTopology(start.clientOverride, directory.rotations),
         // If the identity has a stored gateway, the client must be given exactly that one, or it registers with
         // another.
-        preferredGateway: own,
+        preferredGateway: ownGateway,
       },
       onPanic: (place) => tell({ kind: 'panicked', place }),
     },
     pacer: platform.pacer,
     gateway: {
-      gatewayUrl: gatewayRoute(directory, gateway, start),
+      gatewayUrl: createGatewayUrlResolver(directory, gateway, start),
       async saveGatewayKey(key) {
         const content = withGatewayKey(await loadIdentity(), key)
         await putRows(indexedDB, content)
@@ -137,19 +137,19 @@ function serve(
   directory: NetworkDirectory,
   { tell, listen }: WorkerPlatform,
 ): void {
-  let told = { sentBytes: 0, receivedBytes: 0 }
-  const tellTraffic = (): void => {
+  let reported = { sentBytes: 0, receivedBytes: 0 }
+  const reportTraffic = (): void => {
     const { sentBytes, receivedBytes } = stream.bytes
     const total = { sentBytes, receivedBytes: receivedBytes + directory.receivedBytes }
-    if (total.sentBytes === told.sentBytes && total.receivedBytes === told.receivedBytes) return
+    if (total.sentBytes === reported.sentBytes && total.receivedBytes === reported.receivedBytes) return
     tell({
       kind: 'traffic',
-      sentBytes: sentBytes - told.sentBytes,
-      receivedBytes: total.receivedBytes - told.receivedBytes,
+      sentBytes: sentBytes - reported.sentBytes,
+      receivedBytes: total.receivedBytes - reported.receivedBytes,
     })
-    told = total
+    reported = total
   }
-  setInterval(tellTraffic, trafficMs)
+  setInterval(reportTraffic, trafficReportIntervalMs)
   listen(async (message) => {
     switch (message.kind) {
       case 'job':
@@ -164,7 +164,7 @@ function serve(
         return stream.noteActivity()
       case 'close':
         await stream.close(message.graceMs)
-        tellTraffic()
+        reportTraffic()
         return tell({ kind: 'closed' })
     }
   })

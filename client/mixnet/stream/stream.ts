@@ -3,25 +3,25 @@
  * goes to the client that expects it.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import type { CarrierTraffic } from '../carrier.js'
-import { resealed } from '../gateway-authentication.js'
+import type { TransportTraffic } from '../carrier.js'
+import { reencryptFrame } from '../gateway-authentication.js'
 import { type GatewayHooks, GatewayWebSocket, type PlainSocket } from '../gateway-websocket.js'
-import { type DatabaseContent, encryptionSecret, identityFacts } from '../identity-content.js'
+import { type DatabaseContent, encryptionSecret, identityKeysOf } from '../identity-content.js'
 import { mainLane } from '../nym-wasm-messages.js'
 import type { Pace } from '../traffic-modes.js'
-import { Dummies, dummyPrefix } from './dummies.js'
+import { DummyGenerator, dummyPrefix } from './dummies.js'
 import { Lane } from './lane.js'
 import { LaneSocket } from './lane-socket.js'
 import { type PacketKind, replyDummies, supplyDummies } from './pacer.js'
 import { PacerClient } from './pacer-client.js'
 import { PausableClock } from './pausable-clock.js'
-import { ackBytes, PushRoutes } from './push-routes.js'
+import { ackBytes, FrameRouter } from './push-routes.js'
 import type { NymClient } from './sdk-bindings.js'
-import { type SdkClientParts, type SdkEnvironment, startSdkClient } from './sdk-client.js'
+import { type SdkClientDeps, type SdkEnvironment, startSdkClient } from './sdk-client.js'
 
 const dummyClient = -1
 
-export interface StreamParts {
+export interface StreamDeps {
   readonly sdk: SdkEnvironment
   readonly pacer: MessagePort | ((url: string) => PlainSocket)
   readonly gateway: Pick<
@@ -35,7 +35,7 @@ export interface StreamParts {
   readonly onDone: (lane: number, id: number, refusal?: unknown) => void
 }
 
-interface Running {
+interface RunningClient {
   readonly clock: PausableClock
   readonly stop: AbortController
   socket?: { deliver(frame: Uint8Array): void }
@@ -46,39 +46,39 @@ interface Running {
 }
 
 export class Stream {
-  readonly #parts: StreamParts
+  readonly #deps: StreamDeps
   readonly #pacer: PacerClient
-  readonly #routes = new PushRoutes()
-  readonly #running = new Map<number, Running>()
+  readonly #routes = new FrameRouter()
+  readonly #running = new Map<number, RunningClient>()
   readonly #lanes = new Map<number, Lane>()
   #connection: GatewayWebSocket | undefined
-  #dummies: Dummies | undefined
+  #dummies: DummyGenerator | undefined
   #pace: Pace | undefined
   #isUp = false
   #sentBytes = 0
   #receivedBytes = 0
 
-  constructor(parts: StreamParts) {
-    this.#parts = parts
-    this.#pacer = new PacerClient(parts.pacer, (queue, bytes) => this.#onLeft(queue, bytes))
+  constructor(deps: StreamDeps) {
+    this.#deps = deps
+    this.#pacer = new PacerClient(deps.pacer, (queue, bytes) => this.#onLeft(queue, bytes))
   }
 
-  get bytes(): CarrierTraffic {
+  get bytes(): TransportTraffic {
     return { sentBytes: this.#sentBytes, receivedBytes: this.#receivedBytes }
   }
 
   /** Starts the main client, which registers if necessary and logs in. Returns our address. */
   async connect(): Promise<string> {
-    const running = this.#run(mainLane)
+    const running = this.#createClientState(mainLane)
     const lane = this.#addLane(mainLane, running)
     // The gateway may deliver dummies from an earlier run, which must be filtered out. A new identity has none.
     const prefixOf = (identity: DatabaseContent): Uint8Array =>
       dummyPrefix(encryptionSecret(identity))
-    let prefix = await this.#parts
+    let prefix = await this.#deps
       .loadIdentity()
       .then(prefixOf)
       .catch(() => undefined)
-    const client = await this.#startClient(mainLane, running, this.#parts.sdk, {
+    const client = await this.#startClient(mainLane, running, this.#deps.sdk, {
       openSocket: (url) => {
         this.#connection = new GatewayWebSocket(url, this.#hooksFor(lane))
         running.socket = this.#connection
@@ -86,11 +86,11 @@ export class Stream {
       },
       onMessage: (bytes, senderTag) => {
         const isDummy = prefix !== undefined && equalBytes(bytes.subarray(0, prefix.length), prefix)
-        if (!isDummy) this.#parts.onMessage(mainLane, bytes, senderTag)
+        if (!isDummy) this.#deps.onMessage(mainLane, bytes, senderTag)
       },
     })
-    const identity = await this.#parts.loadIdentity()
-    running.key = identityFacts(identity).gatewayKey
+    const identity = await this.#deps.loadIdentity()
+    running.key = identityKeysOf(identity).gatewayKey
     prefix = prefixOf(identity)
     lane.start(client)
     this.#setLinkUp(this.#connection?.isUp ?? false)
@@ -101,13 +101,13 @@ export class Stream {
   lane(id: number): Lane {
     const known = this.#lanes.get(id)
     if (known !== undefined) return known
-    const running = this.#run(id)
+    const running = this.#createClientState(id)
     const lane = this.#addLane(id, running)
-    const onMessage = (bytes: Uint8Array): void => this.#parts.onMessage(id, bytes, undefined)
-    this.#startFurther(
+    const onMessage = (bytes: Uint8Array): void => this.#deps.onMessage(id, bytes, undefined)
+    this.#startAdditionalClient(
       id,
       running,
-      this.#parts.sdk,
+      this.#deps.sdk,
       (packet) => lane.write(packet),
       onMessage,
     ).then(
@@ -137,7 +137,7 @@ export class Stream {
   setPace(pace: Pace | undefined): void {
     this.#pace = pace
     this.#pacer.post({ kind: 'pace', pace })
-    this.#adjust()
+    this.#applyLinkAndPace()
   }
 
   noteActivity(): void {
@@ -147,25 +147,25 @@ export class Stream {
   #setLinkUp(isUp: boolean): void {
     this.#isUp = isUp
     this.#pacer.setLinkUp(isUp)
-    this.#adjust()
+    this.#applyLinkAndPace()
   }
 
   /**
    * Starts or stops the dummies after a change of the link or the pace, and lets the lanes proceed. Dummies are never
    * kept over a pause, because the mixes may have rotated their keys by its end.
    */
-  #adjust(): void {
+  #applyLinkAndPace(): void {
     if (!this.#isUp || this.#pace === undefined) this.#stopDummies()
     else if (this.#dummies === undefined) this.#startDummies()
     for (const lane of this.#lanes.values()) lane.proceed()
   }
 
   #hooksFor(lane: Lane): GatewayHooks {
-    const { gateway, loadIdentity } = this.#parts
+    const { gateway, loadIdentity } = this.#deps
     return {
       ...gateway,
       openSocket: this.#pacer.openSocket,
-      loadKeys: async () => identityFacts(await loadIdentity()),
+      loadKeys: async () => identityKeysOf(await loadIdentity()),
       saveGatewayKey: (key) => {
         // The waiting packets are encrypted with the previous key, so they are useless.
         this.#pacer.post({ kind: 'discard' })
@@ -183,7 +183,7 @@ export class Stream {
     }
   }
 
-  #run(id: number): Running {
+  #createClientState(id: number): RunningClient {
     const running = { clock: new PausableClock(), stop: new AbortController() }
     this.#running.set(id, running)
     return running
@@ -199,12 +199,12 @@ export class Stream {
     this.#pacer.post({ kind: 'drop', queue: id })
   }
 
-  #addLane(id: number, running: Running): Lane {
+  #addLane(id: number, running: RunningClient): Lane {
     const lane = new Lane({
       clock: running.clock,
       enqueue: (packet, kind) => this.#enqueue(id, running, packet, kind),
       isPaced: () => this.#pace !== undefined,
-      onDone: (job, refusal) => this.#parts.onDone(id, job, refusal),
+      onDone: (job, refusal) => this.#deps.onDone(id, job, refusal),
     })
     this.#lanes.set(id, lane)
     return lane
@@ -212,29 +212,29 @@ export class Stream {
 
   #startClient(
     id: number,
-    { clock, stop }: Running,
+    { clock, stop }: RunningClient,
     sdk: SdkEnvironment,
-    parts: Pick<SdkClientParts, 'openSocket' | 'onMessage'>,
+    deps: Pick<SdkClientDeps, 'openSocket' | 'onMessage'>,
   ): Promise<NymClient> {
     const onRandom = (bytes: Uint8Array): void => {
       // The main client receives every frame that no other client expects. It needs routes only to limit reply blocks,
       // which a node does not do.
-      const isNeeded = id !== mainLane || this.#parts.isLimited
+      const isNeeded = id !== mainLane || this.#deps.isLimited
       if (isNeeded && !stop.signal.aborted) this.#routes.noteRandom(id, bytes)
     }
-    return startSdkClient(sdk, { ...parts, clock, onRandom, stopped: stop.signal })
+    return startSdkClient(sdk, { ...deps, clock, onRandom, stopped: stop.signal })
   }
 
-  async #startFurther(
+  async #startAdditionalClient(
     id: number,
-    running: Running,
+    running: RunningClient,
     sdk: SdkEnvironment,
     onPacket: (packet: Uint8Array) => void,
-    onMessage: SdkClientParts['onMessage'],
+    onMessage: SdkClientDeps['onMessage'],
   ): Promise<{ readonly client: NymClient; readonly identity: DatabaseContent }> {
-    const identity = await this.#parts.loadIdentity()
+    const identity = await this.#deps.loadIdentity()
     const socket = new LaneSocket(onPacket)
-    running.key = identityFacts(identity).gatewayKey
+    running.key = identityKeysOf(identity).gatewayKey
     running.socket = socket
     const client = await this.#startClient(id, running, sdk, {
       openSocket: () => socket,
@@ -244,18 +244,18 @@ export class Stream {
   }
 
   #startDummies(): void {
-    const running = this.#run(dummyClient)
+    const running = this.#createClientState(dummyClient)
     const restart = (): void => {
       if (running.stop.signal.aborted) return
       this.#stopDummies()
-      this.#adjust()
+      this.#applyLinkAndPace()
     }
     const enqueue = (queue: number, packet: Uint8Array): void =>
       this.#enqueue(queue, running, packet, 'message')
-    const dummies = new Dummies({ enqueue, onStuck: restart })
+    const dummies = new DummyGenerator({ enqueue, onStuck: restart })
     this.#dummies = dummies
     const write = (packet: Uint8Array): void => dummies.write(packet)
-    this.#startFurther(dummyClient, running, forDummies(this.#parts.sdk), write, (_, tag) =>
+    this.#startAdditionalClient(dummyClient, running, dummyEnvironment(this.#deps.sdk), write, (_, tag) =>
       dummies.receive(tag),
     ).then(
       ({ client, identity }) =>
@@ -274,7 +274,7 @@ export class Stream {
 
   #enqueue(
     queue: number,
-    { key, stop }: Running,
+    { key, stop }: RunningClient,
     packet: Uint8Array,
     packetKind: PacketKind,
   ): void {
@@ -282,7 +282,7 @@ export class Stream {
     this.#pacer.post({
       kind: 'packet',
       queue,
-      packet: withKey(packet, key, this.#connection?.key),
+      packet: reencryptIfNeeded(packet, key, this.#connection?.key),
       packetKind,
     })
   }
@@ -307,25 +307,25 @@ export class Stream {
     if (isAck) lane?.traffic.noteAck()
     else if (route && lane?.blockRequests.admit(plaintext, route.drawn) === false) return
     const running = this.#running.get(id)
-    running?.socket?.deliver(withKey(frame, this.#connection?.key, running.key))
+    running?.socket?.deliver(reencryptIfNeeded(frame, this.#connection?.key, running.key))
   }
 }
 
-function withKey(
+function reencryptIfNeeded(
   frame: Uint8Array,
   from: Uint8Array | undefined,
   to: Uint8Array | undefined,
 ): Uint8Array {
   return from === undefined || to === undefined || equalBytes(from, to)
     ? frame
-    : resealed(frame, from, to)
+    : reencryptFrame(frame, from, to)
 }
 
 /**
  * Returns the environment for the client that creates dummies. It never retransmits, and never asks itself for more
  * reply blocks.
  */
-function forDummies(sdk: SdkEnvironment): SdkEnvironment {
+function dummyEnvironment(sdk: SdkEnvironment): SdkEnvironment {
   const { traffic, replySurbs } = sdk.options.clientOverride
   const clientOverride = {
     ...sdk.options.clientOverride,

@@ -5,11 +5,11 @@ const shells = ['bash', 'zsh', 'fish'] as const
 type Shell = (typeof shells)[number]
 
 /** The flag with which a shell requests completions. All arguments up to the cursor follow it. */
-const question = '--get-yargs-completions'
+const completionFlag = '--get-yargs-completions'
 
 /** Whether the program was started by a shell's completion script rather than by the user. */
-export function isShellAsking([first]: readonly string[]): boolean {
-  return first === question
+export function isCompletionRequest([first]: readonly string[]): boolean {
+  return first === completionFlag
 }
 
 /**
@@ -18,41 +18,41 @@ export function isShellAsking([first]: readonly string[]): boolean {
  */
 const scripts: Readonly<Record<Shell, (program: string) => string>> = {
   bash: (program) => `
-_${identifier(program)}() {
+_${shellIdentifier(program)}() {
   local IFS=$'\\n' typed=("\${COMP_WORDS[@]:0:COMP_CWORD+1}")
-  local known="$(SHELL=bash ZSH_NAME= ${program} ${question} "\${typed[@]}" 2>/dev/null)"
+  local known="$(SHELL=bash ZSH_NAME= ${program} ${completionFlag} "\${typed[@]}" 2>/dev/null)"
   COMPREPLY=($(compgen -W "$known" -- "\${COMP_WORDS[COMP_CWORD]}"))
 }
-complete -o default -F _${identifier(program)} ${program}
+complete -o default -F _${shellIdentifier(program)} ${program}
 `,
   zsh: (program) => `
-_${identifier(program)}() {
+_${shellIdentifier(program)}() {
   local -a known
-  known=("\${(@f)$(SHELL=zsh ${program} ${question} "\${(@)words[1,CURRENT]}" 2>/dev/null)}")
+  known=("\${(@f)$(SHELL=zsh ${program} ${completionFlag} "\${(@)words[1,CURRENT]}" 2>/dev/null)}")
   if [[ -n "$known" ]]; then _describe ${program} known; else _files; fi
 }
 (( $+functions[compdef] )) || { autoload -Uz compinit && compinit }
-compdef _${identifier(program)} ${program}
+compdef _${shellIdentifier(program)} ${program}
 `,
   fish: (program) => `
-complete -c ${program} -a '(env SHELL=fish ${program} ${question} (commandline -opc) (commandline -ct) 2>/dev/null)'
+complete -c ${program} -a '(env SHELL=fish ${program} ${completionFlag} (commandline -opc) (commandline -ct) 2>/dev/null)'
 `,
 }
 
-const places: Readonly<Record<Shell, (program: string) => string>> = {
+const installRedirections: Readonly<Record<Shell, (program: string) => string>> = {
   bash: () => '>> ~/.bashrc',
   zsh: () => '>> ~/.zshrc',
   fish: (program) => `> ~/.config/fish/completions/${program}.fish`,
 }
 
 /** Returns the shell command that installs the completion script. */
-function installation(program: string, shell: Shell): string {
-  return `${program} completion ${shell} ${places[shell](program)}`
+function installCommand(program: string, shell: Shell): string {
+  return `${program} completion ${shell} ${installRedirections[shell](program)}`
 }
 
 /** Returns the hint about tab completion that is printed at the end of the help. */
-export function completionAdvice(program: string): string {
-  return `Tab completion: ${installation(program, 'bash')}
+export function completionHint(program: string): string {
+  return `Tab completion: ${installCommand(program, 'bash')}
 (zsh, fish: ${program} completion --help)`
 }
 
@@ -69,13 +69,13 @@ export function completionCommand(
     command: 'completion <shell>',
     describe,
     builder(y) {
-      for (const shell of shells) y.example(installation(program, shell), '')
+      for (const shell of shells) y.example(installCommand(program, shell), '')
       return y.positional('shell', { choices: shells, demandOption: true, describe: 'your shell' })
     },
     handler: ({ shell }) => write(`# Completion of ${program} by Tab${scripts[shell](program)}`),
   }
 }
 
-function identifier(program: string): string {
+function shellIdentifier(program: string): string {
   return program.replaceAll('-', '_')
 }

@@ -1,7 +1,7 @@
 /** Formats commands in messages so that the user can paste them into a shell. */
 
 /** Returns the text as a single shell argument, quoted if necessary. */
-export function shellWord(text: string): string {
+export function quoteForShell(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }
 
@@ -9,8 +9,8 @@ export function shellWord(text: string): string {
  * Appends an option to every command that a message suggests, so that the command works as printed.
  * @param commands The program's commands. Subcommands are given in full, such as `group list`.
  */
-export function proposing(
-  sentence: string,
+export function addOptionToSuggestedCommands(
+  message: string,
   {
     program,
     commands,
@@ -20,12 +20,12 @@ export function proposing(
   // Try the longest first, so that `group list` is not matched as `group`.
   const names = [...commands].sort((a, b) => b.length - a.length).join('|')
   // Skip commands that only name a running process, such as the one that holds a lock. They are not suggestions.
-  const isHolder = '(?: --[a-z]+)*(?: \\(process|,? which| needs)| --help'
+  const runningProcessPattern = '(?: --[a-z]+)*(?: \\(process|,? which| needs)| --help'
   // Skip commands that are to be run on another device, which has its own data directory.
-  const isElsewhere = '(?<!On the device with [^:]*, run: )'
-  const typed = new RegExp(
-    `${isElsewhere}\\b${program} (?:--nymchat \\S+ )?(?:${names})(?![\\w-])(?!${isHolder})`,
+  const notOnOtherDevicePattern = '(?<!On the device with [^:]*, run: )'
+  const commandPattern = new RegExp(
+    `${notOnOtherDevicePattern}\\b${program} (?:--nymchat \\S+ )?(?:${names})(?![\\w-])(?!${runningProcessPattern})`,
     'g',
   )
-  return sentence.replace(typed, (command) => `${command} ${option}`)
+  return message.replace(commandPattern, (command) => `${command} ${option}`)
 }

@@ -3,23 +3,23 @@ import { distance } from 'fastest-levenshtein'
 import { optionName } from './option-name.js'
 
 /** The minimum length at which a prefix counts as a match, provided that only one candidate begins with it. */
-const beginningLengthMin = 3
+const prefixLengthMin = 3
 
 /** Returns the candidate that the user most likely meant, or undefined if none is close enough. */
-export function nearest(typed: string, known: readonly string[]): string | undefined {
-  const isLong = typed.length >= beginningLengthMin
-  const begun = isLong ? known.filter((one) => one.startsWith(typed)) : []
-  if (begun.length === 1) return begun[0]
-  const slipsMax = Math.ceil(typed.length / 3)
+export function closestMatch(typed: string, known: readonly string[]): string | undefined {
+  const isLong = typed.length >= prefixLengthMin
+  const prefixMatches = isLong ? known.filter((one) => one.startsWith(typed)) : []
+  if (prefixMatches.length === 1) return prefixMatches[0]
+  const typosMax = Math.ceil(typed.length / 3)
   const near = known
-    .map((word) => ({ word, slips: slipsBetween(typed, word) }))
-    .filter(({ slips }) => slips <= slipsMax)
+    .map((word) => ({ word, slips: countTypos(typed, word) }))
+    .filter(({ slips }) => slips <= typosMax)
     .sort((a, b) => a.slips - b.slips)
   return near[0]?.word
 }
 
 /** Returns the edit distance between two words. A reordering of the same letters counts as one typo. */
-function slipsBetween(typed: string, word: string): number {
+function countTypos(typed: string, word: string): number {
   const lettersOf = (text: string) => [...text].sort().join('')
   return lettersOf(typed) === lettersOf(word) ? 1 : distance(typed, word)
 }
@@ -28,29 +28,29 @@ function slipsBetween(typed: string, word: string): number {
  * Turns a usage error from yargs into a single line, with a suggestion if an option or command was mistyped.
  * @param help The yargs help text for the typed command, which lists all options and subcommands that are valid there.
  */
-export function explained(message: string, words: readonly string[], help: string): string {
-  const said = message.replace(/\s*\n\s*/g, ' ')
-  const option = unknownOption(words, optionsIn(help))
+export function explainUsageError(message: string, argv: readonly string[], help: string): string {
+  const oneLine = message.replace(/\s*\n\s*/g, ' ')
+  const option = findUnknownOption(argv, optionsIn(help))
   if (option !== undefined) {
-    const { typed, meant } = option
-    const isCounted = /^(Unknown|Not enough|Missing)/.test(said)
-    const sentence = isCounted ? `Unknown option: ${typed}` : said
-    return meant === undefined ? sentence : `${sentence}. Did you mean --${meant}?`
+    const { typed, meant: suggestion } = option
+    const isCausedByOption = /^(Unknown|Not enough|Missing)/.test(oneLine)
+    const explanation = isCausedByOption ? `Unknown option: ${typed}` : oneLine
+    return suggestion === undefined ? explanation : `${explanation}. Did you mean --${suggestion}?`
   }
-  const unknown = /^Unknown arguments?: ([^,]*)/.exec(said)?.[1]
-  if (unknown === undefined) return said
-  const meant = nearest(unknown.toLowerCase(), commandsIn(help))
-  const sentence = `Unknown argument: ${unknown}`
-  return meant === undefined ? sentence : `${sentence}. Did you mean ${meant}?`
+  const unknown = /^Unknown arguments?: ([^,]*)/.exec(oneLine)?.[1]
+  if (unknown === undefined) return oneLine
+  const suggestion = closestMatch(unknown.toLowerCase(), commandsIn(help))
+  const explanation = `Unknown argument: ${unknown}`
+  return suggestion === undefined ? explanation : `${explanation}. Did you mean ${suggestion}?`
 }
 
-function unknownOption(words: readonly string[], known: readonly string[]) {
-  const end = words.indexOf('--')
-  const typed = (end === -1 ? words : words.slice(0, end)).filter((word) => /^--?[a-z]/i.test(word))
+function findUnknownOption(argv: readonly string[], known: readonly string[]) {
+  const end = argv.indexOf('--')
+  const typed = (end === -1 ? argv : argv.slice(0, end)).filter((word) => /^--?[a-z]/i.test(word))
   for (const word of typed) {
     const name = optionName(word).replace(/^no-/, '')
     const isKnown = word.startsWith('--') ? known.includes(name) : /^-[hv]+$/.test(word)
-    if (!isKnown) return { typed: word.replace(/=.*$/s, ''), meant: nearest(name, known) }
+    if (!isKnown) return { typed: word.replace(/=.*$/s, ''), meant: closestMatch(name, known) }
   }
   return undefined
 }

@@ -14,7 +14,7 @@ declare module 'yargs' {
  * Stops yargs from rendering and caching the help page before each command. yargs does so in case the command asks for
  * it while running. None of ours does, and rendering takes a large part of the startup time.
  */
-export function withoutUnusedHelp<T>(parser: Argv<T>): Argv<T> {
+export function disableHelpCache<T>(parser: Argv<T>): Argv<T> {
   parser.getInternalMethods().getUsageInstance().cacheHelpMessage = () => {}
   return parser
 }

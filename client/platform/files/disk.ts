@@ -1,6 +1,6 @@
 /** Turns disk errors into messages for the user that name the affected folder. */
 
-const sentences: readonly (readonly [code: RegExp, sentence: (folder: string) => string])[] = [
+const messagesByCode: readonly (readonly [code: RegExp, sentence: (folder: string) => string])[] = [
   [
     /^(ENOSPC|EDQUOT|SQLITE_FULL)$/,
     (folder) => `The disk that ${folder} is on is full. Make room there, and try again.`,
@@ -19,24 +19,24 @@ const sentences: readonly (readonly [code: RegExp, sentence: (folder: string) =>
       `What is in ${folder} cannot be opened. See whose it is, and whether you may use it.`,
   ],
 ]
-const mayNot = /^(EACCES|EPERM)$/
+const permissionCodes = /^(EACCES|EPERM)$/
 
 /**
  * An error whose message already names the affected path. Callers pass it on unchanged, rather than blaming their own
  * folder.
  */
-export class PlacedError extends Error {}
+export class PathError extends Error {}
 
 /** Returns a message for the user if the error, or one of its causes, is a disk error. Otherwise returns undefined. */
-export function diskFault(error: unknown, folder: string): string | undefined {
-  for (let one = error; one instanceof Error; one = one.cause) {
-    if (one instanceof PlacedError) return undefined
-    const code = 'code' in one ? String(one.code) : ''
-    const known = sentences.find(([pattern]) => pattern.test(code))
+export function describeDiskError(error: unknown, folder: string): string | undefined {
+  for (let current = error; current instanceof Error; current = current.cause) {
+    if (current instanceof PathError) return undefined
+    const code = 'code' in current ? String(current.code) : ''
+    const known = messagesByCode.find(([pattern]) => pattern.test(code))
     if (known !== undefined) return known[1](folder)
     // Sockets and processes also fail with these codes, but their errors have no path.
-    if (mayNot.test(code) && 'path' in one && typeof one.path === 'string') {
-      return `You may not write to ${one.path}. See whose ${folder} is, or choose another folder.`
+    if (permissionCodes.test(code) && 'path' in current && typeof current.path === 'string') {
+      return `You may not write to ${current.path}. See whose ${folder} is, or choose another folder.`
     }
   }
   return undefined
@@ -45,13 +45,13 @@ export function diskFault(error: unknown, folder: string): string | undefined {
 /**
  * Runs work that writes to a folder. A disk error is rethrown with the same code and a message that names the folder.
  */
-export async function writingTo<Done>(folder: string, work: () => Promise<Done>): Promise<Done> {
+export async function withDiskErrors<Done>(folder: string, work: () => Promise<Done>): Promise<Done> {
   try {
     return await work()
   } catch (cause) {
-    const sentence = diskFault(cause, folder)
-    if (sentence === undefined) throw cause
+    const message = describeDiskError(cause, folder)
+    if (message === undefined) throw cause
     const code = cause instanceof Error && 'code' in cause ? cause.code : 'disk'
-    throw Object.assign(new PlacedError(sentence, { cause }), { code })
+    throw Object.assign(new PathError(message, { cause }), { code })
   }
 }

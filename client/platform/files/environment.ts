@@ -6,7 +6,7 @@ export type Environment = Readonly<Record<string, string | undefined>>
  * Returns the variables whose names begin with `prefix`. An empty variable counts as unset. Values are trimmed and
  * unquoted, because env files may have Windows line endings and `docker run --env-file` keeps quotes.
  */
-export function settingsIn(environment: Environment, prefix: string): Record<string, string> {
+export function readPrefixedVariables(environment: Environment, prefix: string): Record<string, string> {
   const entries = Object.entries(environment).flatMap(([name, value = '']) => {
     if (!name.startsWith(prefix)) return []
     const trimmed = value.trim()
@@ -28,6 +28,6 @@ const serviceVariable =
  * Whether this is one of the service discovery variables that Kubernetes or a container link sets for every nearby
  * program.
  */
-export function isOfService(variable: string): boolean {
+export function isServiceDiscoveryVariable(variable: string): boolean {
   return serviceVariable.test(variable)
 }

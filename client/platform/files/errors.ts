@@ -1,4 +1,4 @@
-import { PlacedError } from './disk.js'
+import { PathError } from './disk.js'
 
 export type FileFault =
   /** The path does not exist, is not a file, or may not be read. */
@@ -11,13 +11,13 @@ export type FileFault =
 /**
  * A file or stream that the user supplied cannot be used. The message names it, and says what is wrong and what to do.
  */
-export class FileError extends PlacedError {
+export class FileError extends PathError {
   override readonly name = 'FileError'
   constructor(
     readonly fault: FileFault,
-    sentence: string,
+    message: string,
     options?: ErrorOptions,
   ) {
-    super(sentence, options)
+    super(message, options)
   }
 }

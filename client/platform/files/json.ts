@@ -11,14 +11,14 @@ export function parseJson(text: string, what: string): unknown {
   try {
     return JSON.parse(text)
   } catch (cause) {
-    throw new FileError('no-json', `${what} is not JSON: ${faultIn(text)}`, { cause })
+    throw new FileError('no-json', `${what} is not JSON: ${describeSyntaxError(text)}`, { cause })
   }
 }
 
 /**
  * Describes the first syntax error. It parses the text again, because `JSON.parse` does not always report a position.
  */
-function faultIn(text: string): string {
+function describeSyntaxError(text: string): string {
   if (text.trim() === '') return 'it is empty.'
   const errors: ParseError[] = []
   parse(text, errors, { disallowComments: true, allowTrailingComma: false })
@@ -30,10 +30,10 @@ function faultIn(text: string): string {
   const at = isTrailing ? comma.index : error.offset
   const line = text.slice(0, at).split('\n').length
   if (isTrailing) return `line ${line} has a comma with nothing behind it.`
-  return `line ${line} ${causeOf(printParseErrorCode(error.error), text.slice(error.offset))}`
+  return `line ${line} ${describeParseError(printParseErrorCode(error.error), text.slice(error.offset))}`
 }
 
-const causes: Readonly<Record<string, string>> = {
+const messagesByParseError: Readonly<Record<string, string>> = {
   InvalidCommentToken: 'has a comment, which JSON does not allow.',
   UnexpectedEndOfComment: 'has a comment, which JSON does not allow.',
   PropertyNameExpected: 'needs a name in double quotes here',
@@ -50,9 +50,9 @@ const causes: Readonly<Record<string, string>> = {
 
 const shownCharacters = 20
 
-function causeOf(code: string, rest: string): string {
+function describeParseError(code: string, rest: string): string {
   if (/^[“”„‟«»‘’‚']/.test(rest)) return `has the quote ${rest.charAt(0)} where JSON has ".`
-  const cause = causes[code] ?? 'has something that is no JSON'
+  const cause = messagesByParseError[code] ?? 'has something that is no JSON'
   if (cause.endsWith('.')) return cause
   const [shown = ''] = rest.trimStart().split(/\r?\n/, 1)
   return shown === '' ? `${cause}.` : `${cause}: ${shown.slice(0, shownCharacters)}`

@@ -1,6 +1,6 @@
 /** Reads a passphrase from a file. The passphrase is the first line exactly as written, including spaces. */
 import { FileError } from './errors.js'
-import { lineEnd, readBytes } from './reading.js'
+import { findLineEnd, readBytes } from './reading.js'
 import { decodeText, encodingOf } from './text.js'
 
 /** The maximum length of the first line. A longer one cannot be meant as a passphrase. */
@@ -23,7 +23,7 @@ export interface FilePassphrase {
  * Returns the raw bytes of the file's first line, and any further bytes that were read with it.
  * @throws FileError `unreadable`, `too-long`
  */
-export function passphraseBytesIn(path: string): Uint8Array {
+export function readPassphraseBytes(path: string): Uint8Array {
   const what = `The passphrase file ${path}`
   return readBytes(path, { what, bytesMax: passphraseBytesMax, firstLine: true })
 }
@@ -33,19 +33,19 @@ export function passphraseBytesIn(path: string): Uint8Array {
  * @throws FileError `unreadable`, `too-long`
  */
 export function readPassphraseFile(path: string): FilePassphrase {
-  const bytes = passphraseBytesIn(path)
-  const end = lineEnd(bytes)
+  const bytes = readPassphraseBytes(path)
+  const end = findLineEnd(bytes)
   const line = end === -1 ? bytes : bytes.subarray(0, end)
-  const [before = ''] = Buffer.from(bytes).toString('utf8').split(/\r?\n/, 1)
+  const [legacyReading = ''] = Buffer.from(bytes).toString('utf8').split(/\r?\n/, 1)
   try {
     const text = decodeText(line, `The passphrase file ${path}`).replace(/\r$/, '')
-    const earlier = new Set([before, ...asLatin1(text, encodingOf(bytes) === 'utf-8')])
+    const earlier = new Set([legacyReading, ...legacyLatin1Readings(text, encodingOf(bytes) === 'utf-8')])
     earlier.delete(text)
     earlier.delete('')
     return { text, earlier: [...earlier], fault: undefined }
   } catch (error) {
     if (!(error instanceof FileError)) throw error
-    return { text: undefined, earlier: before === '' ? [] : [before], fault: error.message }
+    return { text: undefined, earlier: legacyReading === '' ? [] : [legacyReading], fault: error.message }
   }
 }
 
@@ -53,7 +53,7 @@ export function readPassphraseFile(path: string): FilePassphrase {
  * Returns the string that older versions read if the file was in Latin-1. Such files are refused, so the user may have
  * saved the same passphrase again as UTF-8.
  */
-function asLatin1(text: string, isPlain: boolean): readonly string[] {
+function legacyLatin1Readings(text: string, isUtf8: boolean): readonly string[] {
   const fits = [...text].every((character) => character <= '\u00ff')
-  return isPlain && fits ? [Buffer.from(text, 'latin1').toString('utf8')] : []
+  return isUtf8 && fits ? [Buffer.from(text, 'latin1').toString('utf8')] : []
 }

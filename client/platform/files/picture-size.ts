@@ -17,8 +17,8 @@ export function pictureSize(head: Uint8Array): PictureSize | undefined {
   const bytes = new DataView(head.buffer, head.byteOffset, head.byteLength)
   try {
     const size = pngSize(bytes) ?? gifSize(bytes) ?? webpSize(bytes) ?? jpegSize(bytes)
-    const isTrue = size && [size.width, size.height].every((side) => side > 0 && side <= sideMax)
-    return isTrue ? size : undefined
+    const isPlausible = size && [size.width, size.height].every((side) => side > 0 && side <= sideMax)
+    return isPlausible ? size : undefined
   } catch (error) {
     // The header is truncated.
     if (error instanceof RangeError) return undefined
@@ -53,15 +53,15 @@ function webpSize(bytes: DataView): PictureSize | undefined {
 
 function jpegSize(bytes: DataView): PictureSize | undefined {
   if (bytes.getUint16(0) !== 0xffd8) return undefined
-  let isTurned = false
+  let isRotated = false
   for (let at = 2; bytes.getUint8(at) === 0xff; at += 2 + bytes.getUint16(at + 2)) {
     const marker = bytes.getUint8(at + 1)
-    if (marker === 0xe1) isTurned ||= isSideways(bytes, at + 4)
+    if (marker === 0xe1) isRotated ||= isSideways(bytes, at + 4)
     // Markers 0xC0 to 0xCF start a frame, except for three in that range that have other meanings.
     const isFrame = marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker)
     if (!isFrame) continue
     const [height, width] = [bytes.getUint16(at + 5), bytes.getUint16(at + 7)]
-    return isTurned ? { width: height, height: width } : { width, height }
+    return isRotated ? { width: height, height: width } : { width, height }
   }
   return undefined
 }

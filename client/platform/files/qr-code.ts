@@ -3,9 +3,9 @@ import encodeQR from 'qr'
 
 /** The ANSI code for black on white. Cameras expect dark on light, whatever the terminal's colours are. */
 const colours = '\u001b[30;107m'
-const plain = '\u001b[0m'
+const resetColours = '\u001b[0m'
 /** The block character for each pair of vertically adjacent squares, keyed by upper and lower square. */
-const halves: Readonly<Record<string, string>> = { '00': ' ', '10': '▀', '01': '▄', '11': '█' }
+const halfBlocks: Readonly<Record<string, string>> = { '00': ' ', '10': '▀', '01': '▄', '11': '█' }
 
 /** Returns the width of the QR code in terminal columns. */
 export function qrCodeWidth(text: string): number {
@@ -21,8 +21,8 @@ export function qrCodeLines(text: string): string[] {
   const lines: string[] = []
   for (let row = 0; row < squares.length; row += 2) {
     const [upper = [], lower = []] = squares.slice(row, row + 2)
-    const line = upper.map((isDark, i) => halves[`${Number(isDark)}${Number(lower[i] ?? false)}`])
-    lines.push(`${colours}${line.join('')}${plain}`)
+    const line = upper.map((isDark, i) => halfBlocks[`${Number(isDark)}${Number(lower[i] ?? false)}`])
+    lines.push(`${colours}${line.join('')}${resetColours}`)
   }
   return lines
 }

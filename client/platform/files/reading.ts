@@ -17,39 +17,39 @@ export interface ReadingOptions {
 }
 
 const chunkBytes = 65_536
-const lookAgainMs = 20
+const retryIntervalMs = 20
 
 /**
  * The bytes read from pipes and devices, by path. They can be read only once, so later calls in this process get the
  * same bytes.
  */
-const kept = new Map<string, Uint8Array>()
+const pipeCache = new Map<string, Uint8Array>()
 
 /**
  * Reads a file, pipe or device synchronously.
  * @throws FileError `unreadable`, `too-long`
  */
 export function readBytes(path: string, options: ReadingOptions): Uint8Array {
-  const known = kept.get(path)
+  const known = pipeCache.get(path)
   if (known !== undefined) return known
   const { what } = options
   let file: { readonly descriptor: number; readonly isOurs: boolean }
   try {
     file = openFile(path)
   } catch (cause) {
-    throw new FileError('unreadable', `${what} cannot be read: ${reasonOf(cause)}`, { cause })
+    throw new FileError('unreadable', `${what} cannot be read: ${describeReadError(cause)}`, { cause })
   }
   const { descriptor, isOurs } = file
   try {
-    const facts = fstatSync(descriptor)
-    const isFile = facts.isFile()
-    if (isFile && !options.firstLine && facts.size > options.bytesMax) throw tooLong(options)
-    const bytes = readOpen(descriptor, options)
-    if (!isFile) kept.set(path, bytes)
+    const stats = fstatSync(descriptor)
+    const isFile = stats.isFile()
+    if (isFile && !options.firstLine && stats.size > options.bytesMax) throw tooLongError(options)
+    const bytes = readDescriptor(descriptor, options)
+    if (!isFile) pipeCache.set(path, bytes)
     return bytes
   } catch (cause) {
     if (cause instanceof FileError) throw cause
-    throw new FileError('unreadable', `${what} cannot be read: ${reasonOf(cause)}`, { cause })
+    throw new FileError('unreadable', `${what} cannot be read: ${describeReadError(cause)}`, { cause })
   } finally {
     if (isOurs) closeSync(descriptor)
   }
@@ -70,36 +70,36 @@ function openFile(path: string): { readonly descriptor: number; readonly isOurs:
   }
 }
 
-function readOpen(descriptor: number, options: ReadingOptions): Uint8Array {
+function readDescriptor(descriptor: number, options: ReadingOptions): Uint8Array {
   const parts: Uint8Array[] = []
   const chunk = new Uint8Array(chunkBytes)
   let length = 0
   while (length <= options.bytesMax) {
-    const part = chunk.slice(0, readSome(descriptor, chunk))
+    const part = chunk.slice(0, readChunkBlocking(descriptor, chunk))
     if (part.length === 0) return Buffer.concat(parts)
     parts.push(part)
     length += part.length
-    if (options.isText && parts.length === 1 && isForPrograms(part)) return part
+    if (options.isText && parts.length === 1 && looksBinary(part)) return part
     if (!options.firstLine) continue
     const bytes = Buffer.concat(parts)
-    if (lineEnd(bytes) !== -1) return bytes
+    if (findLineEnd(bytes) !== -1) return bytes
   }
-  throw tooLong(options)
+  throw tooLongError(options)
 }
 
 /** Whether the bytes look like binary data, as those of most endless sources (such as `/dev/zero`) do. */
-function isForPrograms(bytes: Uint8Array): boolean {
+function looksBinary(bytes: Uint8Array): boolean {
   return encodingOf(bytes) === 'utf-8' && bytes.includes(0)
 }
 
-function readSome(descriptor: number, chunk: Uint8Array): number {
+function readChunkBlocking(descriptor: number, chunk: Uint8Array): number {
   for (;;) {
     try {
       return readSync(descriptor, chunk)
     } catch (error) {
       // Another process has made the descriptor non-blocking, so wait and retry.
       if (codeOf(error) !== 'EAGAIN') throw error
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, lookAgainMs)
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryIntervalMs)
     }
   }
 }
@@ -119,13 +119,13 @@ export async function readStream(
     parts.push(part)
     length += part.length
     // Leaving the loop destroys the stream.
-    if (length > options.bytesMax) throw tooLong(options)
+    if (length > options.bytesMax) throw tooLongError(options)
   }
   return Buffer.concat(parts)
 }
 
 /** Returns the byte offset at which the first line ends, or -1 if there is no line break. */
-export function lineEnd(bytes: Uint8Array): number {
+export function findLineEnd(bytes: Uint8Array): number {
   const encoding = encodingOf(bytes)
   if (encoding === 'utf-8') return bytes.indexOf(0x0a)
   const [first, second] = encoding === 'utf-16le' ? [0x0a, 0] : [0, 0x0a]
@@ -135,7 +135,7 @@ export function lineEnd(bytes: Uint8Array): number {
   return -1
 }
 
-function tooLong({ what, bytesMax }: ReadingOptions): FileError {
+function tooLongError({ what, bytesMax }: ReadingOptions): FileError {
   return new FileError(
     'too-long',
     `${what} is longer than ${bytesMax} bytes. Is this the right file?`,
@@ -154,7 +154,7 @@ const reasons: Readonly<Record<string, string>> = {
 }
 
 /** Returns the reason why a read failed, worded as the end of an error message. */
-export function reasonOf(error: unknown): string {
+export function describeReadError(error: unknown): string {
   const known = reasons[String(codeOf(error))]
   return known ?? (error instanceof Error ? error.message : String(error))
 }

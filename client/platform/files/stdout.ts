@@ -3,10 +3,10 @@ import { writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import type { Readable, Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { PlacedError } from './disk.js'
+import { PathError } from './disk.js'
 
 /** A command's output could not be written. */
-export class OutputError extends PlacedError {
+export class OutputError extends PathError {
   override readonly name = 'OutputError'
   /** Whether the reader has closed the pipe, as `head` does. The error then need not be reported. */
   readonly isClosed: boolean
@@ -23,7 +23,7 @@ export class OutputError extends PlacedError {
  * Writes all bytes to a descriptor. A disk that is filling up may accept only a part, which Node.js's own stream does
  * not notice.
  */
-export function writeWhole(file: number, bytes: Uint8Array): void {
+export function writeAllSync(file: number, bytes: Uint8Array): void {
   for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at)
 }
 
@@ -35,7 +35,7 @@ export async function pipeToStdout(content: Readable): Promise<void> {
   const stdout: Writable & { readonly fd: number } = process.stdout
   try {
     if (stdout instanceof Socket) await pipeline(content, stdout, { end: false })
-    else for await (const bytes of content) writeWhole(stdout.fd, bytes)
+    else for await (const bytes of content) writeAllSync(stdout.fd, bytes)
   } catch (error) {
     throw new OutputError(error)
   }

@@ -20,14 +20,14 @@ export function encodingOf(bytes: Uint8Array): Encoding {
  */
 export function decodeText(bytes: Uint8Array, what: string): string {
   const begin = Buffer.from(bytes.subarray(0, 16)).toString('latin1')
-  const known = beginnings.find(([text]) => begin.startsWith(text))?.[1]
-  const text = known === undefined ? exactText(bytes) : undefined
+  const known = knownFormats.find(([text]) => begin.startsWith(text))?.[1]
+  const text = known === undefined ? tryDecodeStrictly(bytes) : undefined
   if (text !== undefined) return text
-  const seems = known ?? seeming(bytes.subarray(0, sampleBytes))
-  throw new FileError('no-text', `${what} is not plain text: it seems to be ${seems}`)
+  const description = known ?? guessContentType(bytes.subarray(0, sampleBytes))
+  throw new FileError('no-text', `${what} is not plain text: it seems to be ${description}`)
 }
 
-function exactText(bytes: Uint8Array): string | undefined {
+function tryDecodeStrictly(bytes: Uint8Array): string | undefined {
   try {
     const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
     return text.includes('\0') ? undefined : text
@@ -37,17 +37,17 @@ function exactText(bytes: Uint8Array): string | undefined {
   }
 }
 
-const save = 'Save it as plain text, in UTF-8.'
+const saveAsUtf8Hint = 'Save it as plain text, in UTF-8.'
 
 /**
  * The magic bytes of formats that users mistake for text files. Rich text is listed because it would decode without
  * error, and all such files begin alike.
  */
-const beginnings: readonly (readonly [begin: string, sentence: string])[] = [
-  ['{\\rtf', `rich text, as word processors write it. ${save}`],
-  ['%PDF', `a PDF. ${save}`],
-  ['PK\u0003\u0004', `a document of a word processor, or a zip archive. ${save}`],
-  ['\u00d0\u00cf\u0011\u00e0', `a document of a word processor. ${save}`],
+const knownFormats: readonly (readonly [begin: string, sentence: string])[] = [
+  ['{\\rtf', `rich text, as word processors write it. ${saveAsUtf8Hint}`],
+  ['%PDF', `a PDF. ${saveAsUtf8Hint}`],
+  ['PK\u0003\u0004', `a document of a word processor, or a zip archive. ${saveAsUtf8Hint}`],
+  ['\u00d0\u00cf\u0011\u00e0', `a document of a word processor. ${saveAsUtf8Hint}`],
   ['\u001f\u008b', 'compressed (gzip). Unpack it first.'],
   ['\u0089PNG', 'a picture. Is this the right file?'],
   ['\u00ff\u00d8\u00ff', 'a picture. Is this the right file?'],
@@ -59,15 +59,15 @@ const sampleBytes = 4_096
 /** The control characters that occur in ordinary text: bell to carriage return, and escape. */
 const ordinaryControls = [7, 8, 9, 10, 11, 12, 13, 27]
 
-function seeming(sample: Uint8Array): string {
-  const zeros = [0, 1, 2, 3].map((place) => {
-    return sample.filter((byte, i) => byte === 0 && i % 4 === place).length
+function guessContentType(sample: Uint8Array): string {
+  const zeros = [0, 1, 2, 3].map((offset) => {
+    return sample.filter((byte, i) => byte === 0 && i % 4 === offset).length
   })
   const mostlyZero = zeros.filter((count) => count > sample.length / 8).length
   if (mostlyZero === 4) return 'empty space. Is this the right file?'
-  if (mostlyZero === 3) return `in UTF-32. ${save}`
-  if (mostlyZero === 2) return `in UTF-16 without the mark that says so. ${save}`
-  const isForPrograms = sample.some((byte) => byte < 32 && !ordinaryControls.includes(byte))
-  if (isForPrograms) return 'something for programs only. Is this the right file?'
-  return `in an older encoding, such as Windows-1252 or Latin-1. ${save}`
+  if (mostlyZero === 3) return `in UTF-32. ${saveAsUtf8Hint}`
+  if (mostlyZero === 2) return `in UTF-16 without the mark that says so. ${saveAsUtf8Hint}`
+  const isBinary = sample.some((byte) => byte < 32 && !ordinaryControls.includes(byte))
+  if (isBinary) return 'something for programs only. Is this the right file?'
+  return `in an older encoding, such as Windows-1252 or Latin-1. ${saveAsUtf8Hint}`
 }

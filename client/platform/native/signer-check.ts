@@ -8,7 +8,7 @@ import { blsKeyBytes, blsSignatureBytes } from '../../../proto/limits.js'
 import { isSignedBy } from '../../../proto/polls/blind-signatures.js'
 import type { CheckSigners } from '../../../proto/polls/poll-checks.js'
 
-export interface SignerCheck {
+export interface BlsVerifier {
   readonly check: CheckSigners
   /**
    * The error that prevented blst from loading, in which case `check` is the slow JavaScript version. Undefined if blst
@@ -18,9 +18,9 @@ export interface SignerCheck {
 }
 
 /** Loads the native verifier, and falls back to the JavaScript one if there is no native code for this platform. */
-export function loadSignerCheck(load: () => typeof Blst = loadBlst): SignerCheck {
+export function loadBlsVerifier(load: () => typeof Blst = loadBlst): BlsVerifier {
   try {
-    return { check: nativeCheck(load()) }
+    return { check: createNativeVerifier(load()) }
   } catch (fault) {
     return { check: isSignedBy, fault }
   }
@@ -43,7 +43,7 @@ function loadBlst(): typeof Blst {
   }
 }
 
-function nativeCheck({ PublicKey, Signature, fastAggregateVerify }: typeof Blst): CheckSigners {
+function createNativeVerifier({ PublicKey, Signature, fastAggregateVerify }: typeof Blst): CheckSigners {
   return (publicKeys, message, signature) => {
     // Check the lengths, because blst would also accept uncompressed points.
     if (signature.length !== blsSignatureBytes || publicKeys.length === 0) return false

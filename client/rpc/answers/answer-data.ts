@@ -34,18 +34,18 @@ export function deviceData({ key, fingerprint, isHere, isOwner }: Device) {
 }
 
 /** Converts the progress of a history transfer to JSON. */
-export function historyData({ kind: _, device, ...progress }: HistoryProgress) {
+export function historyTransferData({ kind: _, device, ...progress }: HistoryProgress) {
   return { device: bytesToHex(device), ...progress }
 }
 
 /** Converts an entry of the `homeNodes.list` result to JSON: a home node, and whether it answered a ping. */
-export function homeNodeData({ node, ...said }: HomeNode) {
-  const { answers } = said
-  const told = said.answers ? { answers, ms: said.ms } : { answers, reason: said.reason }
-  return { node: bytesToHex(node), ...told }
+export function homeNodeData({ node, ...answer }: HomeNode) {
+  const { answers } = answer
+  const answerFields = answer.answers ? { answers, ms: answer.ms } : { answers, reason: answer.reason }
+  return { node: bytesToHex(node), ...answerFields }
 }
 
-export function homeData({ node, state, reason }: HomeState) {
+export function homeStateData({ node, state, reason }: HomeState) {
   return { node: bytesToHex(node), state, reason }
 }
 
@@ -54,7 +54,7 @@ export function homeData({ node, state, reason }: HomeState) {
  * device.
  */
 export function settledHomeData({ isSupplied = false, ...home }: HomeState) {
-  return { ...homeData(home), isSupplied }
+  return { ...homeStateData(home), isSupplied }
 }
 
 export function pollData({ endsAtMs, own, ...poll }: Poll) {

@@ -77,6 +77,6 @@ export function conversationData(conversation: Conversation) {
   }
 }
 
-export function joiningData({ key, title, names, askedAtMs, state }: Joining) {
+export function joinRequestData({ key, title, names, askedAtMs, state }: Joining) {
   return { key, title, names, askedAt: showTime(askedAtMs), state }
 }

@@ -4,7 +4,7 @@ import {
   type ListedNode,
   type ManifestChain,
   type Member,
-  newestOf,
+  newestManifestOf,
   type Presence,
   showTime,
 } from '../../library/helpers.js'
@@ -39,14 +39,14 @@ export function membersWithout(
 }
 
 function membersOf(chain: ManifestChain): readonly Member[] {
-  return newestOf(chain).manifest.members
+  return newestManifestOf(chain).manifest.members
 }
 
-export function placeData({ presence, member, answer }: ListedNode) {
+export function nodeData({ presence, member, answer }: ListedNode) {
   const said: { answers?: boolean; ms?: number; reason?: string } = answer ?? {}
   return { ...presenceData(presence), member, ...said }
 }
 
-export function missingData({ member, nodeKey }: MissingMember) {
+export function missingMemberData({ member, nodeKey }: MissingMember) {
   return { member, nodeKey: bytesToHex(nodeKey) }
 }

@@ -7,7 +7,7 @@ import { type Home, nameStates } from '../../library/home.js'
  * Returns the federation id and the status of each name.
  * @throws HomeError `missing` if the home has not joined a federation yet
  */
-export async function ownStates(home: Home) {
+export async function loadNameStatuses(home: Home) {
   const invite = home.setting('invite')
   if (invite === undefined) {
     const sentence = `The home in ${home.folder} has not joined a federation yet. Run: rookery init INVITE`

@@ -6,7 +6,7 @@ import { chmodSync, lstatSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import { brief } from '../../../proto/basics/brief.js'
+import { truncateMiddle } from '../../../proto/basics/brief.js'
 import { HomeError } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
 
@@ -14,7 +14,7 @@ import { UsageError } from '../failures.js'
 const pathBytesMax = process.platform === 'linux' ? 107 : 103
 
 /** Returns a message with advice if the path is too long for programs to connect to, and otherwise undefined. */
-export function unreachableSocket(path: string): string | undefined {
+export function describeSocketPathProblem(path: string): string | undefined {
   const length = Buffer.byteLength(path)
   if (length <= pathBytesMax) return undefined
   return `The socket path ${path} is too long: ${length} bytes, the limit is ${pathBytesMax}. Choose a shorter one: rookery serve --socket PATH`
@@ -38,11 +38,11 @@ export interface OpenSocket {
  *   name is too long
  */
 export async function openSocket(
-  asked: string,
+  requestedPath: string,
   onConnection: (socket: Socket) => void,
 ): Promise<OpenSocket> {
-  const path = resolve(asked)
-  await expectFree(path)
+  const path = resolve(requestedPath)
+  await removeStaleSocket(path)
   const server = createServer({ allowHalfOpen: true }, onConnection)
   await withShortPath(path, (short) => {
     // Set the umask while binding, so that other users can never open the socket, not even briefly.
@@ -85,7 +85,7 @@ export async function connectSocket(path: string): Promise<Socket | undefined> {
   )
 }
 
-async function expectFree(path: string): Promise<void> {
+async function removeStaleSocket(path: string): Promise<void> {
   const found = lstatSync(path, { throwIfNoEntry: false })
   if (found === undefined) return
   if (!found.isSocket()) throw new HomeError('exists', `${path} exists, but is not a socket.`)
@@ -109,7 +109,7 @@ async function withShortPath<T>(path: string, use: (short: string) => Promise<T>
     symlinkSync(dirname(path), link)
     const short = join(link, basename(path))
     if (Buffer.byteLength(short) > pathBytesMax) {
-      throw new UsageError(`The name of the socket is too long: ${brief(basename(path))}`)
+      throw new UsageError(`The name of the socket is too long: ${truncateMiddle(basename(path))}`)
     }
     return await use(short)
   } finally {

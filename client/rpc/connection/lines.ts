@@ -25,7 +25,7 @@ export function readLines(
     if (length <= bytesMax) parts.push(part)
     else parts = []
   }
-  const end = () => {
+  const finishLine = () => {
     const [whole, isTooLong] = [Buffer.concat(parts), length > bytesMax]
     parts = []
     length = 0
@@ -42,14 +42,14 @@ export function readLines(
     let from = 0
     for (let at = chunk.indexOf(0x0a); at !== -1; at = chunk.indexOf(0x0a, from)) {
       add(chunk.subarray(from, at))
-      end()
+      finishLine()
       from = at + 1
     }
     add(chunk.subarray(from))
   }
   // The last line may have no line ending.
   const onEnd = () => {
-    if (length > 0) end()
+    if (length > 0) finishLine()
   }
   input.on('data', onData)
   input.on('end', onEnd)

@@ -10,7 +10,7 @@ const strange = /[\p{Cc}\p{Zl}\p{Zp}]|(?![\u200c\u200d])\p{Cf}/gu
  * Serialises to one line of JSON with unsafe characters escaped. It parses to the same value and is safe to show in a
  * terminal.
  */
-export function plainJson(data: object): string {
+export function toTerminalSafeJson(data: object): string {
   return JSON.stringify(data).replace(strange, (character) =>
     character
       .split('')

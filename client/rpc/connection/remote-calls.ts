@@ -3,19 +3,19 @@
 import type { Socket } from 'node:net'
 import { JSONRPCErrorException } from 'json-rpc-2.0'
 import { ClientError, unlessAborted } from '../../library/helpers.js'
-import { ToldError } from '../failures.js'
+import { RemoteError } from '../failures.js'
 import type { ProgressOutput, Told } from '../progress.js'
 import { type HomeEvent, homeEventKinds } from '../server/home-events.js'
 import { isObject, openRpc, type RpcConnection, socketStreams } from './rpc-connection.js'
-import { endedError, rpcErrorOf } from './rpc-errors.js'
+import { processEndedError, rpcErrorOf } from './rpc-errors.js'
 
 /** The description of the open home that the other process returns for `settings`. */
-export interface RemoteFacts {
+export interface RemoteHomeInfo {
   /** The command that has the home open, such as `rookery serve`. */
   readonly holder: string
   readonly process: number
   readonly invite: string | undefined
-  /** The stored mixnet configuration as JSON, which `storedMixnet` parses. */
+  /** The stored mixnet configuration as JSON, which `parseStoredMixnet` parses. */
   readonly mixnet: string | undefined
   /** The names of the home. */
   readonly names: readonly string[]
@@ -24,7 +24,7 @@ export interface RemoteFacts {
   readonly nymchat?: { readonly server: string; readonly name: string } | undefined
 }
 
-export interface RemoteCalls extends RemoteFacts {
+export interface RemoteCalls extends RemoteHomeInfo {
   /**
    * Aborts when the command must end: either the user stopped it, or the other process exited, in which case the reason
    * is a HomeError.
@@ -62,28 +62,28 @@ export async function openRemoteCalls(
     connection.close()
     socket.unref()
   }
-  const told = await unlessAborted(connection.request('settings'), signal).catch(() => undefined)
-  const facts = factsIn(told)
-  if (facts === undefined) {
+  const settings = await unlessAborted(connection.request('settings'), signal).catch(() => undefined)
+  const info = parseRemoteHomeInfo(settings)
+  if (info === undefined) {
     close()
     if (signal.aborted) throw new ClientError('aborted', 'Stopped.')
     return undefined
   }
   const gone = new AbortController()
-  connection.lastHeard.addEventListener('abort', () => gone.abort(endedError()))
+  connection.inputEnded.addEventListener('abort', () => gone.abort(processEndedError()))
   connection.method('progress', (params) => {
     if (isObject(params)) feedback.tell(params as Told)
   })
   const request = async (method: string, params: object) => {
-    const asked = connection.request(method, params)
+    const response = connection.request(method, params)
     try {
-      return await (signal.aborted ? asked : unlessAborted(asked, signal))
+      return await (signal.aborted ? response : unlessAborted(response, signal))
     } catch (error) {
-      throw failureIn(error, connection)
+      throw toLocalError(error, connection)
     }
   }
   return {
-    ...facts,
+    ...info,
     signal: AbortSignal.any([signal, gone.signal]),
     request: (method, params) => request(method, { ...params, progress: true }),
     hear: (method, listener) => connection.method(method, listener),
@@ -101,26 +101,26 @@ export async function openRemoteCalls(
  * Parses the result of `settings`. Returns undefined if it comes from an older version, which lacks the required
  * fields.
  */
-function factsIn(told: unknown): RemoteFacts | undefined {
-  if (!isObject(told) || !('holder' in told) || !Array.isArray(told.names)) return undefined
-  const textIn = (value: unknown) => (typeof value === 'string' ? value : undefined)
+function parseRemoteHomeInfo(settings: unknown): RemoteHomeInfo | undefined {
+  if (!isObject(settings) || !('holder' in settings) || !Array.isArray(settings.names)) return undefined
+  const stringOrUndefined = (value: unknown) => (typeof value === 'string' ? value : undefined)
   return {
-    holder: String(told.holder),
-    process: Number(told.process),
-    invite: textIn(told.invite),
-    mixnet: textIn(told.mixnet),
-    names: told.names.map(String),
-    isOnline: told.isOnline === true,
-    nymchat: isObject(told.nymchat)
-      ? { server: String(told.nymchat.server), name: String(told.nymchat.name) }
+    holder: String(settings.holder),
+    process: Number(settings.process),
+    invite: stringOrUndefined(settings.invite),
+    mixnet: stringOrUndefined(settings.mixnet),
+    names: settings.names.map(String),
+    isOnline: settings.isOnline === true,
+    nymchat: isObject(settings.nymchat)
+      ? { server: String(settings.nymchat.server), name: String(settings.nymchat.name) }
       : undefined,
   }
 }
 
-function failureIn(error: unknown, { lastHeard }: RpcConnection): unknown {
+function toLocalError(error: unknown, { inputEnded: lastHeard }: RpcConnection): unknown {
   if (error instanceof ClientError) return error
-  if (lastHeard.aborted) return endedError()
+  if (lastHeard.aborted) return processEndedError()
   if (!(error instanceof JSONRPCErrorException)) return error
   const { code = 'bug', ...details } = isObject(error.data) ? error.data : {}
-  return new ToldError(String(code), error.message, details)
+  return new RemoteError(String(code), error.message, details)
 }

@@ -19,7 +19,7 @@ import {
 } from 'json-rpc-2.0'
 import { type ParsedLine, parseLine } from './exact-ids.js'
 import { readLines } from './lines.js'
-import { plainJson } from './plain-json.js'
+import { toTerminalSafeJson } from './plain-json.js'
 
 export interface RpcStreams {
   readonly input: Readable
@@ -49,7 +49,7 @@ export interface RpcConnection {
    * Aborts when the other side has stopped sending. Its pending requests are still answered, and then the connection is
    * closed.
    */
-  readonly lastHeard: AbortSignal
+  readonly inputEnded: AbortSignal
   method(name: string, answer: RpcMethod): void
   /**
    * Sends a request and resolves to its result.
@@ -70,7 +70,7 @@ export interface RpcConnection {
  * The maximum amount of buffered output. A peer that stops reading is disconnected, so that it cannot exhaust this
  * process's memory.
  */
-const waitingBytesMax = 64 * 1024 * 1024
+const bufferedBytesMax = 64 * 1024 * 1024
 
 export function openRpc(streams: RpcStreams, options: RpcOptions): RpcConnection {
   return new StreamConnection(streams, options)
@@ -79,7 +79,7 @@ export function openRpc(streams: RpcStreams, options: RpcOptions): RpcConnection
 class StreamConnection implements RpcConnection {
   readonly #streams: RpcStreams
   readonly #closing = new AbortController()
-  readonly #lastHeard = new AbortController()
+  readonly #inputEnded = new AbortController()
   /** The incoming lines that are still being handled. */
   readonly #answering = new Set<Promise<void>>()
   readonly #server = new JSONRPCServer({ errorListener: () => {} })
@@ -95,15 +95,15 @@ class StreamConnection implements RpcConnection {
     }
     this.#stopReading = readLines(input, lineBytesMax, {
       onLine: (line) => {
-        const taken = this.#take(line)
-        this.#answering.add(taken)
-        taken.finally(() => this.#answering.delete(taken))
+        const handling = this.#handleLine(line)
+        this.#answering.add(handling)
+        handling.finally(() => this.#answering.delete(handling))
       },
-      onBadLine: (reason) => this.#answer(refusal(JSONRPCErrorCode.ParseError, reason)),
+      onBadLine: (reason) => this.#respond(errorResponseWithoutId(JSONRPCErrorCode.ParseError, reason)),
     })
     const close = () => this.close()
     input.on('end', () => {
-      this.#lastHeard.abort()
+      this.#inputEnded.abort()
       this.#client.rejectAllPendingRequests('The connection is closed.')
       void Promise.all(this.#answering).then(close)
     })
@@ -116,8 +116,8 @@ class StreamConnection implements RpcConnection {
     return this.#closing.signal
   }
 
-  get lastHeard(): AbortSignal {
-    return this.#lastHeard.signal
+  get inputEnded(): AbortSignal {
+    return this.#inputEnded.signal
   }
 
   method(name: string, answer: RpcMethod): void {
@@ -142,7 +142,7 @@ class StreamConnection implements RpcConnection {
   close(): void {
     if (this.signal.aborted) return
     this.#stopReading()
-    this.#lastHeard.abort()
+    this.#inputEnded.abort()
     this.#closing.abort()
     this.#client.rejectAllPendingRequests('The connection is closed.')
     this.#streams.end()
@@ -151,30 +151,30 @@ class StreamConnection implements RpcConnection {
   #write(message: object, onWritten: (error?: Error | null) => void = () => {}): void {
     if (this.signal.aborted) throw new Error('The connection is closed.')
     const { output } = this.#streams
-    output.write(`${plainJson(message)}\n`, onWritten)
-    if (output.writableLength > waitingBytesMax) this.close()
+    output.write(`${toTerminalSafeJson(message)}\n`, onWritten)
+    if (output.writableLength > bufferedBytesMax) this.close()
   }
 
-  #answer(message: object | undefined): void {
+  #respond(message: object | undefined): void {
     if (message !== undefined && !this.signal.aborted) this.#write(message)
   }
 
-  async #take(line: string): Promise<void> {
+  async #handleLine(line: string): Promise<void> {
     let parsed: ParsedLine
     try {
       parsed = parseLine(line)
     } catch {
-      return this.#answer(refusal(JSONRPCErrorCode.ParseError, 'This line is not JSON.'))
+      return this.#respond(errorResponseWithoutId(JSONRPCErrorCode.ParseError, 'This line is not JSON.'))
     }
     const { content } = parsed
-    if (!Array.isArray(content)) return this.#answer(await this.#answerWithId(content, parsed))
+    if (!Array.isArray(content)) return this.#respond(await this.#answerWithId(content, parsed))
     if (content.length === 0) {
-      const sentence = 'A batch must have at least one request.'
-      return this.#answer(refusal(JSONRPCErrorCode.InvalidRequest, sentence))
+      const errorMessage = 'A batch must have at least one request.'
+      return this.#respond(errorResponseWithoutId(JSONRPCErrorCode.InvalidRequest, errorMessage))
     }
     const all = await Promise.all(content.map((message) => this.#answerWithId(message, parsed)))
     const answers = all.filter((one) => one !== undefined)
-    if (answers.length > 0) this.#answer(answers)
+    if (answers.length > 0) this.#respond(answers)
   }
 
   async #answerWithId(message: unknown, { idOf }: ParsedLine): Promise<object | undefined> {
@@ -188,16 +188,16 @@ class StreamConnection implements RpcConnection {
       this.#client.receive(message)
       return undefined
     }
-    const fault = requestFault(message)
-    if (fault === undefined) {
+    const problem = findRequestProblem(message)
+    if (problem === undefined) {
       return (await this.#server.receive(message as JSONRPCRequest)) ?? undefined
     }
     const id = isObject(message) && isJSONRPCID(message.id) ? message.id : null
-    return createJSONRPCErrorResponse(id, JSONRPCErrorCode.InvalidRequest, fault)
+    return createJSONRPCErrorResponse(id, JSONRPCErrorCode.InvalidRequest, problem)
   }
 }
 
-function refusal(code: JSONRPCErrorCode, message: string): JSONRPCResponse {
+function errorResponseWithoutId(code: JSONRPCErrorCode, message: string): JSONRPCResponse {
   return createJSONRPCErrorResponse(null, code, message)
 }
 
@@ -206,7 +206,7 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
 }
 
 /** Returns the reason why a message is not a valid request, or undefined if it is valid. */
-function requestFault(message: unknown): string | undefined {
+function findRequestProblem(message: unknown): string | undefined {
   if (!isObject(message)) return 'A request must be an object.'
   const { jsonrpc, method, params, id } = message
   if (jsonrpc !== '2.0') return 'A request must have "jsonrpc":"2.0".'

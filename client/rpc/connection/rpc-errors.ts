@@ -7,9 +7,9 @@ import { HomeError } from '../../library/helpers.js'
 import { failureOf } from '../failures.js'
 
 /** The JSON-RPC error code for a valid request that failed. */
-export const failedCode = -32_000
+export const requestFailedCode = -32_000
 /** The error codes that the caller can fix by changing the request. They are reported as "Invalid params". */
-const wrongParameters: readonly string[] = ['usage', 'invalid-input', 'invalid-name']
+const invalidParamsCodes: readonly string[] = ['usage', 'invalid-input', 'invalid-name']
 
 export function rpcErrorOf(error: unknown): JSONRPCErrorException {
   if (error instanceof JSONRPCErrorException) return error
@@ -19,14 +19,14 @@ export function rpcErrorOf(error: unknown): JSONRPCErrorException {
     return new JSONRPCErrorException(message, JSONRPCErrorCode.InternalError, { code: 'bug' })
   }
   const { code, message, details } = failure
-  const isWrong = wrongParameters.includes(code)
-  const rpcCode = isWrong ? JSONRPCErrorCode.InvalidParams : failedCode
+  const isWrong = invalidParamsCodes.includes(code)
+  const rpcCode = isWrong ? JSONRPCErrorCode.InvalidParams : requestFailedCode
   return new JSONRPCErrorException(message, rpcCode, { code, ...details })
 }
 
 /** Returns the error for a command whose request was cut off because the process that had the home open exited. */
-export function endedError(): HomeError {
-  const sentence =
+export function processEndedError(): HomeError {
+  const errorMessage =
     'The process that ran this command has ended. Check whether the command took effect before you repeat it.'
-  return new HomeError('ended', sentence)
+  return new HomeError('ended', errorMessage)
 }

@@ -2,18 +2,18 @@
  * Validates names at a nymCHAT server. Its rule is wider than Rookery's, and it is case-sensitive: `Bob` and `bob` are
  * two names.
  */
-import { copiedName, nymchatFrameBytesMax } from '../../library/helpers.js'
+import { trimCopiedName, nymchatFrameBytesMax } from '../../library/helpers.js'
 import { UsageError } from '../failures.js'
 
-const nymchatName = /^[A-Za-z0-9_-]{1,64}$/
+const nymchatNamePattern = /^[A-Za-z0-9_-]{1,64}$/
 
 /**
  * Validates a name as the user typed it, and drops a leading `@`.
  * @throws UsageError
  */
-export function nameAtServer(typed: string): string {
-  const name = copiedName(typed)
-  if (nymchatName.test(name)) return name
+export function parseNymchatName(typed: string): string {
+  const name = trimCopiedName(typed)
+  if (nymchatNamePattern.test(name)) return name
   throw new UsageError('A name at a nymCHAT server can have up to 64 letters, digits, _ and -.')
 }
 
@@ -21,7 +21,7 @@ export function nameAtServer(typed: string): string {
  * Returns the known name that matches the input, ignoring letter case if exactly one matches that way. Otherwise it
  * returns the input.
  */
-export function nameMeant(typed: string, known: readonly string[]): string {
+export function matchKnownName(typed: string, known: readonly string[]): string {
   if (known.includes(typed)) return typed
   const [only, ...others] = known.filter((one) => one.toLowerCase() === typed.toLowerCase())
   return only !== undefined && others.length === 0 ? only : typed
@@ -31,7 +31,7 @@ export function nameMeant(typed: string, known: readonly string[]): string {
  * Checks that a text fits into a nymCHAT frame, in which each byte is encoded as two characters.
  * @throws UsageError
  */
-export function expectFittingServer(text: string): void {
+export function assertNymchatTextLength(text: string): void {
   const bytesMax = nymchatFrameBytesMax / 2
   if (Buffer.byteLength(text) <= bytesMax) return
   const [characters, most] = [[...text].length, bytesMax].map((n) => n.toLocaleString('en'))

@@ -1,7 +1,7 @@
 /** The JSON-RPC methods for an account at a nymCHAT server. docs/serve.md lists them. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { NymchatError, registrationErrors, showable, showTime } from '../../library/helpers.js'
+import { NymchatError, registrationErrors, toShowable, showTime } from '../../library/helpers.js'
 import type {
   NymchatAccount,
   NymchatContact,
@@ -17,11 +17,11 @@ import {
   wholeNumber,
   yesOrNo,
 } from '../server/parameters.js'
-import { requestsTo } from '../server/request.js'
-import { nameAtServer, nameMeant } from './names.js'
+import { createMethodDefiner } from '../server/request.js'
+import { parseNymchatName, matchKnownName } from './names.js'
 
 /** The account of the home that a request acts on. */
-export interface NymchatAsked {
+export interface NymchatRequestContext {
   readonly account: NymchatAccount
   readonly memory: NymchatMemory
   /**
@@ -34,54 +34,54 @@ export interface NymchatAsked {
 /** A server does not report how many messages are waiting, so a fetch ends after this long without one. */
 const silenceMs = 4_000
 
-const request = requestsTo<NymchatAsked>()
-const named = { name: text }
+const defineNymchatMethod = createMethodDefiner<NymchatRequestContext>()
+const nameParameter = { name: text }
 const place = wholeNumber(1, Number.MAX_SAFE_INTEGER)
 
 export const nymchatRequests = {
-  'nymchat.register': request({}, async (_, asked) => {
-    const online = actingOnline(asked)
-    const changed = await registerOrOwn(online)
+  'nymchat.register': defineNymchatMethod({}, async (_, asked) => {
+    const online = useOnlineAccount(asked)
+    const changed = await registerOrLogIn(online)
     online.registered()
     const { name, publicKey } = asked.account
     return { name, ownerKey: bytesToHex(publicKey), changed }
   }),
-  'nymchat.login': request({}, async (_, asked) => {
-    const { client, serverKeys } = actingOnline(asked)
+  'nymchat.login': defineNymchatMethod({}, async (_, asked) => {
+    const { client, serverKeys } = useOnlineAccount(asked)
     await client.login()
     return { serverKeys: hexOf(serverKeys()) }
   }),
-  'nymchat.fetch': request({}, async ({ signal }, asked) => {
-    await untilSilent(asked.online(), signal)
+  'nymchat.fetch': defineNymchatMethod({}, async ({ signal }, asked) => {
+    await waitForSilence(asked.online(), signal)
     return {}
   }),
-  'nymchat.confirm': request({}, async (_, asked) => ({
+  'nymchat.confirm': defineNymchatMethod({}, async (_, asked) => ({
     isConfirmed: await asked.online().client.confirmed(),
   })),
-  'nymchat.noteActivity': request({}, async (_, asked) => {
-    actingOnline(asked)
+  'nymchat.noteActivity': defineNymchatMethod({}, async (_, asked) => {
+    useOnlineAccount(asked)
     return {}
   }),
-  'nymchat.server': request({}, async (_, { account: { name, serverKeys } }) => ({
+  'nymchat.server': defineNymchatMethod({}, async (_, { account: { name, serverKeys } }) => ({
     name,
     serverKeys: hexOf(serverKeys),
   })),
-  'nymchat.lookup': request(named, async ({ name }, asked) => {
-    const key = await actingOnline(asked).client.lookUp(nameAtServer(name))
+  'nymchat.lookup': defineNymchatMethod(nameParameter, async ({ name }, asked) => {
+    const key = await useOnlineAccount(asked).client.lookUp(parseNymchatName(name))
     return { ownerKey: key && bytesToHex(key) }
   }),
-  'nymchat.send': request(
+  'nymchat.send': defineNymchatMethod(
     { to: text, text, isDirect: optional(yesOrNo) },
     async ({ to, text, isDirect }, asked) => {
-      const online = actingOnline(asked)
-      const name = await recipientMeant(online, nameAtServer(to))
-      return textData(await sendText(online, name, text, isDirect))
+      const online = useOnlineAccount(asked)
+      const name = await resolveRecipient(online, parseNymchatName(to))
+      return nymchatMessageData(await sendText(online, name, text, isDirect))
     },
   ),
-  'nymchat.recipient': request(named, async ({ name }, asked) => ({
-    name: await recipientMeant(actingOnline(asked), nameAtServer(name)),
+  'nymchat.recipient': defineNymchatMethod(nameParameter, async ({ name }, asked) => ({
+    name: await resolveRecipient(useOnlineAccount(asked), parseNymchatName(name)),
   })),
-  'nymchat.texts': request(
+  'nymchat.texts': defineNymchatMethod(
     {
       name: optional(text),
       isExact: optional(yesOrNo),
@@ -89,32 +89,32 @@ export const nymchatRequests = {
       limit: optional(place),
     },
     async ({ name, isExact = false, isNew = false, limit }, { memory }) => {
-      const isMeant = name === undefined || isExact
-      const peer = isMeant ? name : nameMeant(nameAtServer(name), namesKnown(memory))
+      const isLiteral = name === undefined || isExact
+      const peer = isLiteral ? name : matchKnownName(parseNymchatName(name), listKnownNames(memory))
       const found = memory
         .texts()
         .filter((one) => (peer === undefined || one.peer === peer) && !(isNew && one.isShown))
-      return { texts: (limit === undefined ? found : found.slice(-limit)).map(textData) }
+      return { texts: (limit === undefined ? found : found.slice(-limit)).map(nymchatMessageData) }
     },
   ),
-  'nymchat.markRead': request({ places: listOf(place) }, async ({ places }, { memory }) => {
+  'nymchat.markRead': defineNymchatMethod({ places: listOf(place) }, async ({ places }, { memory }) => {
     for (const one of places.flatMap((place) => memory.text(place) ?? [])) {
       if (!one.isShown) memory.change({ ...one, isShown: true })
     }
     return {}
   }),
-  'nymchat.greet': request(named, async ({ name: asked }, { online }) => {
-    const { client, memory, address } = actingOnline({ online })
-    const name = await recipientMeant({ client, memory }, nameAtServer(asked))
+  'nymchat.greet': defineNymchatMethod(nameParameter, async ({ name: asked }, { online }) => {
+    const { client, memory, address } = useOnlineAccount({ online })
+    const name = await resolveRecipient({ client, memory }, parseNymchatName(asked))
     await client.greet(name)
     return { name, address }
   }),
-  'nymchat.contacts.list': request({}, async (_, { memory }) => ({
+  'nymchat.contacts.list': defineNymchatMethod({}, async (_, { memory }) => ({
     contacts: memory.contactList().map(contactData),
   })),
-  'nymchat.contacts.check': request(named, async ({ name: asked }, { online }) => {
-    const { client, memory } = actingOnline({ online })
-    const name = nameMeant(nameAtServer(asked), namesKnown(memory))
+  'nymchat.contacts.check': defineNymchatMethod(nameParameter, async ({ name: asked }, { online }) => {
+    const { client, memory } = useOnlineAccount({ online })
+    const name = matchKnownName(parseNymchatName(asked), listKnownNames(memory))
     const contact = memory.contactList().find((one) => one.name === name)
     if (contact?.key === undefined) {
       throw new NymchatError(
@@ -131,9 +131,9 @@ export const nymchatRequests = {
       ...(now !== undefined && { keyNow: bytesToHex(now) }),
     }
   }),
-  'nymchat.contacts.accept': request(named, async ({ name: asked }, { online }) => {
-    const { client, memory } = actingOnline({ online })
-    const name = await recipientMeant({ client, memory }, nameAtServer(asked))
+  'nymchat.contacts.accept': defineNymchatMethod(nameParameter, async ({ name: asked }, { online }) => {
+    const { client, memory } = useOnlineAccount({ online })
+    const name = await resolveRecipient({ client, memory }, parseNymchatName(asked))
     const { key, former } = await client.accept(name)
     return {
       name,
@@ -151,17 +151,17 @@ export type NymchatParameters<Name extends NymchatMethod> = Parameters<
 export type NymchatAnswer<Name extends NymchatMethod> = Awaited<
   ReturnType<(typeof nymchatRequests)[Name]['answer']>
 >
-export type TextData = ReturnType<typeof textData>
+export type NymchatMessageData = ReturnType<typeof nymchatMessageData>
 
 /** Converts a nymCHAT message to JSON. */
-export function textData(one: NymchatText) {
+export function nymchatMessageData(one: NymchatText) {
   const { place, peer, direction, text, atMs, isDirect, isVerified, outcome, isShown } = one
   const at = showTime(atMs)
   return { place, peer, direction, text, at, isDirect, isVerified, outcome, isNew: !isShown }
 }
 
 /** Returns the online account for a request that acts for the user, which counts as activity. */
-function actingOnline(asked: Pick<NymchatAsked, 'online'>): OnlineAccount {
+function useOnlineAccount(asked: Pick<NymchatRequestContext, 'online'>): OnlineAccount {
   const online = asked.online()
   online.noteActivity()
   return online
@@ -185,7 +185,7 @@ function hexOf(keys: readonly Uint8Array[] | undefined): string[] {
  * belongs to this account.
  * @returns False if this account already had the name.
  */
-async function registerOrOwn({ client }: OnlineAccount): Promise<boolean> {
+async function registerOrLogIn({ client }: OnlineAccount): Promise<boolean> {
   try {
     await client.register()
     return true
@@ -211,8 +211,8 @@ export async function sendText(
   written: string,
   isDirect = false,
 ): Promise<NymchatText> {
-  const text = showable(written, 'paragraphs')
-  const kept = memory.add({
+  const text = toShowable(written, 'paragraphs')
+  const stored = memory.add({
     peer,
     direction: 'out',
     text,
@@ -227,17 +227,17 @@ export async function sendText(
   } catch (error) {
     // After a timeout the outcome is unknown, so it is not recorded as refused.
     const isRefused = error instanceof NymchatError && error.code !== 'timeout'
-    if (isRefused) memory.change({ ...kept, outcome: 'refused' })
+    if (isRefused) memory.change({ ...stored, outcome: 'refused' })
     throw error
   }
-  if (isDirect) return kept
-  const sent = { ...kept, outcome: 'accepted' } as const
+  if (isDirect) return stored
+  const sent = { ...stored, outcome: 'accepted' } as const
   memory.change(sent)
   return sent
 }
 
 /** Returns the names of all contacts and of all peers in the message history. */
-function namesKnown(memory: NymchatMemory): string[] {
+function listKnownNames(memory: NymchatMemory): string[] {
   const contacts = memory.contactList().map(({ name }) => name)
   return [...new Set([...contacts, ...memory.texts().map(({ peer }) => peer)])]
 }
@@ -247,17 +247,17 @@ function namesKnown(memory: NymchatMemory): string[] {
  * user first. So a known name in another letter case is used only if the typed name is not registered.
  * @throws NymchatError in the same cases as `keyAtServer`
  */
-export async function recipientMeant(
+export async function resolveRecipient(
   { client, memory }: Pick<OnlineAccount, 'client' | 'memory'>,
   typed: string,
 ): Promise<string> {
-  const known = nameMeant(typed, namesKnown(memory))
+  const known = matchKnownName(typed, listKnownNames(memory))
   if (known === typed) return typed
   return (await client.keyAtServer(typed)) === undefined ? known : typed
 }
 
 /** Resolves when no message has arrived for `silenceMs`, or when the signal aborts. */
-async function untilSilent(online: OnlineAccount, signal: AbortSignal): Promise<void> {
+async function waitForSilence(online: OnlineAccount, signal: AbortSignal): Promise<void> {
   let lastMs = performance.now()
   const stop = online.onText(() => {
     lastMs = performance.now()

@@ -2,28 +2,28 @@
 import type {
   contactData,
   deviceData,
-  historyData,
+  historyTransferData,
   pollData,
   settledHomeData,
 } from '../answers/answer-data.js'
-import type { conversationData, joiningData } from '../answers/message-data.js'
+import type { conversationData, joinRequestData } from '../answers/message-data.js'
 import type { certificateData } from '../answers/name-data.js'
-import type { placeData } from '../answers/node-data.js'
-import type { NymchatAnswer, NymchatMethod, TextData } from '../nymchat/requests.js'
+import type { nodeData } from '../answers/node-data.js'
+import type { NymchatAnswer, NymchatMethod, NymchatMessageData } from '../nymchat/requests.js'
 import type { Told } from '../progress.js'
-import type { backUp } from './back-up.js'
+import type { writeBackup } from './back-up.js'
 import type { HomeEvent } from './home-events.js'
-import type { AnswerOf, Method, placedData, progressData } from './methods.js'
+import type { ResultOf, Method, messageDataWithPosition, fileProgressData } from './methods.js'
 import type { settingsData } from './program-service.js'
 
 type Nothing = Readonly<Record<never, never>>
 
 /** The result type of each method. */
-export type Answers = { readonly [Name in Method]: AnswerOf<Name> } & {
+export type Answers = { readonly [Name in Method]: ResultOf<Name> } & {
   readonly [Name in NymchatMethod]: NymchatAnswer<Name>
 } & {
   readonly settings: Awaited<ReturnType<typeof settingsData>>
-  readonly backup: Awaited<ReturnType<typeof backUp>>
+  readonly backup: Awaited<ReturnType<typeof writeBackup>>
   readonly subscribe: Nothing
   readonly unsubscribe: Nothing
   readonly 'nymchat.subscribe': Nothing
@@ -35,7 +35,7 @@ export type Notifications = {
 } & {
   readonly progress: Told
   readonly ready: Nothing
-  readonly 'nymchat.text': TextData
+  readonly 'nymchat.text': NymchatMessageData
 }
 
 /**
@@ -44,16 +44,16 @@ export type Notifications = {
  */
 export interface Objects {
   readonly registration: ReturnType<typeof certificateData>
-  readonly node: ReturnType<typeof placeData>
+  readonly node: ReturnType<typeof nodeData>
   readonly home: ReturnType<typeof settledHomeData>
-  readonly message: ReturnType<typeof placedData>
+  readonly message: ReturnType<typeof messageDataWithPosition>
   readonly conversation: ReturnType<typeof conversationData>
-  readonly joining: ReturnType<typeof joiningData>
+  readonly joining: ReturnType<typeof joinRequestData>
   readonly poll: ReturnType<typeof pollData>
   readonly contact: ReturnType<typeof contactData>
-  readonly transfer: ReturnType<typeof historyData>
-  readonly file: ReturnType<typeof progressData>
+  readonly transfer: ReturnType<typeof historyTransferData>
+  readonly file: ReturnType<typeof fileProgressData>
   readonly device: ReturnType<typeof deviceData>
-  readonly 'sent-message': AnswerOf<'send'>
-  readonly 'nymchat-text': TextData
+  readonly 'sent-message': ResultOf<'send'>
+  readonly 'nymchat-text': NymchatMessageData
 }

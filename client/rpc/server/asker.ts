@@ -4,21 +4,21 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { RookeryEvent } from '../../library/index.js'
-import { toldOf } from '../progress.js'
-import type { Call } from './request.js'
+import { progressUpdateOf } from '../progress.js'
+import type { Caller } from './request.js'
 
-const asking = new AsyncLocalStorage<Call>()
+const currentCaller = new AsyncLocalStorage<Caller>()
 
-export function askedBy<T>(asker: Call, work: () => Promise<T>): Promise<T> {
-  return asking.run(asker, work)
+export function runForCaller<T>(caller: Caller, work: () => Promise<T>): Promise<T> {
+  return currentCaller.run(caller, work)
 }
 
 /**
  * Sends an event as a progress update to the caller of the current request.
  * @param feedback This process's own output, which gets the update if there is no such caller.
  */
-export function tellAsker(feedback: Pick<Call, 'tell'>, event: RookeryEvent): void {
-  const asker = asking.getStore()
-  const isThere = asker !== undefined && !asker.signal.aborted
-  ;(isThere ? asker : feedback).tell(toldOf(event))
+export function reportProgressToCaller(feedback: Pick<Caller, 'tell'>, event: RookeryEvent): void {
+  const caller = currentCaller.getStore()
+  const isConnected = caller !== undefined && !caller.signal.aborted
+  ;(isConnected ? caller : feedback).tell(progressUpdateOf(event))
 }

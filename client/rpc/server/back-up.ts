@@ -4,13 +4,13 @@ import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { HomeError } from '../../library/helpers.js'
 import { createBackup, type Home } from '../../library/home.js'
-import { writingTo } from '../../platform/files/disk.js'
-import type { Call } from './request.js'
+import { withDiskErrors } from '../../platform/files/disk.js'
+import type { Caller } from './request.js'
 
 /** The number of messages between progress updates. Each update may be a notification to another process. */
-const toldEach = 100
+const messagesPerProgressUpdate = 100
 
-export interface BackupPlace {
+export interface FileTarget {
   readonly path: string
   /** Whether to overwrite an existing file. */
   readonly replace: boolean
@@ -20,7 +20,7 @@ export interface BackupPlace {
  * Checks that the target does not exist, or is a regular file that may be overwritten.
  * @throws HomeError `exists`
  */
-export function expectFree({ path, replace }: BackupPlace): void {
+export function assertWritableTarget({ path, replace }: FileTarget): void {
   const found = statSync(path, { throwIfNoEntry: false })
   if (found === undefined) return
   if (!found.isFile())
@@ -34,21 +34,21 @@ export function expectFree({ path, replace }: BackupPlace): void {
  * @param passphrase The passphrase that encrypts the backup.
  * @returns A summary of its content.
  */
-export async function backUp(
+export async function writeBackup(
   home: Home,
-  place: BackupPlace,
+  target: FileTarget,
   passphrase: string,
-  { signal, tell }: Call,
+  { signal, tell }: Caller,
 ) {
-  const { path } = place
-  expectFree(place)
+  const { path } = target
+  assertWritableTarget(target)
   const backup = await createBackup(home, passphrase, {
     signal,
     onProgress(messages) {
-      if (messages % toldEach === 0) tell({ progress: `${messages} messages so far` })
+      if (messages % messagesPerProgressUpdate === 0) tell({ progress: `${messages} messages so far` })
     },
   })
-  const bytes = await writingTo(dirname(path), () => writeDurably(path, backup.content))
+  const bytes = await withDiskErrors(dirname(path), () => writeDurably(path, backup.content))
   return { file: path, ...backup.summary(), bytes }
 }
 
@@ -56,13 +56,13 @@ export async function backUp(
  * Writes a world-readable text file atomically.
  * @throws HomeError `exists`
  */
-export async function writeTextAt(place: BackupPlace, text: string): Promise<void> {
-  const { path } = place
-  expectFree(place)
+export async function writeTextFile(target: FileTarget, text: string): Promise<void> {
+  const { path } = target
+  assertWritableTarget(target)
   async function* content() {
     yield new TextEncoder().encode(text)
   }
-  await writingTo(dirname(path), () => writeDurably(path, content(), 0o666))
+  await withDiskErrors(dirname(path), () => writeDurably(path, content(), 0o666))
 }
 
 /**
@@ -74,22 +74,22 @@ async function writeDurably(
   content: AsyncIterable<Uint8Array>,
   mode = 0o600,
 ): Promise<number> {
-  const beside = `${path}.${process.pid}.part`
-  const file = await open(beside, 'wx', mode)
+  const temporaryPath = `${path}.${process.pid}.part`
+  const file = await open(temporaryPath, 'wx', mode)
   let length = 0
   try {
     try {
-      for await (const piece of content) {
-        await file.writeFile(piece)
-        length += piece.length
+      for await (const chunk of content) {
+        await file.writeFile(chunk)
+        length += chunk.length
       }
       await file.sync()
     } finally {
       await file.close()
     }
-    renameSync(beside, path)
+    renameSync(temporaryPath, path)
   } catch (error) {
-    rmSync(beside, { force: true })
+    rmSync(temporaryPath, { force: true })
     throw error
   }
   const folder = openSync(dirname(path), 'r')

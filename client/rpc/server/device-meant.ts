@@ -12,30 +12,30 @@ const keyDigitsMin = 8
  * Returns the key of the one device that matches the input.
  * @throws UsageError if no device or several match
  */
-export function deviceMeant(
+export function resolveDevice(
   devices: readonly Uint8Array[],
-  asked: Uint8Array | string,
+  input: Uint8Array | string,
   name: string,
 ): Uint8Array {
-  const digits = typeof asked === 'string' ? asked.toLowerCase().replaceAll(' ', '') : ''
-  if (typeof asked === 'string' && digits.length < keyDigitsMin) {
+  const digits = typeof input === 'string' ? input.toLowerCase().replaceAll(' ', '') : ''
+  if (typeof input === 'string' && digits.length < keyDigitsMin) {
     const numbered = /^\d+$/.test(digits) ? devices[Number(digits) - 1] : undefined
     if (numbered !== undefined) return numbered
     throw new UsageError(
       `Give the device's number in rookery devices list ${name}, or at least ${keyDigitsMin} digits of its key or fingerprint.`,
     )
   }
-  const meant = devices.filter((key) => {
-    if (typeof asked !== 'string') return equalBytes(key, asked)
+  const matches = devices.filter((key) => {
+    if (typeof input !== 'string') return equalBytes(key, input)
     const fingerprint = fingerprintOf(key).replaceAll(' ', '')
     return bytesToHex(key).startsWith(digits) || fingerprint.startsWith(digits)
   })
-  const [device, ...others] = meant
+  const [device, ...others] = matches
   if (device === undefined) {
     throw new UsageError(
       `'${name}' has no such device. To see all, run: rookery devices list ${name}`,
     )
   }
   if (others.length === 0) return device
-  throw new UsageError(`This matches ${meant.length} devices. Give more digits.`)
+  throw new UsageError(`This matches ${matches.length} devices. Give more digits.`)
 }

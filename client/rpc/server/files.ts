@@ -9,7 +9,7 @@ import {
   statSync,
 } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
-import { ClientError, expectSize } from '../../library/helpers.js'
+import { ClientError, expectFileSize } from '../../library/helpers.js'
 import type {
   CallOptions,
   FileContent,
@@ -17,23 +17,23 @@ import type {
   Rookery,
   SendFileOptions,
 } from '../../library/index.js'
-import { writingTo } from '../../platform/files/disk.js'
+import { withDiskErrors } from '../../platform/files/disk.js'
 import { FileError } from '../../platform/files/errors.js'
-import { expandedPath } from '../../platform/files/folders.js'
+import { expandTilde } from '../../platform/files/folders.js'
 import { pictureSize } from '../../platform/files/picture-size.js'
-import { reasonOf } from '../../platform/files/reading.js'
+import { describeReadError } from '../../platform/files/reading.js'
 
 /**
  * Checks a file before any request is made. Pipes and devices are refused, because they may never end.
  * @throws FileError, or ClientError `invalid-input` if the file is too large
  */
-export function expectSendableFile(path: string): void {
+export function assertSendableFile(path: string): void {
   const size = sizeOf(path)
   if (size === undefined) {
-    const sentence = `${path} is not a regular file. Save its content to a file and send that.`
-    throw new FileError('unreadable', sentence)
+    const errorMessage = `${path} is not a regular file. Save its content to a file and send that.`
+    throw new FileError('unreadable', errorMessage)
   }
-  expectSize(size)
+  expectFileSize(size)
 }
 
 /**
@@ -41,13 +41,13 @@ export function expectSendableFile(path: string): void {
  */
 function sizeOf(path: string): number | undefined {
   try {
-    const facts = statSync(path)
-    if (!facts.isDirectory()) {
+    const stats = statSync(path)
+    if (!stats.isDirectory()) {
       accessSync(path, constants.R_OK)
-      return facts.isFile() ? facts.size : undefined
+      return stats.isFile() ? stats.size : undefined
     }
   } catch (cause) {
-    throw new FileError('unreadable', `${path} cannot be read: ${reasonOf(cause)}`, { cause })
+    throw new FileError('unreadable', `${path} cannot be read: ${describeReadError(cause)}`, { cause })
   }
   throw new FileError('unreadable', `${path} is a folder. To send it, create a ZIP file.`)
 }
@@ -59,9 +59,9 @@ const headBytes = 262_144
  * Returns the default metadata of a file: its name, and the dimensions if it is a picture.
  * @throws The errors of `assertSendableFile`
  */
-function factsAt(typed: string): Pick<SendFileOptions, 'name' | 'width' | 'height'> {
-  const path = expandedPath(typed)
-  expectSendableFile(path)
+function readFileMetadata(typed: string): Pick<SendFileOptions, 'name' | 'width' | 'height'> {
+  const path = expandTilde(typed)
+  assertSendableFile(path)
   const head = new Uint8Array(headBytes)
   const file = openSync(path, 'r')
   try {
@@ -72,7 +72,7 @@ function factsAt(typed: string): Pick<SendFileOptions, 'name' | 'width' | 'heigh
   }
 }
 
-interface Attaching extends SendFileOptions {
+interface AttachmentOptions extends SendFileOptions {
   readonly path: string
   /** Whether to send a picture at full size. */
   readonly original?: boolean
@@ -82,28 +82,28 @@ interface Attaching extends SendFileOptions {
  * Returns the arguments for the library's `sendFile`. A picture is scaled down, unless the sender passed `original`,
  * `keepDetails` or a preview.
  */
-export async function fileToSend({
+export async function prepareAttachment({
   path,
   original = false,
   ...given
-}: Attaching): Promise<[FileContent, SendFileOptions]> {
-  const options = { ...factsAt(path), ...given }
-  const isAsItIs = options.width === undefined || given.preview !== undefined
-  const picture = isAsItIs ? undefined : await smallerAt(path)
-  if (picture === undefined) return [fileAt(path), options]
-  const isRedrawn = picture.content.length !== statSync(expandedPath(path)).size
-  if (original || given.keepDetails || !isRedrawn) {
-    return [fileAt(path), { ...options, preview: picture.options.preview }]
+}: AttachmentOptions): Promise<[FileContent, SendFileOptions]> {
+  const options = { ...readFileMetadata(path), ...given }
+  const skipsScaling = options.width === undefined || given.preview !== undefined
+  const picture = skipsScaling ? undefined : await scalePictureDown(path)
+  if (picture === undefined) return [streamFile(path), options]
+  const isReencoded = picture.content.length !== statSync(expandTilde(path)).size
+  if (original || given.keepDetails || !isReencoded) {
+    return [streamFile(path), { ...options, preview: picture.options.preview }]
   }
   const name = given.name ?? options.name?.replace(/\.png$/i, '.jpg') ?? ''
   return [picture.content, { ...options, ...picture.options, name }]
 }
 
 /** Scales a picture down. Returns undefined for a format that cannot be decoded here, such as WebP or GIF. */
-async function smallerAt(path: string): Promise<PictureToSend | undefined> {
+async function scalePictureDown(path: string): Promise<PictureToSend | undefined> {
   const { pictureToSend } = await import('../../library/index.js')
   try {
-    return await pictureToSend(fileAt(path))
+    return await pictureToSend(streamFile(path))
   } catch (error) {
     if (error instanceof ClientError && error.code === 'invalid-input') return undefined
     throw error
@@ -114,15 +114,15 @@ async function smallerAt(path: string): Promise<PictureToSend | undefined> {
  * Streams a file. It is opened only on the first read, because an earlier error such as a missing file would have no
  * listener.
  */
-export async function* fileAt(path: string): AsyncGenerator<Uint8Array, void, undefined> {
-  yield* createReadStream(expandedPath(path))
+export async function* streamFile(path: string): AsyncGenerator<Uint8Array, void, undefined> {
+  yield* createReadStream(expandTilde(path))
 }
 
-export async function saveFileOf(
+export async function saveMessageFile(
   rookery: Pick<Rookery, 'message' | 'fileOf'>,
   { key, path: typed, ...options }: CallOptions & { readonly key: string; readonly path: string },
 ): Promise<{ readonly path: string }> {
-  const path = expandedPath(typed)
+  const path = expandTilde(typed)
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false
   const folder = isFolder ? path : dirname(resolve(path))
   // A trailing slash means that the path is a folder.
@@ -132,5 +132,5 @@ export async function saveFileOf(
   }
   const { saveFile } = await import('../../library/index.js')
   const message = (await rookery.message(key)) ?? { key }
-  return writingTo(folder, async () => ({ path: await saveFile(rookery, message, path, options) }))
+  return withDiskErrors(folder, async () => ({ path: await saveFile(rookery, message, path, options) }))
 }

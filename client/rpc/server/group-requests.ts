@@ -1,17 +1,17 @@
 /** The methods for a group's roles, join link and join requests. */
 
 import { groupEntries, memberRights } from '../../library/helpers.js'
-import { conversationData, joiningData } from '../answers/message-data.js'
+import { conversationData, joinRequestData } from '../answers/message-data.js'
 import { listOf, oneOf, optional, text, texts, timeoutMs, yesOrNo } from './parameters.js'
-import { request } from './request.js'
+import { defineMethod } from './request.js'
 
-export const entryWords = [...groupEntries, 'nobody'] as const
+export const entryChoices = [...groupEntries, 'nobody'] as const
 const group = text
 const names = optional(texts)
 const rights = optional(listOf(oneOf(memberRights)))
 
 export const groupRoleRequests = {
-  'groups.changeRoles': request(
+  'groups.changeRoles': defineMethod(
     { group, promote: names, demote: names, allow: rights, restrict: rights, timeoutMs },
     async ({ group, promote, demote, allow, restrict, ...options }, { rookery }) => {
       const change = { promote, demote, allow, restrict }
@@ -21,11 +21,11 @@ export const groupRoleRequests = {
 }
 
 export const groupLinkRequests = {
-  'groups.link': request({ group }, async ({ group }, { rookery }) => ({
+  'groups.link': defineMethod({ group }, async ({ group }, { rookery }) => ({
     link: await rookery.groups.link(group),
   })),
-  'groups.changeLink': request(
-    { group, entry: optional(oneOf(entryWords)), isNew: optional(yesOrNo) },
+  'groups.changeLink': defineMethod(
+    { group, entry: optional(oneOf(entryChoices)), isNew: optional(yesOrNo) },
     async ({ group, entry, isNew }, { rookery }) => ({
       link: await rookery.groups.changeLink(group, {
         ...(entry && { entry }),
@@ -33,22 +33,22 @@ export const groupLinkRequests = {
       }),
     }),
   ),
-  'groups.join': request({ link: text }, async ({ link }, { rookery }) => {
+  'groups.join': defineMethod({ link: text }, async ({ link }, { rookery }) => {
     const joined = await rookery.groups.join(link)
     return {
       group: joined.group && conversationData(joined.group),
-      joining: joined.joining && joiningData(joined.joining),
+      joining: joined.joining && joinRequestData(joined.joining),
     }
   }),
-  'groups.forgetJoining': request({ key: text }, async ({ key }, { rookery }) => {
+  'groups.forgetJoining': defineMethod({ key: text }, async ({ key }, { rookery }) => {
     await rookery.groups.forgetJoining(key)
     return {}
   }),
-  'groups.letIn': request({ group, name: text, timeoutMs }, async (said, { rookery }) => {
-    const { group, name, ...options } = said
+  'groups.letIn': defineMethod({ group, name: text, timeoutMs }, async (params, { rookery }) => {
+    const { group, name, ...options } = params
     return conversationData(await rookery.groups.letIn(group, name, options))
   }),
-  'groups.turnAway': request({ group, name: text }, async ({ group, name }, { rookery }) => {
+  'groups.turnAway': defineMethod({ group, name: text }, async ({ group, name }, { rookery }) => {
     await rookery.groups.turnAway(group, name)
     return {}
   }),

@@ -1,9 +1,9 @@
 /** The events of a home, as programs and commands receive them. docs/serve.md lists them. */
 
 import type { Messenger, Rookery, RookeryEvent } from '../../library/index.js'
-import { contactData, historyData, homeData, pollData } from '../answers/answer-data.js'
-import { conversationData, joiningData } from '../answers/message-data.js'
-import { placedData, progressData } from './methods.js'
+import { contactData, historyTransferData, homeStateData, pollData } from '../answers/answer-data.js'
+import { conversationData, joinRequestData } from '../answers/message-data.js'
+import { messageDataWithPosition, fileProgressData } from './methods.js'
 
 export type HomeEvent = NonNullable<ReturnType<typeof homeEventOf>>
 
@@ -33,7 +33,7 @@ export function homeEventOf(event: RookeryEvent, messenger: Pick<Messenger, 'con
     case 'message':
     case 'state-change':
     case 'message-changed':
-      return { kind: event.kind, data: placedData(event.message) }
+      return { kind: event.kind, data: messageDataWithPosition(event.message) }
     case 'message-removed': {
       const { kind, conversation, key, id } = event
       return { kind, data: { conversation, key, id } }
@@ -47,13 +47,13 @@ export function homeEventOf(event: RookeryEvent, messenger: Pick<Messenger, 'con
     case 'group-changed':
       return { kind: event.kind, data: conversationData(event.conversation) }
     case 'joining-changed':
-      return { kind: event.kind, data: joiningData(event.joining) }
+      return { kind: event.kind, data: joinRequestData(event.joining) }
     case 'home-state':
-      return { kind: event.kind, data: { homes: event.homes.map(homeData) } }
+      return { kind: event.kind, data: { homes: event.homes.map(homeStateData) } }
     case 'file-progress':
-      return { kind: event.kind, data: progressData(event) }
+      return { kind: event.kind, data: fileProgressData(event) }
     case 'history-progress':
-      return { kind: event.kind, data: historyData(event) }
+      return { kind: event.kind, data: historyTransferData(event) }
     case 'poll-changed':
       return { kind: event.kind, data: pollData(event.poll) }
     case 'warning': {
@@ -69,13 +69,13 @@ export function homeEventOf(event: RookeryEvent, messenger: Pick<Messenger, 'con
  * Subscribes to all further events of the home, without marking messages as read.
  * @returns A function that unsubscribes.
  */
-export async function followHome(
+export async function subscribeToHome(
   rookery: Pick<Rookery, 'messenger' | 'onEvent'>,
-  tell: (event: HomeEvent) => void,
+  listener: (event: HomeEvent) => void,
 ): Promise<() => void> {
   const messenger = await rookery.messenger()
   return rookery.onEvent((event) => {
-    const told = homeEventOf(event, messenger)
-    if (told !== undefined) tell(told)
+    const homeEvent = homeEventOf(event, messenger)
+    if (homeEvent !== undefined) listener(homeEvent)
   })
 }

@@ -10,12 +10,12 @@ import {
 } from '../connection/rpc-connection.js'
 import { rpcErrorOf } from '../connection/rpc-errors.js'
 import type { ProgressOutput } from '../progress.js'
-import { createProgramService, type SharedHome } from './program-service.js'
+import { createRpcService, type SharedHome } from './program-service.js'
 
 /** The maximum length of a request. It is large enough for a message that a command has read from stdin. */
 export const lineBytesMax = 8 * 1024 * 1024
 
-export interface Sharing {
+export interface HomeServer {
   /** The path of the home's socket, or undefined if it could not be created. */
   readonly socketPath: string | undefined
   /** Serves requests on these streams, in addition to the home's socket. */
@@ -36,8 +36,8 @@ export async function startHomeServer(
   shared: SharedHome,
   extra: ExtraService,
   feedback: Pick<ProgressOutput, 'show'>,
-): Promise<Sharing> {
-  const programs = createProgramService(shared)
+): Promise<HomeServer> {
+  const programs = createRpcService(shared)
   const { folder } = shared.opened.home
   const connections = new Set<RpcConnection>()
   const answer = (streams: RpcStreams) => {

@@ -4,7 +4,7 @@ import {
   ClientError,
   fingerprintOf,
   historyPageMax,
-  normalName,
+  normaliseName,
   parseDeviceCode,
 } from '../../library/helpers.js'
 import { listedDevices, loginKeyOf } from '../../library/home.js'
@@ -12,15 +12,15 @@ import type { FileProgress, Message } from '../../library/index.js'
 import {
   contactData,
   deviceData,
-  historyData,
+  historyTransferData,
   homeNodeData,
   settledHomeData,
 } from '../answers/answer-data.js'
-import { conversationData, joiningData, messageData } from '../answers/message-data.js'
+import { conversationData, joinRequestData, messageData } from '../answers/message-data.js'
 import { certificateData } from '../answers/name-data.js'
-import { ownStates } from '../answers/own-states.js'
+import { loadNameStatuses } from '../answers/own-states.js'
 import { chatRequests } from './chat-requests.js'
-import { fileAt, fileToSend, saveFileOf } from './files.js'
+import { streamFile, prepareAttachment, saveMessageFile } from './files.js'
 import { groupLinkRequests, groupRoleRequests } from './group-requests.js'
 import { nameRequests } from './name-requests.js'
 import {
@@ -38,21 +38,21 @@ import {
   addDevice,
   addHomeNodes,
   changeDevices,
-  clientOf,
+  requireClient,
   moveHomeNode,
-  otherDevice,
+  resolveOwnDevice,
   removeDevice,
   removeHomeNode,
 } from './place-changes.js'
 import { pollRequests } from './poll-requests.js'
-import { changeProfile, ownProfileData, pictureData, profileDataOf } from './profiles.js'
-import { request } from './request.js'
+import { changeProfile, ownProfileData, pictureData, loadProfileLookup } from './profiles.js'
+import { defineMethod } from './request.js'
 import { trafficRequests } from './traffic-requests.js'
 
-const waitWords = ['written', 'stored', 'delivered'] as const
+const waitChoices = ['written', 'stored', 'delivered'] as const
 const group = text
 const pixels = optional(wholeNumber(1, 1_000_000))
-const attaching = {
+const attachmentParameters = {
   path: text,
   name: optional(text),
   text: optional(text),
@@ -63,12 +63,12 @@ const attaching = {
   keepDetails: optional(yesOrNo),
   original: optional(yesOrNo),
   replyTo: optional(text),
-  wait: optional(oneOf(waitWords)),
+  wait: optional(oneOf(waitChoices)),
   timeoutMs,
 }
-const place = wholeNumber(0, Number.MAX_SAFE_INTEGER)
-const leaving = { leaveSilent: optional(yesOrNo), timeoutMs }
-const writing = { text, wait: optional(oneOf(waitWords)), replyTo: optional(text), timeoutMs }
+const position = wholeNumber(0, Number.MAX_SAFE_INTEGER)
+const removalParameters = { leaveSilent: optional(yesOrNo), timeoutMs }
+const messageParameters = { text, wait: optional(oneOf(waitChoices)), replyTo: optional(text), timeoutMs }
 
 export const requests = {
   ...nameRequests,
@@ -77,246 +77,246 @@ export const requests = {
   ...groupRoleRequests,
   ...pollRequests,
   ...trafficRequests,
-  whoami: request({}, async (_, { rookery, home }) => ({
+  whoami: defineMethod({}, async (_, { rookery, home }) => ({
     home: home.folder,
     name: rookery.name,
     isOnline: rookery.client !== undefined,
-    ...(await ownStates(home)),
+    ...(await loadNameStatuses(home)),
   })),
-  report: request({ timeoutMs }, async (options, { rookery }) => ({
+  report: defineMethod({ timeoutMs }, async (options, { rookery }) => ({
     ...(await rookery.report(options)),
   })),
-  words: request({ passphrase: text }, async ({ passphrase }, { rookery, home }) => {
-    await home.keys.expectPassphrase(passphrase)
+  words: defineMethod({ passphrase: text }, async ({ passphrase }, { rookery, home }) => {
+    await home.keys.verifyPassphrase(passphrase)
     return { name: rookery.name, words: await rookery.words() }
   }),
-  recover: request(
+  recover: defineMethod(
     { words: text, name: optional(text), timeoutMs },
     async ({ words, ...options }, { rookery }) => {
       const { certificate, changed, homes } = await rookery.recover(words, options)
-      const shown = certificateData(certificate, clientOf(rookery).manifests)
+      const shown = certificateData(certificate, requireClient(rookery).manifests)
       return { ...shown, changed, homes: homes.map(settledHomeData) }
     },
   ),
-  'devices.list': request({ name: text, timeoutMs }, async (said, { rookery, home }) => {
-    const { name: asked, ...options } = said
+  'devices.list': defineMethod({ name: text, timeoutMs }, async (params, { rookery, home }) => {
+    const { name: nameInput, ...options } = params
     const { name, sequence, devices } = await listedDevices(
       home,
-      await rookery.lookup(asked, options),
+      await rookery.lookup(nameInput, options),
     )
     return { name, sequence, devices: devices.map(deviceData) }
   }),
-  'devices.request': request({ name: text }, async ({ name: asked }, { rookery }) => {
-    const code = await rookery.devices.request(asked)
+  'devices.request': defineMethod({ name: text }, async ({ name: nameInput }, { rookery }) => {
+    const code = await rookery.devices.request(nameInput)
     const { name, key } = parseDeviceCode(code, hexToBytes(rookery.federationId))
     return { name, code, key: bytesToHex(key), fingerprint: fingerprintOf(key) }
   }),
-  'devices.add': request({ code: text, timeoutMs }, async ({ code, ...options }, { rookery }) =>
+  'devices.add': defineMethod({ code: text, timeoutMs }, async ({ code, ...options }, { rookery }) =>
     addDevice(rookery, code, options),
   ),
-  'devices.remove': request(
+  'devices.remove': defineMethod(
     { device: text, timeoutMs },
     async ({ device, ...options }, { rookery }) => removeDevice(rookery, device, options),
   ),
-  'devices.lost': request(
+  'devices.lost': defineMethod(
     { backup: optional(text), passphrase: optional(text), timeoutMs },
     async ({ backup: file, ...options }, { rookery }) => {
-      const backup = file === undefined ? {} : { backup: fileAt(file) }
-      return changeDevices((told) => rookery.devices.lost({ ...options, ...backup, ...told }))
+      const backup = file === undefined ? {} : { backup: streamFile(file) }
+      return changeDevices((callbacks) => rookery.devices.lost({ ...options, ...backup, ...callbacks }))
     },
   ),
-  'devices.toBring': request({}, async (_, { rookery }) => ({
+  'devices.toBring': defineMethod({}, async (_, { rookery }) => ({
     ...(await rookery.devices.toBring()),
   })),
-  'devices.bring': request(
+  'devices.bring': defineMethod(
     { device: text, timeoutMs },
     async ({ device, ...options }, { rookery }) => {
-      const key = await otherDevice(rookery, device, options)
-      return historyData(await rookery.devices.bring(key))
+      const key = await resolveOwnDevice(rookery, device, options)
+      return historyTransferData(await rookery.devices.bring(key))
     },
   ),
-  'devices.bringing': request({}, async (_, { rookery }) => ({
-    transfers: (await rookery.devices.bringing()).map(historyData),
+  'devices.bringing': defineMethod({}, async (_, { rookery }) => ({
+    transfers: (await rookery.devices.bringing()).map(historyTransferData),
   })),
-  'devices.stopBringing': request(
+  'devices.stopBringing': defineMethod(
     { device: text, timeoutMs },
     async ({ device, ...options }, { rookery }) => {
-      await rookery.devices.stopBringing(await otherDevice(rookery, device, options))
+      await rookery.devices.stopBringing(await resolveOwnDevice(rookery, device, options))
       return {}
     },
   ),
-  'homeNodes.list': request({ timeoutMs }, async (options, { rookery }) => ({
+  'homeNodes.list': defineMethod({ timeoutMs }, async (options, { rookery }) => ({
     name: rookery.name,
     homes: (await rookery.homeNodes.list(options)).map(homeNodeData),
   })),
-  'homeNodes.add': request(
+  'homeNodes.add': defineMethod(
     { nodes: optional(texts), timeoutMs },
     async ({ nodes = [], ...options }, { rookery }) => addHomeNodes(rookery, nodes, options),
   ),
-  'homeNodes.remove': request({ node: text, ...leaving }, async (said, { rookery }) => {
-    const { node, leaveSilent = false, ...options } = said
+  'homeNodes.remove': defineMethod({ node: text, ...removalParameters }, async (params, { rookery }) => {
+    const { node, leaveSilent = false, ...options } = params
     return removeHomeNode(rookery, node, { ...options, leaveSilent: () => leaveSilent })
   }),
-  'homeNodes.move': request(
-    { from: text, to: optional(text), ...leaving },
+  'homeNodes.move': defineMethod(
+    { from: text, to: optional(text), ...removalParameters },
     async ({ from, to, leaveSilent = false, ...options }, { rookery }) =>
       moveHomeNode(rookery, { from, to }, { ...options, leaveSilent: () => leaveSilent }),
   ),
-  login: request({ timeoutMs }, async (options, { rookery, home }) => {
+  login: defineMethod({ timeoutMs }, async (options, { rookery, home }) => {
     const homes = (await rookery.login(options)).map(settledHomeData)
     const { name = '' } = rookery
     const device = await loginKeyOf(home, name)
     return { name, device: bytesToHex(device ?? new Uint8Array()), homes }
   }),
-  fetch: request({}, async ({ signal }, { rookery }) => {
+  fetch: defineMethod({}, async ({ signal }, { rookery }) => {
     const left = await rookery.fetch({ signal })
     return { left, homes: rookery.homes.map(settledHomeData) }
   }),
-  unsent: request({}, async (_, { rookery }) => ({ unsent: await rookery.unsent() })),
+  unsent: defineMethod({}, async (_, { rookery }) => ({ unsent: await rookery.unsent() })),
 
-  send: request({ to: text, ...writing }, async ({ to, text, ...options }, { rookery }) =>
+  send: defineMethod({ to: text, ...messageParameters }, async ({ to, text, ...options }, { rookery }) =>
     sentData(await rookery.send(to, text, options)),
   ),
-  sendFile: request({ to: text, ...attaching }, async ({ to, ...file }, { rookery }) =>
-    sentData(await rookery.sendFile(to, ...(await fileToSend(file)))),
+  sendFile: defineMethod({ to: text, ...attachmentParameters }, async ({ to, ...file }, { rookery }) =>
+    sentData(await rookery.sendFile(to, ...(await prepareAttachment(file)))),
   ),
-  saveFile: request({ key: text, path: text, timeoutMs }, async (said, { rookery }) =>
-    saveFileOf(rookery, said),
+  saveFile: defineMethod({ key: text, path: text, timeoutMs }, async (params, { rookery }) =>
+    saveMessageFile(rookery, params),
   ),
-  retryFile: request({ key: text }, async ({ key }, { rookery }) => {
+  retryFile: defineMethod({ key: text }, async ({ key }, { rookery }) => {
     await rookery.retryFile(key)
     return {}
   }),
-  stopFile: request({ key: text }, async ({ key }, { rookery }) => {
+  stopFile: defineMethod({ key: text }, async ({ key }, { rookery }) => {
     await rookery.stopFile(key)
     return {}
   }),
-  filesUnderWay: request({}, async (_, { rookery }) => ({
-    files: (await rookery.filesUnderWay()).map(progressData),
+  filesUnderWay: defineMethod({}, async (_, { rookery }) => ({
+    files: (await rookery.filesUnderWay()).map(fileProgressData),
   })),
-  react: request({ key: text, emoji: text }, async ({ key, emoji }, { rookery }) =>
-    placedData(await rookery.react(key, emoji)),
+  react: defineMethod({ key: text, emoji: text }, async ({ key, emoji }, { rookery }) =>
+    messageDataWithPosition(await rookery.react(key, emoji)),
   ),
-  edit: request({ key: text, text }, async ({ key, text }, { rookery }) =>
-    placedData(await rookery.edit(key, text)),
+  edit: defineMethod({ key: text, text }, async ({ key, text }, { rookery }) =>
+    messageDataWithPosition(await rookery.edit(key, text)),
   ),
-  deleteForAll: request({ key: text }, async ({ key }, { rookery }) =>
-    placedData(await rookery.deleteForAll(key)),
+  deleteForAll: defineMethod({ key: text }, async ({ key }, { rookery }) =>
+    messageDataWithPosition(await rookery.deleteForAll(key)),
   ),
-  message: request({ key: text }, async ({ key }, { rookery }) => {
+  message: defineMethod({ key: text }, async ({ key }, { rookery }) => {
     const message = await rookery.message(key)
-    if (message !== undefined) return placedData(message)
+    if (message !== undefined) return messageDataWithPosition(message)
     throw new ClientError('unknown-name', 'Message not found.')
   }),
-  conversations: request({}, async (_, { rookery }) => {
+  conversations: defineMethod({}, async (_, { rookery }) => {
     const counted = (await rookery.conversations()).map(async (conversation) => {
       const unread = await rookery.unread(conversation.key)
       return { ...conversationData(conversation), unread }
     })
     return { conversations: await Promise.all(counted) }
   }),
-  archive: request(
+  archive: defineMethod(
     { conversation: text, stays: optional(yesOrNo) },
     async ({ conversation, signal: _, ...options }, { rookery }) =>
       conversationData(await rookery.archive(conversation, options)),
   ),
-  unarchive: request({ conversation: text }, async ({ conversation }, { rookery }) =>
+  unarchive: defineMethod({ conversation: text }, async ({ conversation }, { rookery }) =>
     conversationData(await rookery.unarchive(conversation)),
   ),
-  mark: request(
+  mark: defineMethod(
     { conversation: text, isMuted: optional(yesOrNo), isPinned: optional(yesOrNo) },
     async ({ conversation, signal: _, ...marks }, { rookery }) =>
       conversationData(await rookery.mark(conversation, marks)),
   ),
-  setLifetime: request(
+  setLifetime: defineMethod(
     { conversation: text, lifetimeMs: wholeNumber(0, Number.MAX_SAFE_INTEGER) },
     async ({ conversation, lifetimeMs }, { rookery }) =>
       conversationData(await rookery.setLifetime(conversation, lifetimeMs)),
   ),
-  deleteConversation: request({ conversation: text }, async ({ conversation }, { rookery }) => {
+  deleteConversation: defineMethod({ conversation: text }, async ({ conversation }, { rookery }) => {
     await rookery.deleteConversation(conversation)
     return {}
   }),
-  history: request(
+  history: defineMethod(
     {
       conversation: text,
-      before: optional(place),
+      before: optional(position),
       limit: optional(wholeNumber(1, historyPageMax)),
     },
     async ({ conversation, ...page }, { rookery }) => ({
-      messages: (await rookery.history(conversation, page)).map(placedData),
+      messages: (await rookery.history(conversation, page)).map(messageDataWithPosition),
     }),
   ),
 
-  newMessages: request(
-    { conversation: text, after: optional(place), limit: optional(wholeNumber(1, historyPageMax)) },
+  newMessages: defineMethod(
+    { conversation: text, after: optional(position), limit: optional(wholeNumber(1, historyPageMax)) },
     async ({ conversation, ...page }, { rookery }) => ({
-      messages: (await rookery.newMessages(conversation, page)).map(placedData),
+      messages: (await rookery.newMessages(conversation, page)).map(messageDataWithPosition),
     }),
   ),
-  markRead: request({ keys: texts }, async ({ keys }, { rookery }) => {
+  markRead: defineMethod({ keys: texts }, async ({ keys }, { rookery }) => {
     await rookery.markRead(keys.map((key) => ({ key, direction: 'in' })))
     return {}
   }),
-  attend: request({}, async (_, { rookery }) => {
+  attend: defineMethod({}, async (_, { rookery }) => {
     rookery.traffic?.noteActivity()
     await (await rookery.messenger()).attend()
     return {}
   }),
-  checkDeliveries: request({ conversation: text }, async ({ conversation }, { rookery }) => {
+  checkDeliveries: defineMethod({ conversation: text }, async ({ conversation }, { rookery }) => {
     await (await rookery.messenger()).checkDeliveries(conversation)
     return {}
   }),
 
-  'groups.list': request({}, async (_, { rookery }) => ({
+  'groups.list': defineMethod({}, async (_, { rookery }) => ({
     groups: (await rookery.groups.list()).map(conversationData),
-    joining: (await rookery.groups.joining()).map(joiningData),
+    joining: (await rookery.groups.joining()).map(joinRequestData),
   })),
-  'groups.create': request(
+  'groups.create': defineMethod(
     { title: text, members: texts, hasAdmins: optional(yesOrNo) },
     async ({ title, members, hasAdmins }, { rookery }) =>
       conversationData(await rookery.groups.create(title, members, { hasAdmins })),
   ),
-  'groups.send': request({ group, ...writing }, async ({ group, text, ...options }, { rookery }) =>
+  'groups.send': defineMethod({ group, ...messageParameters }, async ({ group, text, ...options }, { rookery }) =>
     sentData(await rookery.groups.send(group, text, options)),
   ),
-  'groups.sendFile': request({ group, ...attaching }, async (said, { rookery }) => {
-    const { group, ...file } = said
-    return sentData(await rookery.groups.sendFile(group, ...(await fileToSend(file))))
+  'groups.sendFile': defineMethod({ group, ...attachmentParameters }, async (params, { rookery }) => {
+    const { group, ...file } = params
+    return sentData(await rookery.groups.sendFile(group, ...(await prepareAttachment(file))))
   }),
-  'groups.invite': request({ group, names: texts, timeoutMs }, async (said, { rookery }) => {
-    const { group, names, ...options } = said
+  'groups.invite': defineMethod({ group, names: texts, timeoutMs }, async (params, { rookery }) => {
+    const { group, names, ...options } = params
     return conversationData(await rookery.groups.invite(group, names, options))
   }),
-  'groups.remove': request({ group, name: text, timeoutMs }, async (said, { rookery }) => {
-    const { group, name, ...options } = said
+  'groups.remove': defineMethod({ group, name: text, timeoutMs }, async (params, { rookery }) => {
+    const { group, name, ...options } = params
     return conversationData(await rookery.groups.remove(group, name, options))
   }),
-  'groups.rename': request({ group, title: text, timeoutMs }, async (said, { rookery }) => {
-    const { group, title, ...options } = said
+  'groups.rename': defineMethod({ group, title: text, timeoutMs }, async (params, { rookery }) => {
+    const { group, title, ...options } = params
     return conversationData(await rookery.groups.rename(group, title, options))
   }),
-  'groups.leave': request({ group, timeoutMs }, async ({ group, ...options }, { rookery }) =>
+  'groups.leave': defineMethod({ group, timeoutMs }, async ({ group, ...options }, { rookery }) =>
     conversationData(await rookery.groups.leave(group, options)),
   ),
-  'groups.accept': request({ group }, async ({ group }, { rookery }) =>
+  'groups.accept': defineMethod({ group }, async ({ group }, { rookery }) =>
     conversationData(await rookery.groups.accept(group)),
   ),
-  'groups.dismiss': request({ group }, async ({ group }, { rookery }) => {
+  'groups.dismiss': defineMethod({ group }, async ({ group }, { rookery }) => {
     await rookery.groups.dismiss(group)
     return {}
   }),
-  'groups.recreate': request({ group, reason: text }, async ({ group, reason }, { rookery }) =>
+  'groups.recreate': defineMethod({ group, reason: text }, async ({ group, reason }, { rookery }) =>
     conversationData(await rookery.groups.recreate(group, reason)),
   ),
 
-  'contacts.list': request({}, async (_, { rookery }) => {
+  'contacts.list': defineMethod({}, async (_, { rookery }) => {
     // Use the list of conversations instead of the messenger, so that this also works in a restored home without an
     // active name.
     const conversations = await rookery.conversations()
     const conversation = (key: string) => conversations.find((one) => one.key === key)
     const contacts = await rookery.contacts.list()
-    const profileOf = await profileDataOf(rookery)
+    const profileOf = await loadProfileLookup(rookery)
     return {
       contacts: contacts.map((contact) => ({
         ...contactData({ conversation }, contact),
@@ -324,68 +324,68 @@ export const requests = {
       })),
     }
   }),
-  'contacts.check': request(
+  'contacts.check': defineMethod(
     { name: text, timeoutMs },
     async ({ name, ...options }, { rookery }) => {
       const contact = await rookery.contacts.check(name, options)
       const safetyNumber = await rookery.contacts.safetyNumber(name)
-      const profile = (await profileDataOf(rookery))(contact)
+      const profile = (await loadProfileLookup(rookery))(contact)
       return { ...contactData(await rookery.messenger(), contact), ...profile, safetyNumber }
     },
   ),
-  'contacts.show': request({ name: text }, async ({ name }, { rookery }) => {
-    const contact = (await rookery.contacts.list()).find((one) => one.name === normalName(name))
+  'contacts.show': defineMethod({ name: text }, async ({ name }, { rookery }) => {
+    const contact = (await rookery.contacts.list()).find((one) => one.name === normaliseName(name))
     if (contact === undefined) {
       throw new ClientError('unknown-name', `'${name}' is not a contact yet. Send a message first.`)
     }
     const safetyNumber = await rookery.contacts.safetyNumber(name)
-    const profile = (await profileDataOf(rookery))(contact)
+    const profile = (await loadProfileLookup(rookery))(contact)
     return { ...contactData(await rookery.messenger(), contact), ...profile, safetyNumber }
   }),
-  'contacts.lookAlikes': request({ name: text }, async ({ name }, { rookery }) => ({
+  'contacts.lookAlikes': defineMethod({ name: text }, async ({ name }, { rookery }) => ({
     names: await rookery.contacts.lookAlikes(name),
   })),
-  'contacts.accept': request({ name: text }, async ({ name }, { rookery }) => {
+  'contacts.accept': defineMethod({ name: text }, async ({ name }, { rookery }) => {
     const contact = await rookery.contacts.accept(name)
     return contactData(await rookery.messenger(), contact)
   }),
-  'contacts.dismiss': request({ name: text }, async ({ name }, { rookery }) => {
+  'contacts.dismiss': defineMethod({ name: text }, async ({ name }, { rookery }) => {
     await rookery.contacts.dismiss(name)
     return {}
   }),
-  'contacts.block': request({ name: text }, async ({ name }, { rookery }) =>
+  'contacts.block': defineMethod({ name: text }, async ({ name }, { rookery }) =>
     contactData(await rookery.messenger(), await rookery.contacts.block(name)),
   ),
-  'contacts.unblock': request({ name: text }, async ({ name }, { rookery }) =>
+  'contacts.unblock': defineMethod({ name: text }, async ({ name }, { rookery }) =>
     contactData(await rookery.messenger(), await rookery.contacts.unblock(name)),
   ),
 
-  'profile.show': request({}, async (_, { rookery }) =>
+  'profile.show': defineMethod({}, async (_, { rookery }) =>
     ownProfileData(rookery, await rookery.profiles.own()),
   ),
-  'profile.set': request(
+  'profile.set': defineMethod(
     { displayName: optional(text), picture: optional(text) },
     async ({ displayName, picture }, { rookery }) =>
       changeProfile(rookery, { displayName, picture }),
   ),
-  'profile.picture': request({ name: text }, async ({ name }, { rookery }) =>
+  'profile.picture': defineMethod({ name: text }, async ({ name }, { rookery }) =>
     pictureData(rookery, name),
   ),
 }
 
 export type Method = keyof typeof requests
 export type ParametersOf<Name extends Method> = Parameters<(typeof requests)[Name]['kinds']>
-export type AnswerOf<Name extends Method> = Awaited<ReturnType<(typeof requests)[Name]['answer']>>
+export type ResultOf<Name extends Method> = Awaited<ReturnType<(typeof requests)[Name]['answer']>>
 
 /** Converts a message to JSON, including its position `place`, which `history` accepts as `before`. */
-export function placedData(message: Message) {
+export function messageDataWithPosition(message: Message) {
   return { ...messageData(message), place: message.place }
 }
 
-export function progressData({ kind, ...progress }: FileProgress) {
+export function fileProgressData({ kind, ...progress }: FileProgress) {
   return progress
 }
 
 function sentData({ reason, ...message }: Message & { readonly reason?: string }) {
-  return { ...placedData(message), ...(reason !== undefined && { reason }) }
+  return { ...messageDataWithPosition(message), ...(reason !== undefined && { reason }) }
 }

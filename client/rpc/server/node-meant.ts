@@ -1,7 +1,7 @@
 /** Finds the node that the user refers to by its key, member number or address, as `rookery nodes` shows them. */
-import { brief } from '../../../proto/basics/brief.js'
+import { truncateMiddle } from '../../../proto/basics/brief.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { type KnownNode, knownNodes, newestOf } from '../../library/helpers.js'
+import { type KnownNode, knownNodes, newestManifestOf } from '../../library/helpers.js'
 import type { CallOptions, Client } from '../../library/index.js'
 import { UsageError } from '../failures.js'
 
@@ -12,31 +12,31 @@ const keyDigitsMin = 4
  * list is fetched only if the known members give no unique match.
  * @throws UsageError if no member or several match
  */
-export async function memberMeant(
+export async function resolveMember(
   client: Client,
-  asked: string,
+  input: string,
   call: CallOptions,
 ): Promise<Uint8Array> {
-  const keys = newestOf(client.manifests).manifest.members.map(({ nodeKey }) => nodeKey)
+  const keys = newestManifestOf(client.manifests).manifest.members.map(({ nodeKey }) => nodeKey)
   const members = knownNodes(client, keys)
-  const [known, ...others] = nodesLike(members, asked)
+  const [known, ...others] = findMatchingNodes(members, input)
   if (known !== undefined && others.length === 0) return known.nodeKey
-  const met = await client.nodes(call)
-  const meant = nodeMeant([...members, ...met], asked, 'To see all nodes, run: rookery nodes')
-  if (keys.some((key) => equalBytes(key, meant))) return meant
-  throw new UsageError(`'${brief(asked)}' is a mirror. Only members can be home nodes.`)
+  const presences = await client.nodes(call)
+  const resolved = resolveNode([...members, ...presences], input, 'To see all nodes, run: rookery nodes')
+  if (keys.some((key) => equalBytes(key, resolved))) return resolved
+  throw new UsageError(`'${truncateMiddle(input)}' is a mirror. Only members can be home nodes.`)
 }
 
 /**
  * Returns the key of the home node that matches the input.
  * @throws UsageError if no home node or several match
  */
-export function homeNodeMeant(
+export function resolveOwnHomeNode(
   client: Client,
   homes: readonly Uint8Array[],
-  asked: string,
+  input: string,
 ): Uint8Array {
-  return nodeMeant(knownNodes(client, homes), asked, 'To see yours: rookery home')
+  return resolveNode(knownNodes(client, homes), input, 'To see yours: rookery home')
 }
 
 /**
@@ -45,16 +45,16 @@ export function homeNodeMeant(
  * @param hint A sentence for the error message that says how to list the nodes.
  * @throws UsageError if no node or several match
  */
-function nodeMeant(known: readonly KnownNode[], asked: string, where: string): Uint8Array {
-  const [first, ...others] = nodesLike(known, asked)
-  if (first === undefined) throw new UsageError(`No node '${brief(asked)}' found. ${where}`)
+function resolveNode(known: readonly KnownNode[], input: string, hint: string): Uint8Array {
+  const [first, ...others] = findMatchingNodes(known, input)
+  if (first === undefined) throw new UsageError(`No node '${truncateMiddle(input)}' found. ${hint}`)
   if (others.every(({ nodeKey }) => equalBytes(nodeKey, first.nodeKey))) return first.nodeKey
-  throw new UsageError(`'${brief(asked.trim())}' matches several nodes. Give more digits.`)
+  throw new UsageError(`'${truncateMiddle(input.trim())}' matches several nodes. Give more digits.`)
 }
 
-function nodesLike(known: readonly KnownNode[], asked: string): readonly KnownNode[] {
+function findMatchingNodes(known: readonly KnownNode[], input: string): readonly KnownNode[] {
   // Drop the ellipsis of a shortened key that was copied from a table.
-  const text = asked.trim().replace(/(…|\.{3})$/, '')
+  const text = input.trim().replace(/(…|\.{3})$/, '')
   const number = /^(?:member ?)?(\d{1,2})$/i.exec(text)?.[1]
   return known.filter(({ nodeKey, mixnetAddress, member }) => {
     if (number !== undefined) return member === Number(number)

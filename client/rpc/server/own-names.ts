@@ -1,7 +1,7 @@
 /**
  * Selects which of the home's names a command acts as, and explains what to do if that name does not list this device.
  */
-import { ClientError, normalName } from '../../library/helpers.js'
+import { ClientError, normaliseName } from '../../library/helpers.js'
 import { type Home, namesIn, requestedCode } from '../../library/home.js'
 import { UsageError } from '../failures.js'
 
@@ -10,8 +10,8 @@ import { UsageError } from '../failures.js'
  * @param input The name that the user gave. If undefined, the home's only name.
  * @throws UsageError if the home lacks that name, has no name, or has several and none was given
  */
-export async function ownName(home: Home, asked: string | undefined): Promise<string> {
-  return nameMeant(await namesIn(home), asked)
+export async function resolveOwnName(home: Home, input: string | undefined): Promise<string> {
+  return selectOwnName(await namesIn(home), input)
 }
 
 /**
@@ -19,9 +19,9 @@ export async function ownName(home: Home, asked: string | undefined): Promise<st
  * @param names The names of the home.
  * @throws UsageError in the same cases as `resolveOwnName`
  */
-export function nameMeant(names: readonly string[], asked: string | undefined): string {
-  if (asked !== undefined) {
-    const name = normalName(asked)
+export function selectOwnName(names: readonly string[], input: string | undefined): string {
+  if (input !== undefined) {
+    const name = normaliseName(input)
     if (names.includes(name)) return name
     throw new UsageError(
       `You do not have the name '${name}' on this device. Register it (rookery register ${name}), or add this device to it (rookery devices request ${name}).`,
@@ -38,7 +38,7 @@ export function nameMeant(names: readonly string[], asked: string | undefined): 
 /**
  * Returns the error for a name whose registration lists no device of this home. Its message says which command to run.
  */
-export async function unlistedError(home: Home, name: string): Promise<ClientError> {
+export async function deviceNotListedError(home: Home, name: string): Promise<ClientError> {
   const code = await requestedCode(home, name)
   const advice =
     code === undefined

@@ -1,14 +1,14 @@
 /** Declares and validates the named parameters of JSON-RPC methods. */
 import { base64 } from '@scure/base'
 import { Check, type XStatic } from 'typebox/schema'
-import { brief } from '../../../proto/basics/brief.js'
+import { truncateMiddle } from '../../../proto/basics/brief.js'
 import { isObject } from '../connection/rpc-connection.js'
 import { UsageError } from '../failures.js'
 
 export type JsonSchema = Readonly<Record<string, unknown>>
 
 /** The type of a parameter, with its validator. */
-export interface Kind<Value> {
+export interface ParameterType<Value> {
   /** A description for error messages, such as `text`. */
   readonly what: string
   /** The JSON Schema that is published for programs. It allows exactly the values that `take` accepts. */
@@ -18,15 +18,15 @@ export interface Kind<Value> {
   take(value: unknown): Value | undefined
 }
 
-export interface Optional<Value> extends Kind<Value> {
+export interface Optional<Value> extends ParameterType<Value> {
   readonly isOptional: true
 }
 
-export type Kinds = Readonly<Record<string, Kind<unknown>>>
+export type ParameterTypes = Readonly<Record<string, ParameterType<unknown>>>
 
-type ValueOf<One> = One extends Kind<infer Value> ? Value : never
+type ValueOf<One> = One extends ParameterType<infer Value> ? Value : never
 
-export type Parameters<Of extends Kinds> = {
+export type Parameters<Of extends ParameterTypes> = {
   readonly [Name in keyof Of as Of[Name] extends Optional<unknown> ? never : Name]: ValueOf<
     Of[Name]
   >
@@ -40,10 +40,10 @@ export type Parameters<Of extends Kinds> = {
  * Returns the parameter type for a JSON Schema. TypeBox validates against the same schema, so the published schema
  * cannot differ from the check.
  */
-function kindOf<const Schema extends JsonSchema>(
+function typeFromSchema<const Schema extends JsonSchema>(
   what: string,
   schema: Schema,
-): Kind<XStatic<Schema>> {
+): ParameterType<XStatic<Schema>> {
   return {
     what,
     schema,
@@ -51,9 +51,9 @@ function kindOf<const Schema extends JsonSchema>(
   }
 }
 
-export const text: Kind<string> = kindOf('text', { type: 'string' })
+export const text: ParameterType<string> = typeFromSchema('text', { type: 'string' })
 
-export const texts: Kind<readonly string[]> = kindOf('a list of texts', {
+export const texts: ParameterType<readonly string[]> = typeFromSchema('a list of texts', {
   type: 'array',
   items: { type: 'string' },
 })
@@ -62,7 +62,7 @@ export const texts: Kind<readonly string[]> = kindOf('a list of texts', {
  * Bytes in base64. The decoder validates the value, because matching the pattern would overflow the stack for a large
  * file.
  */
-export const bytes: Kind<Uint8Array> = {
+export const bytes: ParameterType<Uint8Array> = {
   what: 'bytes in base64',
   schema: {
     type: 'string',
@@ -79,33 +79,33 @@ export const bytes: Kind<Uint8Array> = {
   },
 }
 
-export const yesOrNo: Kind<boolean> = kindOf('true or false', { type: 'boolean' })
+export const yesOrNo: ParameterType<boolean> = typeFromSchema('true or false', { type: 'boolean' })
 
-export function wholeNumber(min: number, max: number): Kind<number> {
-  return kindOf(`a whole number from ${min} to ${max}`, {
+export function wholeNumber(min: number, max: number): ParameterType<number> {
+  return typeFromSchema(`a whole number from ${min} to ${max}`, {
     type: 'integer',
     minimum: min,
     maximum: max,
   })
 }
 
-export function listOf<Value>(kind: Kind<Value>): Kind<readonly Value[]> {
+export function listOf<Value>(kind: ParameterType<Value>): ParameterType<readonly Value[]> {
   return {
     what: `a list, each ${kind.what}`,
     schema: { type: 'array', items: kind.schema },
     take(value) {
       if (!Array.isArray(value)) return undefined
-      const taken = value.map(kind.take)
-      return taken.every((one) => one !== undefined) ? taken : undefined
+      const entries = value.map(kind.take)
+      return entries.every((one) => one !== undefined) ? entries : undefined
     },
   }
 }
 
-export function oneOf<Word extends string>(words: readonly Word[]): Kind<Word> {
-  return kindOf(`one of ${words.join(', ')}`, { enum: words }) as Kind<Word>
+export function oneOf<Word extends string>(words: readonly Word[]): ParameterType<Word> {
+  return typeFromSchema(`one of ${words.join(', ')}`, { enum: words }) as ParameterType<Word>
 }
 
-export function optional<Value>(kind: Kind<Value>): Optional<Value> {
+export function optional<Value>(kind: ParameterType<Value>): Optional<Value> {
   return { ...kind, isOptional: true }
 }
 
@@ -117,22 +117,22 @@ export const timeoutMs = optional(wholeNumber(1, 86_400_000))
  * @param params The parameters as received, or undefined if there are none.
  * @throws UsageError
  */
-export function parametersOf<Of extends Kinds>(params: unknown, kinds: Of): Parameters<Of> {
+export function parseParameters<Of extends ParameterTypes>(params: unknown, kinds: Of): Parameters<Of> {
   const given = params ?? {}
   if (!isObject(given)) throw new UsageError('Give the parameters by name, in an object.')
   const unknown = Object.keys(given).find((name) => !Object.hasOwn(kinds, name))
   if (unknown !== undefined) {
     const known = Object.keys(kinds)
-    const may =
+    const hint =
       known.length === 0 ? 'This method takes none.' : `This method takes ${known.join(', ')}.`
-    throw new UsageError(`Unknown parameter '${brief(unknown)}'. ${may}`)
+    throw new UsageError(`Unknown parameter '${truncateMiddle(unknown)}'. ${hint}`)
   }
-  const taken = Object.entries(kinds).flatMap(([name, { what, isOptional, take }]) => {
+  const entries = Object.entries(kinds).flatMap(([name, { what, isOptional, take }]) => {
     const value = given[name]
     if (value === undefined && isOptional) return []
     const found = take(value)
     if (found === undefined) throw new UsageError(`The parameter '${name}' must be ${what}.`)
     return [[name, found] as const]
   })
-  return Object.fromEntries(taken) as Parameters<Of>
+  return Object.fromEntries(entries) as Parameters<Of>
 }

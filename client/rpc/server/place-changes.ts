@@ -14,17 +14,17 @@ import type {
   Rookery,
 } from '../../library/index.js'
 import { deviceData, settledHomeData } from '../answers/answer-data.js'
-import { deviceMeant } from './device-meant.js'
-import { homeNodeMeant, memberMeant } from './node-meant.js'
+import { resolveDevice } from './device-meant.js'
+import { resolveOwnHomeNode, resolveMember } from './node-meant.js'
 
-type Told = Required<Pick<ChangeOptions, 'onRegistered'>>
-type Registered = Parameters<Told['onRegistered']>
+type RegistrationCallbacks = Required<Pick<ChangeOptions, 'onRegistered'>>
+type Registered = Parameters<RegistrationCallbacks['onRegistered']>
 
 /**
  * Runs a change and captures its last `onRegistered` call.
  * @returns The resulting registration, whether it changed, and the change's own result.
  */
-async function registeredBy<Result>(change: (told: Told) => Promise<Result>) {
+async function captureRegistration<Result>(change: (told: RegistrationCallbacks) => Promise<Result>) {
   const told: Registered[] = []
   const result = await change({ onRegistered: (...registered) => void told.push(registered) })
   const last = told.at(-1)
@@ -33,14 +33,14 @@ async function registeredBy<Result>(change: (told: Told) => Promise<Result>) {
   return { registration, changed, result }
 }
 
-export async function changeDevices(change: (told: Told) => Promise<readonly Device[]>) {
-  const { registration, changed, result } = await registeredBy(change)
+export async function changeDevices(change: (told: RegistrationCallbacks) => Promise<readonly Device[]>) {
+  const { registration, changed, result } = await captureRegistration(change)
   const { name, sequence } = registration
   return { name, sequence, changed, devices: result.map(deviceData) }
 }
 
-async function changeHomeNodes(change: (told: Told) => Promise<readonly HomeState[]>) {
-  const { registration, changed, result } = await registeredBy(change)
+async function changeHomeNodes(change: (told: RegistrationCallbacks) => Promise<readonly HomeState[]>) {
+  const { registration, changed, result } = await captureRegistration(change)
   const homeNodes = registration.homeNodes.map(bytesToHex)
   return { name: registration.name, changed, homeNodes, homes: result.map(settledHomeData) }
 }
@@ -60,13 +60,13 @@ export async function addDevice(rookery: Rookery, code: string, call: CallOption
  * Removes a device.
  * @throws UsageError if no device or several match; ClientError from the library
  */
-export async function removeDevice(rookery: Rookery, asked: string, call: CallOptions) {
+export async function removeDevice(rookery: Rookery, input: string, call: CallOptions) {
   const federationId = hexToBytes(rookery.federationId)
-  const said = isDeviceCode(asked) ? parseDeviceCode(asked, federationId).key : asked
+  const selector = isDeviceCode(input) ? parseDeviceCode(input, federationId).key : input
   let device = new Uint8Array()
   const pick = (devices: readonly Device[]) => {
     const keys = devices.map(({ key }) => key)
-    device = new Uint8Array(deviceMeant(keys, said, rookery.name ?? ''))
+    device = new Uint8Array(resolveDevice(keys, selector, rookery.name ?? ''))
     return device
   }
   const removed = await changeDevices((told) => rookery.devices.remove(pick, { ...call, ...told }))
@@ -78,12 +78,12 @@ export async function removeDevice(rookery: Rookery, asked: string, call: CallOp
  * @param input The device's number, code, or the first digits of its key or fingerprint.
  * @throws UsageError; ClientError from the library
  */
-export async function otherDevice(rookery: Rookery, asked: string, call: CallOptions) {
+export async function resolveOwnDevice(rookery: Rookery, input: string, call: CallOptions) {
   const federationId = hexToBytes(rookery.federationId)
-  const said = isDeviceCode(asked) ? parseDeviceCode(asked, federationId).key : asked
+  const selector = isDeviceCode(input) ? parseDeviceCode(input, federationId).key : input
   const devices = await rookery.devices.list(call)
   const keys = devices.map(({ key }) => key)
-  return new Uint8Array(deviceMeant(keys, said, rookery.name ?? ''))
+  return new Uint8Array(resolveDevice(keys, selector, rookery.name ?? ''))
 }
 
 /**
@@ -91,10 +91,10 @@ export async function otherDevice(rookery: Rookery, asked: string, call: CallOpt
  * @param input The members to add. If empty, random members that answer are chosen.
  * @throws UsageError; ClientError from the library
  */
-export async function addHomeNodes(rookery: Rookery, asked: readonly string[], call: CallOptions) {
-  const client = clientOf(rookery)
+export async function addHomeNodes(rookery: Rookery, input: readonly string[], call: CallOptions) {
+  const client = requireClient(rookery)
   const nodes: Uint8Array[] = []
-  for (const text of asked) nodes.push(await memberMeant(client, text, call))
+  for (const text of input) nodes.push(await resolveMember(client, text, call))
   return changeHomeNodes((told) => rookery.homeNodes.add({ nodes, ...call, ...told }))
 }
 
@@ -102,9 +102,9 @@ export async function addHomeNodes(rookery: Rookery, asked: readonly string[], c
  * Removes a home node.
  * @throws UsageError; ClientError from the library
  */
-export async function removeHomeNode(rookery: Rookery, asked: string, call: LeavingOptions) {
-  const client = clientOf(rookery)
-  const pick = (homes: readonly Uint8Array[]) => homeNodeMeant(client, homes, asked)
+export async function removeHomeNode(rookery: Rookery, input: string, call: LeavingOptions) {
+  const client = requireClient(rookery)
+  const pick = (homes: readonly Uint8Array[]) => resolveOwnHomeNode(client, homes, input)
   return changeHomeNodes((told) => rookery.homeNodes.remove(pick, { ...call, ...told }))
 }
 
@@ -119,9 +119,9 @@ interface Move {
  * @throws UsageError; ClientError from the library
  */
 export async function moveHomeNode(rookery: Rookery, { from, to }: Move, call: LeavingOptions) {
-  const client = clientOf(rookery)
-  const next = to === undefined ? {} : { to: await memberMeant(client, to, call) }
-  const pick = (homes: readonly Uint8Array[]) => homeNodeMeant(client, homes, from)
+  const client = requireClient(rookery)
+  const next = to === undefined ? {} : { to: await resolveMember(client, to, call) }
+  const pick = (homes: readonly Uint8Array[]) => resolveOwnHomeNode(client, homes, from)
   return changeHomeNodes((told) => rookery.homeNodes.move(pick, { ...next, ...call, ...told }))
 }
 
@@ -129,7 +129,7 @@ export async function moveHomeNode(rookery: Rookery, { from, to }: Move, call: L
  * Returns the client for requests to nodes.
  * @throws ClientError `unreachable` if the home is offline
  */
-export function clientOf({ client }: Pick<Rookery, 'client'>): Client {
+export function requireClient({ client }: Pick<Rookery, 'client'>): Client {
   if (client !== undefined) return client
   throw new ClientError('unreachable', 'No node can be reached right now.')
 }

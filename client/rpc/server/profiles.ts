@@ -1,9 +1,9 @@
 /** Reads and changes display names and profile pictures for JSON-RPC callers. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Contact, OwnProfile, Profile, Rookery } from '../../library/index.js'
-import { fileAt } from './files.js'
+import { streamFile } from './files.js'
 
-export interface ChangeWanted {
+export interface ProfileChangeRequest {
   readonly displayName?: string | undefined
   /** The path of the picture file. An empty string removes the picture. */
   readonly picture?: string | undefined
@@ -11,27 +11,27 @@ export interface ChangeWanted {
 
 export async function changeProfile(
   rookery: Rookery,
-  { displayName, picture: path }: ChangeWanted,
+  { displayName, picture: path }: ProfileChangeRequest,
 ) {
   const { smallPicture } = await import('../../library/index.js')
-  const picture = path === '' ? new Uint8Array() : path && (await smallPicture(fileAt(path)))
+  const picture = path === '' ? new Uint8Array() : path && (await smallPicture(streamFile(path)))
   const before = await rookery.profiles.own()
   const after = await rookery.profiles.set({
     ...(displayName !== undefined && { displayName }),
     ...(picture && { picture }),
   })
-  const isSamePicture = equalBytes(pictureIn(before), pictureIn(after))
+  const isSamePicture = equalBytes(pictureOf(before), pictureOf(after))
   const changed = before.displayName !== after.displayName || !isSamePicture
   return { changed, ...ownProfileData(rookery, after) }
 }
 
-function pictureIn({ picture = new Uint8Array() }: OwnProfile): Uint8Array {
+function pictureOf({ picture = new Uint8Array() }: OwnProfile): Uint8Array {
   return picture
 }
 
 export function ownProfileData({ name = '' }: Rookery, profile: OwnProfile) {
   const { displayName } = profile
-  return { name, displayName, pictureBytes: pictureIn(profile).length }
+  return { name, displayName, pictureBytes: pictureOf(profile).length }
 }
 
 export async function pictureData(rookery: Rookery, name: string) {
@@ -43,7 +43,7 @@ export async function pictureData(rookery: Rookery, name: string) {
  * Loads the profiles of all contacts.
  * @returns A function that gives the profile fields to add to a contact's JSON.
  */
-export async function profileDataOf(
+export async function loadProfileLookup(
   rookery: Rookery,
 ): Promise<(contact: Pick<Contact, 'name'>) => Partial<Profile>> {
   const all = new Map((await rookery.profiles.list()).map((one) => [one.name, one]))

@@ -1,15 +1,15 @@
 /** Serves all JSON-RPC methods to programs and commands, with the home that is open in this process. */
 import { resolve } from 'node:path'
-import { namesIn, type OpenedHome, settingsOf } from '../../library/home.js'
+import { namesIn, type OpenedHome, homeSettingsOf } from '../../library/home.js'
 import type { Rookery } from '../../library/index.js'
-import { expandedPath } from '../../platform/files/folders.js'
+import { expandTilde } from '../../platform/files/folders.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
-import { answerNymchat, type HeldAccount } from '../nymchat/service.js'
-import { activeNamesOf, answerAt, answerRequests } from './answering.js'
-import { backUp } from './back-up.js'
+import { registerNymchatMethods, type ConnectedNymchatAccount } from '../nymchat/service.js'
+import { createContextOpener, registerMethod, registerHomeMethods } from './answering.js'
+import { writeBackup } from './back-up.js'
 import { processRequests } from './common-parameters.js'
-import { followHome, type HomeEvent } from './home-events.js'
-import { parametersOf } from './parameters.js'
+import { subscribeToHome, type HomeEvent } from './home-events.js'
+import { parseParameters } from './parameters.js'
 import { createSubscriptions, type Subscriptions } from './subscriptions.js'
 
 /** A home that this process keeps open and shares with other processes. */
@@ -20,17 +20,17 @@ export interface SharedHome {
   /** The name that requests act as by default. If undefined, the home's only name. */
   readonly activeName?: string | undefined
   /** The connected nymCHAT account, if any. The process is then not connected to the federation. */
-  readonly nymchat?: HeldAccount | undefined
+  readonly nymchat?: ConnectedNymchatAccount | undefined
 }
 
-export interface ProgramService {
+export interface RpcService {
   serve(connection: RpcConnection): void
 }
 
-export function createProgramService(shared: SharedHome): ProgramService {
+export function createRpcService(shared: SharedHome): RpcService {
   const { opened, holder, activeName, nymchat } = shared
   const { home } = opened
-  const open = activeNamesOf(opened, activeName)
+  const open = createContextOpener(opened, activeName)
   const subscriptions = new WeakMap<Rookery, Subscriptions>()
 
   function subscriptionsOf(rookery: Rookery): Subscriptions {
@@ -41,15 +41,15 @@ export function createProgramService(shared: SharedHome): ProgramService {
 
   return {
     serve(connection) {
-      answerRequests(connection, open)
-      answerNymchat(connection, { home, holder, nymchat })
-      answerAt(connection, 'settings', () => settingsData(shared))
-      answerAt(connection, 'backup', async (params, call) => {
-        const said = parametersOf(params, processRequests.backup)
-        const { passphrase, isNew = false, replace = false } = said
-        if (!isNew) await home.keys.expectPassphrase(passphrase)
-        const path = resolve(expandedPath(said.path))
-        return backUp(home, { path, replace }, passphrase, call)
+      registerHomeMethods(connection, open)
+      registerNymchatMethods(connection, { home, holder, nymchat })
+      registerMethod(connection, 'settings', () => settingsData(shared))
+      registerMethod(connection, 'backup', async (params, call) => {
+        const parsed = parseParameters(params, processRequests.backup)
+        const { passphrase, isNew = false, replace = false } = parsed
+        if (!isNew) await home.keys.verifyPassphrase(passphrase)
+        const path = resolve(expandTilde(parsed.path))
+        return writeBackup(home, { path, replace }, passphrase, call)
       })
       let subscribed: Subscriptions | undefined
       let stopFollowing = () => {}
@@ -60,18 +60,18 @@ export function createProgramService(shared: SharedHome): ProgramService {
       }
       connection.signal.addEventListener('abort', () => stopFollowing())
       connection.method('subscribe', async (params) => {
-        const { as, markRead = true } = parametersOf(params, processRequests.subscribe)
+        const { as, markRead = true } = parseParameters(params, processRequests.subscribe)
         const { rookery } = await open(as)
         // This throws if there is no active name, in which case there would be no events.
         await rookery.messenger()
-        const wanted = markRead ? subscriptionsOf(rookery) : undefined
-        if (wanted !== undefined && wanted === subscribed) return {}
+        const target = markRead ? subscriptionsOf(rookery) : undefined
+        if (target !== undefined && target === subscribed) return {}
         unsubscribe()
-        subscribed = wanted
-        wanted?.add(connection)
-        if (wanted === undefined) {
-          const tell = ({ kind, data }: HomeEvent) => connection.notify(kind, data)
-          stopFollowing = await followHome(rookery, tell)
+        subscribed = target
+        target?.add(connection)
+        if (target === undefined) {
+          const forward = ({ kind, data }: HomeEvent) => connection.notify(kind, data)
+          stopFollowing = await subscribeToHome(rookery, forward)
         }
         return {}
       })
@@ -86,7 +86,7 @@ export function createProgramService(shared: SharedHome): ProgramService {
 /** Returns the result of `settings`: the home's configuration, and the process that has it open. */
 export async function settingsData({ opened, holder, nymchat }: SharedHome) {
   return {
-    ...settingsOf(opened.home),
+    ...homeSettingsOf(opened.home),
     names: await namesIn(opened.home),
     isOnline: opened.client !== undefined,
     holder,

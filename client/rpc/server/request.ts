@@ -3,40 +3,40 @@
 import type { Home } from '../../library/home.js'
 import type { Rookery } from '../../library/index.js'
 import type { Told } from '../progress.js'
-import { type Kinds, type Parameters, parametersOf } from './parameters.js'
+import { type ParameterTypes, type Parameters, parseParameters } from './parameters.js'
 
 /** The library instance and home that most requests act on. */
-export interface Asked {
+export interface RequestContext {
   readonly rookery: Rookery
   readonly home: Home
 }
 
-export interface Call {
+export interface Caller {
   /** Aborts when the caller no longer waits for the result. */
   readonly signal: AbortSignal
   /** Receives the progress updates of the request. */
-  readonly tell: (told: Told) => void
+  readonly tell: (update: Told) => void
 }
 
-export interface Request<Of extends Kinds, Answer extends object, From> {
+export interface MethodDefinition<Of extends ParameterTypes, Answer extends object, From> {
   readonly kinds: Of
   /**
    * Validates the parameters and runs the handler.
    * @throws UsageError if the parameters are invalid
    */
-  readonly answer: (params: unknown, asked: From, call: Call) => Promise<Answer>
+  readonly answer: (params: unknown, context: From, call: Caller) => Promise<Answer>
 }
 
 /** Returns a function that defines methods whose handlers receive a context of type `From`. */
-export function requestsTo<From>() {
-  return <Of extends Kinds, Answer extends object>(
+export function createMethodDefiner<From>() {
+  return <Of extends ParameterTypes, Answer extends object>(
     kinds: Of,
-    answer: (params: Parameters<Of> & Pick<Call, 'signal'>, asked: From) => Promise<Answer>,
-  ): Request<Of, Answer, From> => ({
+    answer: (params: Parameters<Of> & Pick<Caller, 'signal'>, context: From) => Promise<Answer>,
+  ): MethodDefinition<Of, Answer, From> => ({
     kinds,
-    answer: async (params, asked, { signal }) =>
-      answer({ ...parametersOf(params, kinds), signal }, asked),
+    answer: async (params, context, { signal }) =>
+      answer({ ...parseParameters(params, kinds), signal }, context),
   })
 }
 
-export const request = requestsTo<Asked>()
+export const defineMethod = createMethodDefiner<RequestContext>()

@@ -1,7 +1,7 @@
 /** Builds the OpenRPC document of `rookery serve` from the same tables that validate the requests. */
 
 import { version } from '../../library/helpers.js'
-import { failedCode } from '../connection/rpc-errors.js'
+import { requestFailedCode } from '../connection/rpc-errors.js'
 import { nymchatRequests } from '../nymchat/requests.js'
 import { answerSchemas, notificationSchemas, objectSchemas } from './answer-schemas.js'
 import {
@@ -11,21 +11,21 @@ import {
   progressParameters,
 } from './common-parameters.js'
 import { requests } from './methods.js'
-import type { Kinds } from './parameters.js'
+import type { ParameterTypes } from './parameters.js'
 
 /** Returns the document as JSON, as specified at https://spec.open-rpc.org */
 export function serviceSchema() {
   const common = { ...activeNameParameters, ...progressParameters }
-  const ofServer = { ...nymchatParameters, ...progressParameters }
-  const kindsOf = (table: Readonly<Record<string, { readonly kinds: Kinds }>>, more: Kinds) =>
+  const nymchatCommon = { ...nymchatParameters, ...progressParameters }
+  const kindsOf = (table: Readonly<Record<string, { readonly kinds: ParameterTypes }>>, more: ParameterTypes) =>
     Object.entries(table).map(([name, { kinds }]) => [name, { ...kinds, ...more }] as const)
-  const methods: readonly (readonly [string, Kinds])[] = [
+  const methods: readonly (readonly [string, ParameterTypes])[] = [
     ...kindsOf(requests, common),
     ...Object.entries({
       ...processRequests,
       backup: { ...processRequests.backup, ...progressParameters },
     }),
-    ...kindsOf(nymchatRequests, ofServer),
+    ...kindsOf(nymchatRequests, nymchatCommon),
     ['nymchat.subscribe', nymchatParameters],
   ]
   return {
@@ -44,12 +44,12 @@ export function serviceSchema() {
 const errors = [
   { code: -32_602, message: 'A parameter is missing, unknown or of the wrong type.' },
   {
-    code: failedCode,
+    code: requestFailedCode,
     message: 'The request failed. `data.code` says why, and stays the same in later versions.',
   },
 ]
 
-function methodSchema(name: string, kinds: Kinds) {
+function methodSchema(name: string, kinds: ParameterTypes) {
   return {
     name,
     paramStructure: 'by-name',

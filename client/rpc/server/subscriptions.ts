@@ -3,7 +3,7 @@
 import type { Message, MessagesOptions, Rookery, RookeryEvent } from '../../library/index.js'
 import type { RpcConnection } from '../connection/rpc-connection.js'
 import { homeEventOf } from './home-events.js'
-import { placedData } from './methods.js'
+import { messageDataWithPosition } from './methods.js'
 
 export interface Subscriptions {
   add(connection: RpcConnection): void
@@ -11,7 +11,7 @@ export interface Subscriptions {
 }
 
 /** The source of events and messages: the library instance of one name. */
-interface ActiveName extends Pick<Rookery, 'messenger' | 'onEvent'> {
+interface MessageSource extends Pick<Rookery, 'messenger' | 'onEvent'> {
   readonly messages: (options: MessagesOptions) => AsyncIterable<Message>
 }
 
@@ -20,18 +20,18 @@ interface ActiveName extends Pick<Rookery, 'messenger' | 'onEvent'> {
  * was no subscriber goes to the next one. Once a message has been written to any subscriber, it is marked as read, as
  * it would be by `rookery inbox`.
  */
-export function createSubscriptions(rookery: ActiveName): Subscriptions {
+export function createSubscriptions(rookery: MessageSource): Subscriptions {
   const subscribed = new Set<RpcConnection>()
   let listening: AbortController | undefined
 
-  function tell(event: string, data: object): void {
+  function broadcast(event: string, data: object): void {
     for (const connection of subscribed) connection.notify(event, data)
   }
 
-  async function tellMessages(signal: AbortSignal): Promise<void> {
+  async function forwardMessages(signal: AbortSignal): Promise<void> {
     for await (const message of rookery.messages({ notes: true, signal })) {
       // Leaving the loop keeps this message unread for the next subscriber.
-      if (signal.aborted || !(await isHeard(placedData(message)))) return
+      if (signal.aborted || !(await deliverMessage(messageDataWithPosition(message)))) return
     }
   }
 
@@ -39,7 +39,7 @@ export function createSubscriptions(rookery: ActiveName): Subscriptions {
    * Sends a message to all subscribers.
    * @returns False if it could not be written to any, and none is left.
    */
-  async function isHeard(message: object): Promise<boolean> {
+  async function deliverMessage(message: object): Promise<boolean> {
     const told = new Set<RpcConnection>()
     for (;;) {
       const others = [...subscribed].filter((one) => !told.has(one))
@@ -55,22 +55,22 @@ export function createSubscriptions(rookery: ActiveName): Subscriptions {
     }
   }
 
-  function begin(): void {
-    const ending = new AbortController()
-    listening = ending
-    const stop = rookery.onEvent((event) => void tellEvent(event))
-    ending.signal.addEventListener('abort', stop)
-    tellMessages(ending.signal).catch((error: unknown) => {
+  function startListening(): void {
+    const controller = new AbortController()
+    listening = controller
+    const stop = rookery.onEvent((event) => void forwardEvent(event))
+    controller.signal.addEventListener('abort', stop)
+    forwardMessages(controller.signal).catch((error: unknown) => {
       const sentence = error instanceof Error ? error.message : String(error)
-      tell('warning', { code: 'trouble', sentence })
+      broadcast('warning', { code: 'trouble', sentence })
     })
   }
 
-  async function tellEvent(event: RookeryEvent): Promise<void> {
+  async function forwardEvent(event: RookeryEvent): Promise<void> {
     // Messages are sent by `forwardMessages` instead, which keeps each one until a subscriber has received it.
     const told =
       event.kind === 'message' ? undefined : homeEventOf(event, await rookery.messenger())
-    if (told !== undefined) tell(told.kind, told.data)
+    if (told !== undefined) broadcast(told.kind, told.data)
   }
 
   function remove(connection: RpcConnection): void {
@@ -86,7 +86,7 @@ export function createSubscriptions(rookery: ActiveName): Subscriptions {
       if (subscribed.has(connection) || connection.signal.aborted) return
       subscribed.add(connection)
       connection.signal.addEventListener('abort', () => remove(connection))
-      if (listening === undefined) begin()
+      if (listening === undefined) startListening()
     },
   }
 }

@@ -2,7 +2,7 @@
 import { ClientError, trafficModes } from '../../library/helpers.js'
 import type { Traffic, TrafficMode } from '../../library/index.js'
 import { oneOf } from './parameters.js'
-import { request } from './request.js'
+import { defineMethod } from './request.js'
 
 export interface TrafficData {
   readonly mode?: TrafficMode
@@ -11,8 +11,8 @@ export interface TrafficData {
 }
 
 export const trafficRequests = {
-  'traffic.show': request({}, async (_, { rookery }) => trafficData(rookery.traffic)),
-  'traffic.set': request({ mode: oneOf(trafficModes) }, async ({ mode }, { rookery }) => {
+  'traffic.show': defineMethod({}, async (_, { rookery }) => trafficData(rookery.traffic)),
+  'traffic.set': defineMethod({ mode: oneOf(trafficModes) }, async ({ mode }, { rookery }) => {
     const { traffic, client } = rookery
     if (traffic === undefined) {
       throw client === undefined
@@ -22,7 +22,7 @@ export const trafficRequests = {
     traffic.setMode(mode)
     return trafficData(traffic)
   }),
-  'traffic.noteActivity': request({}, async (_, { rookery }) => {
+  'traffic.noteActivity': defineMethod({}, async (_, { rookery }) => {
     rookery.traffic?.noteActivity()
     return {}
   }),

@@ -1,6 +1,6 @@
 /** Parses calendar days in the parameters of requests and commands. */
-import { brief } from '../../../proto/basics/brief.js'
-import { dayOf, dayText } from '../../../proto/basics/days.js'
+import { truncateMiddle } from '../../../proto/basics/brief.js'
+import { dayOf, formatDay } from '../../../proto/basics/days.js'
 import { UsageError } from '../failures.js'
 
 /**
@@ -9,15 +9,15 @@ import { UsageError } from '../failures.js'
  * @returns The start of that day in UTC.
  * @throws UsageError
  */
-export function typedDayMs(typed: string): number {
-  const beginsAtMs = dayMsIn(typed)
+export function parseDayMs(typed: string): number {
+  const beginsAtMs = tryParseDayMs(typed)
   if (beginsAtMs !== undefined) return beginsAtMs
-  throw new UsageError(`'${brief(typed)}' is not a valid date. Use the format 2027-01-31.`)
+  throw new UsageError(`'${truncateMiddle(typed)}' is not a valid date. Use the format 2027-01-31.`)
 }
 
 /** Returns the start of the day in UTC, or undefined if the text is not a valid date. */
-export function dayMsIn(text: string): number | undefined {
+export function tryParseDayMs(text: string): number | undefined {
   const timeMs = /^\d{4}-\d\d-\d\d$/.test(text) ? Date.parse(`${text}T00:00:00Z`) : Number.NaN
   // `Date.parse` may roll a date such as 31 February over into the next month, so check the round trip.
-  return !Number.isNaN(timeMs) && dayText(dayOf(timeMs)) === text ? timeMs : undefined
+  return !Number.isNaN(timeMs) && formatDay(dayOf(timeMs)) === text ? timeMs : undefined
 }

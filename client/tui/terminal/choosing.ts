@@ -1,26 +1,26 @@
 /** Message selection in the chat. The selected message is marked, and slash commands apply to it. */
-import type { Line, Look } from './lay-out.js'
+import type { Line, TextStyle } from './lay-out.js'
 import type { Anchor } from './scrolling.js'
 import type { ChatItem } from './view.js'
-import type { Piece } from './wrap.js'
+import type { Span } from './wrap.js'
 
 /**
  * Moves the selection by one message.
  * @param by -1 for up, 1 for down.
  * @returns The key of the selected message, or undefined if the selection moved past the newest.
  */
-export function nextChoice(
+export function moveSelection(
   items: readonly ChatItem[],
-  chosen: string | undefined,
+  selected: string | undefined,
   by: -1 | 1,
 ): string | undefined {
   const texts = items.filter(({ kind }) => kind === 'text')
-  const at = texts.findIndex(({ key }) => key === chosen)
+  const at = texts.findIndex(({ key }) => key === selected)
   const next = at === -1 ? (by === -1 ? texts.length - 1 : texts.length) : at + by
   return texts[Math.max(0, next)]?.key
 }
 
-export function isOf(line: Line, item: string): boolean {
+export function belongsToItem(line: Line, item: string): boolean {
   return line.isSaid && line.key.startsWith(`${item}/`)
 }
 
@@ -29,14 +29,14 @@ export function isOf(line: Line, item: string): boolean {
  * item at the bottom.
  */
 export function anchorFor(lines: readonly Line[], item: string, anchor: Anchor): Anchor {
-  return lines.some((line) => isOf(line, item)) ? anchor : { item, line: '' }
+  return lines.some((line) => belongsToItem(line, item)) ? anchor : { item, line: '' }
 }
 
 /**
  * Marks the lines of the selected message with `>` beside the time, so that the selection is visible without colours.
  */
-export function markedPieces(line: Line, chosen: string | undefined): readonly Piece<Look>[] {
+export function markSelectedLine(line: Line, selected: string | undefined): readonly Span<TextStyle>[] {
   const [time, ...others] = line.pieces
-  if (chosen === undefined || time === undefined || !isOf(line, chosen)) return line.pieces
+  if (selected === undefined || time === undefined || !belongsToItem(line, selected)) return line.pieces
   return [{ text: time.text.replace(/ $/, '>'), look: 'own' }, ...others]
 }

@@ -1,18 +1,18 @@
 /** Renders the input editor as screen rows. If it has too many, only those around the cursor are shown. */
 
 import type { Editor } from './editor.js'
-import type { Row, RowLook } from './painter.js'
-import { cut, firstGrapheme } from './width.js'
-import { type Piece, wrap } from './wrap.js'
+import type { Row, RowStyle } from './painter.js'
+import { truncateToWidth, firstGrapheme } from './width.js'
+import { type Span, wrap } from './wrap.js'
 
 const prompt = '> '
 const rowsMax = 6
 
 export function editorRows(editor: Editor, columns: number): readonly Row[] {
-  const room = Math.max(1, columns - prompt.length)
+  const textColumns = Math.max(1, columns - prompt.length)
   if (editor.text === '') {
-    const hint = cut('Write here. Enter sends, /help lists commands.', room - 1)
-    const pieces: Piece<RowLook>[] = [
+    const hint = truncateToWidth('Write here. Enter sends, /help lists commands.', textColumns - 1)
+    const pieces: Span<RowStyle>[] = [
       { text: prompt, look: 'quiet' },
       { text: ' ', look: 'cursor' },
       { text: hint, look: 'quiet' },
@@ -22,13 +22,13 @@ export function editorRows(editor: Editor, columns: number): readonly Row[] {
   const { before, after, isFirst } = linesAround(editor)
   const under = firstGrapheme(after)
   const isBreak = under === '\n' || under === ''
-  const rows = wrap<RowLook>(
+  const rows = wrap<RowStyle>(
     [
       { text: before, look: 'plain' },
       { text: isBreak ? ' ' : under, look: 'cursor' },
       { text: isBreak ? after : after.slice(under.length), look: 'plain' },
     ],
-    room,
+    textColumns,
     'anywhere',
   )
   const at = rows.findIndex((row) => row.some(({ look }) => look === 'cursor'))

@@ -1,7 +1,7 @@
 /** The input editor of the chat: a text and a cursor position, which each key transforms into a new state. */
 
 import type { Key } from './keyboard.js'
-import { firstGrapheme, graphemesOf, harmlessText } from './width.js'
+import { firstGrapheme, graphemesOf, toSafeText } from './width.js'
 
 export interface Editor {
   readonly text: string
@@ -24,9 +24,9 @@ export function edit(editor: Editor, key: Key): Editor | undefined {
     case 'new-line':
       return insert(editor, '\n')
     case 'backspace':
-      return erase(editor, previousPlace(editor))
+      return erase(editor, previousOffset(editor))
     case 'delete':
-      return erase(editor, nextPlace(editor))
+      return erase(editor, nextOffset(editor))
     case 'erase-word':
       return erase(editor, wordBegin(editor))
     case 'erase-before':
@@ -34,42 +34,42 @@ export function edit(editor: Editor, key: Key): Editor | undefined {
     case 'erase-after':
       return erase(editor, lineEnd(editor))
     case 'left':
-      return at(editor, previousPlace(editor))
+      return withCursor(editor, previousOffset(editor))
     case 'right':
-      return at(editor, nextPlace(editor))
+      return withCursor(editor, nextOffset(editor))
     case 'home':
-      return at(editor, lineBegin(editor))
+      return withCursor(editor, lineBegin(editor))
     case 'end':
-      return at(editor, lineEnd(editor))
+      return withCursor(editor, lineEnd(editor))
     case 'word-left':
-      return at(editor, wordBegin(editor))
+      return withCursor(editor, wordBegin(editor))
     case 'word-right':
-      return at(editor, wordEnd(editor))
+      return withCursor(editor, wordEnd(editor))
     case 'line-up':
-      return lineBegin(editor) === 0 ? undefined : at(editor, placeAbove(editor))
+      return lineBegin(editor) === 0 ? undefined : withCursor(editor, offsetAbove(editor))
     case 'line-down':
-      return lineEnd(editor) === editor.text.length ? undefined : at(editor, placeBelow(editor))
+      return lineEnd(editor) === editor.text.length ? undefined : withCursor(editor, offsetBelow(editor))
     default:
       return undefined
   }
 }
 
-function at({ text }: Editor, cursor: number): Editor {
+function withCursor({ text }: Editor, cursor: number): Editor {
   return { text, cursor }
 }
 
 function insert({ text, cursor }: Editor, typed: string): Editor {
-  const shown = harmlessText(typed)
+  const shown = toSafeText(typed)
   const joined = text.slice(0, cursor) + shown + text.slice(cursor)
   // An inserted joiner or accent may have merged two graphemes, which would leave the cursor inside one.
-  return { text: joined, cursor: snap(joined, cursor + shown.length) }
+  return { text: joined, cursor: snapToGrapheme(joined, cursor + shown.length) }
 }
 
 /**
  * Moves an offset to the end of the grapheme that contains it. Only its line is segmented, because a grapheme never
  * spans lines.
  */
-function snap(text: string, cursor: number): number {
+function snapToGrapheme(text: string, cursor: number): number {
   let end = lineBegin({ text, cursor })
   for (const grapheme of graphemesOf(text.slice(end, lineEnd({ text, cursor })))) {
     if (end >= cursor) break
@@ -81,17 +81,17 @@ function snap(text: string, cursor: number): number {
 function erase({ text, cursor }: Editor, to: number): Editor {
   const [from, until] = to < cursor ? [to, cursor] : [cursor, to]
   const left = text.slice(0, from) + text.slice(until)
-  return { text: left, cursor: snap(left, from) }
+  return { text: left, cursor: snapToGrapheme(left, from) }
 }
 
-function previousPlace(editor: Editor): number {
+function previousOffset(editor: Editor): number {
   const { text, cursor } = editor
   const begin = lineBegin(editor)
   if (begin === cursor) return Math.max(0, cursor - 1)
   return cursor - (graphemesOf(text.slice(begin, cursor)).at(-1)?.length ?? 0)
 }
 
-function nextPlace({ text, cursor }: Editor): number {
+function nextOffset({ text, cursor }: Editor): number {
   return cursor + firstGrapheme(text.slice(cursor)).length
 }
 
@@ -125,14 +125,14 @@ function isSpace(unit: string | undefined): boolean {
   return unit !== undefined && /\s/u.test(unit)
 }
 
-function placeAbove(editor: Editor): number {
+function offsetAbove(editor: Editor): number {
   const { text } = editor
   const end = lineBegin(editor) - 1
-  return placeInLine(text, lineBegin({ text, cursor: end }), columnOf(editor))
+  return offsetInLine(text, lineBegin({ text, cursor: end }), columnOf(editor))
 }
 
-function placeBelow(editor: Editor): number {
-  return placeInLine(editor.text, lineEnd(editor) + 1, columnOf(editor))
+function offsetBelow(editor: Editor): number {
+  return offsetInLine(editor.text, lineEnd(editor) + 1, columnOf(editor))
 }
 
 /** Returns the number of graphemes before the cursor in its line. */
@@ -140,7 +140,7 @@ function columnOf(editor: Editor): number {
   return graphemesOf(editor.text.slice(lineBegin(editor), editor.cursor)).length
 }
 
-function placeInLine(text: string, begin: number, column: number): number {
+function offsetInLine(text: string, begin: number, column: number): number {
   const line = text.slice(begin, lineEnd({ text, cursor: begin }))
   return begin + graphemesOf(line).slice(0, column).join('').length
 }

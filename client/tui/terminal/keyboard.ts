@@ -112,8 +112,8 @@ export function readKeyboard(input: NodeJS.ReadableStream): Keyboard {
         } else if (pasted !== undefined) {
           pasted.push(text ?? '')
         } else {
-          const meant = meaningOf(text, key)
-          if (meant !== undefined) listener(meant)
+          const mapped = parseKeypress(text, key)
+          if (mapped !== undefined) listener(mapped)
         }
       }
       input.on('keypress', onKeypress)
@@ -122,10 +122,10 @@ export function readKeyboard(input: NodeJS.ReadableStream): Keyboard {
   }
 }
 
-function meaningOf(text: string | undefined, { name = '', ctrl, meta }: Keypress): Key | undefined {
+function parseKeypress(text: string | undefined, { name = '', ctrl, meta }: Keypress): Key | undefined {
   const keys = ctrl ? controlKeys : meta ? metaKeys : plainKeys
-  const meant = Object.hasOwn(keys, name) ? keys[name] : undefined
-  if (meant !== undefined) return { kind: 'key', name: meant }
+  const mapped = Object.hasOwn(keys, name) ? keys[name] : undefined
+  if (mapped !== undefined) return { kind: 'key', name: mapped }
   const isText = text !== undefined && !ctrl && !meta && !/^\p{Cc}/u.test(text)
   return isText ? { kind: 'text', text } : undefined
 }

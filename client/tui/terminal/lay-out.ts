@@ -1,32 +1,32 @@
 /** Lays out a conversation as lines of a given width. Each message is laid out when it first becomes visible. */
 
 import type { ChatItem } from './view.js'
-import { cut, harmlessLine, harmlessText, widthOf } from './width.js'
-import { cutRow, type Piece, wrap } from './wrap.js'
+import { truncateToWidth, toSafeLine, toSafeText, widthOf } from './width.js'
+import { truncateRow, type Span, wrap } from './wrap.js'
 
 /** The style of a span of text. `painter.ts` maps the styles to colours. */
-export type Look = 'plain' | 'quiet' | 'alarm' | 'own' | 'peer-0' | 'peer-1' | 'peer-2' | 'peer-3'
+export type TextStyle = 'plain' | 'quiet' | 'alarm' | 'own' | 'peer-0' | 'peer-1' | 'peer-2' | 'peer-3'
 
-const peerLooks = ['peer-0', 'peer-1', 'peer-2', 'peer-3'] as const
+const peerStyles = ['peer-0', 'peer-1', 'peer-2', 'peer-3'] as const
 
 export interface Line {
   /** A key that is unique among the lines of the conversation. */
   readonly key: string
   /** True for a line of an item, and false for the separator at the start of a day. */
   readonly isSaid: boolean
-  readonly pieces: readonly Piece<Look>[]
+  readonly pieces: readonly Span<TextStyle>[]
 }
 
 /** The width of the time column, after which the text begins. */
 const indent = 6
 
-export interface Layout {
+export interface LayoutOptions {
   readonly columns: number
   /** An IANA time zone. If undefined, this computer's. */
   readonly timeZone: string | undefined
 }
 
-export interface LaidOut {
+export interface ConversationLayout {
   readonly items: readonly ChatItem[]
   /**
    * Returns the lines of the item at this index, of which there is at least one. The first item of a day is preceded by
@@ -36,22 +36,22 @@ export interface LaidOut {
 }
 
 /** Creates the layout function. It caches the lines of each item until the item, the width or the time zone changes. */
-export function createLayOut(): (items: readonly ChatItem[], layout: Layout) => LaidOut {
-  let made = new WeakMap<ChatItem, readonly Line[]>()
-  let madeFor: Layout | undefined
+export function createLayoutCache(): (items: readonly ChatItem[], layout: LayoutOptions) => ConversationLayout {
+  let cache = new WeakMap<ChatItem, readonly Line[]>()
+  let cachedFor: LayoutOptions | undefined
   return (items, layout) => {
-    if (madeFor?.columns !== layout.columns || madeFor.timeZone !== layout.timeZone) {
-      made = new WeakMap()
-      madeFor = layout
+    if (cachedFor?.columns !== layout.columns || cachedFor.timeZone !== layout.timeZone) {
+      cache = new WeakMap()
+      cachedFor = layout
     }
-    const { dayOf, timeOf } = clocks(layout.timeZone)
+    const { dayOf, timeOf } = getDateFormatters(layout.timeZone)
     return {
       items,
       linesAt(index) {
         const item = items[index]
         if (item === undefined) return []
-        const lines = made.get(item) ?? linesOf(item, layout, timeOf(item.atMs))
-        made.set(item, lines)
+        const lines = cache.get(item) ?? linesOf(item, layout, timeOf(item.atMs))
+        cache.set(item, lines)
         const before = items[index - 1]
         const day = dayOf(item.atMs)
         const isFirst = before === undefined || dayOf(before.atMs) !== day
@@ -61,55 +61,55 @@ export function createLayOut(): (items: readonly ChatItem[], layout: Layout) => 
   }
 }
 
-function linesOf(item: ChatItem, { columns }: Layout, time: string): readonly Line[] {
-  const room = Math.max(1, columns - indent)
-  const rows = wrap(piecesOf(item), room)
+function linesOf(item: ChatItem, { columns }: LayoutOptions, time: string): readonly Line[] {
+  const textColumns = Math.max(1, columns - indent)
+  const rows = wrap(spansOf(item), textColumns)
   return rows.map((row, i) => {
     const before = i === 0 ? time.padEnd(indent) : ' '.repeat(indent)
     return {
       key: `${item.key}/${i}`,
       isSaid: true,
-      pieces: cutRow([{ text: before, look: 'quiet' as const }, ...row], columns),
+      pieces: truncateRow([{ text: before, look: 'quiet' as const }, ...row], columns),
     }
   })
 }
 
-function piecesOf({ kind, isOwn, sender, text, state, isAlarming }: ChatItem): Piece<Look>[] {
-  if (kind !== 'text') return [{ text: harmlessText(text), look: isAlarming ? 'alarm' : 'quiet' }]
-  const who = isOwn ? 'own' : peerLook(sender)
+function spansOf({ kind, isOwn, sender, text, state, isAlarming }: ChatItem): Span<TextStyle>[] {
+  if (kind !== 'text') return [{ text: toSafeText(text), look: isAlarming ? 'alarm' : 'quiet' }]
+  const senderStyle = isOwn ? 'own' : peerStyleOf(sender)
   // If the text has indented lines, start it on a new line, so that its first line aligns with the others.
   const gap = /\n[ \t]/.test(text) ? '\n' : ' '
   return [
-    { text: harmlessLine(sender), look: who },
-    { text: gap + harmlessText(text), look: 'plain' },
+    { text: toSafeLine(sender), look: senderStyle },
+    { text: gap + toSafeText(text), look: 'plain' },
     ...(state === undefined
       ? []
-      : [{ text: `  ${harmlessLine(state)}`, look: isAlarming ? 'alarm' : 'quiet' } as const]),
+      : [{ text: `  ${toSafeLine(state)}`, look: isAlarming ? 'alarm' : 'quiet' } as const]),
   ]
 }
 
 /** Derives a colour from a name, so that each sender always has the same one. */
-function peerLook(name: string): Look {
+function peerStyleOf(name: string): TextStyle {
   let sum = 0
   for (const unit of name) sum = (sum * 31 + (unit.codePointAt(0) ?? 0)) % 65_521
-  return peerLooks[sum % peerLooks.length] ?? 'peer-0'
+  return peerStyles[sum % peerStyles.length] ?? 'peer-0'
 }
 
-function dayLine(day: string, { columns }: Layout): Line {
-  const text = cut(`── ${day} `, columns)
+function dayLine(day: string, { columns }: LayoutOptions): Line {
+  const text = truncateToWidth(`── ${day} `, columns)
   const filled = text + '─'.repeat(Math.max(0, columns - widthOf(text)))
   return { key: `day ${day}`, isSaid: false, pieces: [{ text: filled, look: 'quiet' }] }
 }
 
-const clocksOf = new Map<string | undefined, ReturnType<typeof makeClocks>>()
+const formattersByZone = new Map<string | undefined, ReturnType<typeof createDateFormatters>>()
 
-function clocks(timeZone: string | undefined) {
-  const known = clocksOf.get(timeZone) ?? makeClocks(timeZone)
-  clocksOf.set(timeZone, known)
+function getDateFormatters(timeZone: string | undefined) {
+  const known = formattersByZone.get(timeZone) ?? createDateFormatters(timeZone)
+  formattersByZone.set(timeZone, known)
   return known
 }
 
-function makeClocks(timeZone: string | undefined) {
+function createDateFormatters(timeZone: string | undefined) {
   const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeZone })
   const time = new Intl.DateTimeFormat('en-GB', { timeStyle: 'short', timeZone })
   const shown = (format: Intl.DateTimeFormat) => (timeMs: number) =>

@@ -2,17 +2,17 @@
  * Draws rows on the terminal. Each row is positioned explicitly, and one that is wider than expected is cut off at the
  * edge (see `alternate-screen.ts`). So however a terminal renders a character, the other rows stay in place.
  */
-import type { Look } from './lay-out.js'
-import type { Piece } from './wrap.js'
+import type { TextStyle } from './lay-out.js'
+import type { Span } from './wrap.js'
 
-export type RowLook = Look | 'title' | 'cursor'
-export type Row = readonly Piece<RowLook>[]
+export type RowStyle = TextStyle | 'title' | 'cursor'
+export type Row = readonly Span<RowStyle>[]
 
 /**
  * The SGR codes for terminals with 256 colours. Each colour is legible on both black and white, with a contrast of at
  * least 4. The first sixteen colours are avoided, because they differ between themes.
  */
-export const manyColours: Readonly<Record<RowLook, string>> = {
+export const palette256: Readonly<Record<RowStyle, string>> = {
   plain: '',
   cursor: '',
   title: '1',
@@ -25,7 +25,7 @@ export const manyColours: Readonly<Record<RowLook, string>> = {
   'peer-3': '1;38;5;62',
 }
 
-const fewColours: Readonly<Record<RowLook, string>> = {
+const palette16: Readonly<Record<RowStyle, string>> = {
   plain: '',
   cursor: '',
   title: '1',
@@ -41,8 +41,8 @@ const fewColours: Readonly<Record<RowLook, string>> = {
 const esc = '\u001b'
 const hideCursor = `${esc}[?25l`
 const showCursor = `${esc}[?25h`
-const keepPlace = `${esc}7`
-const goToPlace = `${esc}8`
+const saveCursor = `${esc}7`
+const restoreCursor = `${esc}8`
 
 export interface Painter {
   /** Draws the whole screen, given as rows. Only the rows that changed are written. */
@@ -53,11 +53,11 @@ export interface Painter {
 
 /** @param colourDepth The colour depth in bits, as Node.js reports it. 1 means no colours. */
 export function createPainter(write: (text: string) => void, colourDepth: number): Painter {
-  const codes = colourDepth >= 8 ? manyColours : colourDepth > 1 ? fewColours : undefined
+  const codes = colourDepth >= 8 ? palette256 : colourDepth > 1 ? palette16 : undefined
   let shown: readonly string[] | undefined
   return {
     paint(rows) {
-      const painted = rows.map((row) => row.map((piece) => paintedPiece(piece, codes)).join(''))
+      const painted = rows.map((row) => row.map((span) => renderSpan(span, codes)).join(''))
       const before = shown ?? []
       const changes = painted.flatMap((text, i) =>
         text === before[i] ? [] : [`${esc}[${i + 1};1H${esc}[K${text}`],
@@ -65,7 +65,7 @@ export function createPainter(write: (text: string) => void, colourDepth: number
       const clearing = shown === undefined ? `${esc}[2J` : ''
       shown = painted
       if (changes.length === 0) return
-      write([hideCursor, clearing, ...changes, goToPlace, showCursor].join(''))
+      write([hideCursor, clearing, ...changes, restoreCursor, showCursor].join(''))
     },
     forget() {
       shown = undefined
@@ -73,12 +73,12 @@ export function createPainter(write: (text: string) => void, colourDepth: number
   }
 }
 
-function paintedPiece(
-  { text, look }: Piece<RowLook>,
-  codes: Readonly<Record<RowLook, string>> | undefined,
+function renderSpan(
+  { text, look }: Span<RowStyle>,
+  codes: Readonly<Record<RowStyle, string>> | undefined,
 ): string {
   // Put the terminal's real cursor here, because input methods and screen readers follow it.
-  if (look === 'cursor') return keepPlace + text
+  if (look === 'cursor') return saveCursor + text
   const code = codes?.[look] ?? ''
   return code === '' || text === '' ? text : `${esc}[${code}m${text}${esc}[m`
 }

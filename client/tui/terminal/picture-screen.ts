@@ -12,9 +12,9 @@ const esc = '\u001b'
  * Two queries: XTVERSION asks for the terminal's name. Every terminal answers DA1, and answers in order, so that reply
  * marks the end.
  */
-const questions = `${esc}[>0q${esc}[c`
-const lastAnswer = new RegExp(`${esc}\\[\\?[\\d;]*c`)
-const answerMsMax = 2_000
+const identifyQueries = `${esc}[>0q${esc}[c`
+const deviceAttributesReply = new RegExp(`${esc}\\[\\?[\\d;]*c`)
+const replyTimeoutMs = 2_000
 
 type Protocol = 'iterm2' | 'kitty'
 
@@ -30,22 +30,22 @@ const protocols: readonly (readonly [terminal: RegExp, protocol: Protocol])[] = 
 /** The maximum payload of one escape sequence in Kitty's protocol. */
 const kittyChunk = 4_096
 
-type Ends = Pick<Screen, 'input' | 'output'>
+type TerminalStreams = Pick<Screen, 'input' | 'output'>
 
 /**
  * Shows a picture, and resolves when a key is pressed or `gone` aborts.
  * @throws ClientError `refused` if this terminal cannot show it
  */
 export async function showPicture(
-  { input, output }: Ends,
+  { input, output }: TerminalStreams,
   content: Uint8Array,
   gone?: AbortSignal,
 ): Promise<void> {
-  const answer = heard(input, (all) => lastAnswer.test(all), { timeoutMs: answerMsMax })
-  output.write(questions)
-  const said = await answer
+  const answer = readInputUntil(input, (all) => deviceAttributesReply.test(all), { timeoutMs: replyTimeoutMs })
+  output.write(identifyQueries)
+  const reply = await answer
   if (gone?.aborted) return
-  const protocol = protocols.find(([terminal]) => terminal.test(said))?.[1]
+  const protocol = protocols.find(([terminal]) => terminal.test(reply))?.[1]
   if (protocol === undefined) {
     throw new ClientError('refused', 'This terminal cannot show pictures. Save it with /save.')
   }
@@ -56,8 +56,8 @@ export async function showPicture(
     )
   }
   const size = { columns: output.columns || 80, rows: Math.max(1, (output.rows || 24) - 2) }
-  const key = heard(input, (all) => all !== '', { signal: gone })
-  output.write(`${esc}[2J${esc}[H${drawing[protocol](content, size)}`)
+  const key = readInputUntil(input, (all) => all !== '', { signal: gone })
+  output.write(`${esc}[2J${esc}[H${encoders[protocol](content, size)}`)
   output.write(`${esc}[${size.rows + 2};1HPress any key to go back.`)
   await key
   // Kitty does not remove pictures when the text is cleared, so delete it explicitly.
@@ -69,10 +69,10 @@ interface Size {
   readonly rows: number
 }
 
-const drawing: Readonly<Record<Protocol, (content: Uint8Array, size: Size) => string>> = {
+const encoders: Readonly<Record<Protocol, (content: Uint8Array, size: Size) => string>> = {
   iterm2(content, { columns, rows }) {
-    const facts = `inline=1;size=${content.length};width=${columns};height=${rows};preserveAspectRatio=1`
-    return `${esc}]1337;File=${facts}:${base64.encode(content)}\u0007`
+    const parameters = `inline=1;size=${content.length};width=${columns};height=${rows};preserveAspectRatio=1`
+    return `${esc}]1337;File=${parameters}:${base64.encode(content)}\u0007`
   },
   kitty(content, size) {
     const data = base64.encode(content)
@@ -82,8 +82,8 @@ const drawing: Readonly<Record<Protocol, (content: Uint8Array, size: Size) => st
     return chunks
       .map((chunk, i) => {
         const isLast = i === chunks.length - 1
-        const facts = i === 0 ? `a=T,f=100,q=2,${fitting(content, size)},` : ''
-        return `${esc}_G${facts}m=${isLast ? 0 : 1};${chunk}${esc}\\`
+        const parameters = i === 0 ? `a=T,f=100,q=2,${kittySizeParameter(content, size)},` : ''
+        return `${esc}_G${parameters}m=${isLast ? 0 : 1};${chunk}${esc}\\`
       })
       .join('')
   },
@@ -93,15 +93,15 @@ const drawing: Readonly<Record<Protocol, (content: Uint8Array, size: Size) => st
  * Returns Kitty's size parameter for the dimension that limits the picture; the other follows from the aspect ratio. A
  * cell is about twice as high as it is wide.
  */
-function fitting(png: Uint8Array, { columns, rows }: Size): string {
+function kittySizeParameter(png: Uint8Array, { columns, rows }: Size): string {
   const { width, height } = pictureSize(png) ?? { width: 1, height: 1 }
   return width * rows * 2 > height * columns ? `c=${columns}` : `r=${rows}`
 }
 
 /** Reads terminal input until it is complete, the timeout passes, or the signal aborts. */
-function heard(
-  input: Ends['input'],
-  isEnough: (all: string) => boolean,
+function readInputUntil(
+  input: TerminalStreams['input'],
+  isComplete: (all: string) => boolean,
   { timeoutMs, signal }: { readonly timeoutMs?: number; readonly signal?: AbortSignal | undefined },
 ): Promise<string> {
   return new Promise((resolve) => {
@@ -114,7 +114,7 @@ function heard(
     }
     const onData = (chunk: Buffer | string) => {
       all += chunk.toString()
-      if (isEnough(all)) end()
+      if (isComplete(all)) end()
     }
     const timer = timeoutMs === undefined ? undefined : setTimeout(end, timeoutMs)
     input.on('data', onData)

@@ -1,13 +1,13 @@
 /** The chat screen: a title bar, the messages and the input editor. It handles keys and draws each frame. */
-import { anchorFor, markedPieces, nextChoice } from './choosing.js'
+import { anchorFor, markSelectedLine, moveSelection } from './choosing.js'
 import { type Editor, edit, editorWith, emptyEditor } from './editor.js'
 import { editorRows } from './editor-rows.js'
 import type { Key, Keyboard } from './keyboard.js'
-import { createLayOut, type LaidOut, type Line } from './lay-out.js'
+import { createLayoutCache, type ConversationLayout, type Line } from './lay-out.js'
 import type { Painter, Row } from './painter.js'
-import { type Anchor, inSight, scrolled } from './scrolling.js'
-import type { About, ChatPort, ChatView, Wish } from './view.js'
-import { cut, harmlessLine, widthOf } from './width.js'
+import { type Anchor, computeViewport, scrollBy } from './scrolling.js'
+import type { SubmissionTarget, ChatPort, ChatView, SubmitResult } from './view.js'
+import { truncateToWidth, toSafeLine, widthOf } from './width.js'
 import { wrap } from './wrap.js'
 
 export interface Terminal {
@@ -56,9 +56,9 @@ interface State {
   readonly alarm: string
 }
 
-interface Submitted {
+interface Submission {
   readonly text: string
-  readonly about: About
+  readonly about: SubmissionTarget
 }
 
 /**
@@ -74,16 +74,16 @@ export function showChat(props: ScreenProps): void {
   const { port, keyboard, terminal, timeZone, signal, painter, onEnd } = props
   let state: State = { editor: editorWith(props.firstText ?? ''), anchor: undefined, alarm: '' }
   /** The submissions that are not yet known to be saved, oldest first. */
-  const unsent: Submitted[] = []
-  let isDue = false
+  const unsent: Submission[] = []
+  let isRedrawScheduled = false
   let isEnding = false
   let hasEnded = false
-  let isCovered = false
-  const layOut = createLayOut()
+  let isShowingPicture = false
+  const layOut = createLayoutCache()
   const frame = () => {
     const view = port.view()
     const { columns, rows } = terminal.size()
-    return frameOf(state, view, { columns, rows }, layOut(view.items, { columns, timeZone }))
+    return renderFrame(state, view, { columns, rows }, layOut(view.items, { columns, timeZone }))
   }
   const endNow = (bug?: unknown) => {
     if (hasEnded) return
@@ -91,7 +91,7 @@ export function showChat(props: ScreenProps): void {
     for (const stop of stops) stop()
     // An unfinished edit is not returned as a draft, because its message was already sent.
     const typed = state.edited === undefined ? state.editor.text : ''
-    onEnd(joined([...unsent.filter(({ about }) => !about.edited), { text: typed }]), bug)
+    onEnd(joinTexts([...unsent.filter(({ about }) => !about.edited), { text: typed }]), bug)
   }
   /**
    * Ends the chat once the pending submissions are done, since a failed one returns to the editor. A second call ends
@@ -103,8 +103,8 @@ export function showChat(props: ScreenProps): void {
     if (!hasToWait) endNow(bug)
   }
   const draw = () => {
-    isDue = false
-    if (hasEnded || isCovered) return
+    isRedrawScheduled = false
+    if (hasEnded || isShowingPicture) return
     try {
       painter.paint(frame().rows)
     } catch (error) {
@@ -113,8 +113,8 @@ export function showChat(props: ScreenProps): void {
   }
   /** Schedules a redraw. Changes in the same turn of the event loop are drawn together. */
   const redraw = () => {
-    if (!isDue) setImmediate(draw)
-    isDue = true
+    if (!isRedrawScheduled) setImmediate(draw)
+    isRedrawScheduled = true
   }
   const change = (changes: Partial<State>) => {
     state = { ...state, ...changes }
@@ -124,19 +124,19 @@ export function showChat(props: ScreenProps): void {
     painter.forget()
     redraw()
   }
-  const cover: Acting['cover'] = async (picture, gone) => {
+  const cover: KeyHandlerContext['cover'] = async (picture, gone) => {
     if (props.showPicture === undefined) return
-    isCovered = true
+    isShowingPicture = true
     try {
       await props.showPicture(picture, gone)
     } finally {
-      isCovered = false
+      isShowingPicture = false
       drawAnew()
     }
   }
   const onAbort = () => end()
   signal.addEventListener('abort', onAbort)
-  const act = createActing(props, {
+  const handleKey = createKeyHandler(props, {
     state: () => state,
     frame,
     change,
@@ -150,10 +150,10 @@ export function showChat(props: ScreenProps): void {
   })
   const stops = [
     () => signal.removeEventListener('abort', onAbort),
-    port.onChange(() => change(withoutGoneEdit(state, port))),
+    port.onChange(() => change(cancelEditIfRemoved(state, port))),
     terminal.onResize(drawAnew),
     keyboard.onKey((key) => {
-      if (!isCovered) act(key)
+      if (!isShowingPicture) handleKey(key)
     }),
   ]
   if (signal.aborted) end()
@@ -161,20 +161,20 @@ export function showChat(props: ScreenProps): void {
 }
 
 /** Empties the editor if the message that is being edited was deleted or has expired. */
-function withoutGoneEdit({ edited }: State, port: ChatPort): Partial<State> {
+function cancelEditIfRemoved({ edited }: State, port: ChatPort): Partial<State> {
   if (edited === undefined) return {}
   if (port.view().items.some(({ key, kind }) => key === edited && kind === 'text')) return {}
   return { edited: undefined, editor: emptyEditor, alarm: 'The message you were editing is gone.' }
 }
 
-function joined(typed: readonly Pick<Submitted, 'text'>[]): string {
+function joinTexts(typed: readonly Pick<Submission, 'text'>[]): string {
   const texts = typed.map(({ text }) => text)
   return texts.filter((text) => text !== '').join('\n')
 }
 
 interface Frame {
   readonly rows: readonly Row[]
-  readonly laidOut: LaidOut
+  readonly laidOut: ConversationLayout
   /** The visible lines of the conversation. */
   readonly lines: readonly Line[]
   /** The number of rows available for the conversation. */
@@ -183,22 +183,22 @@ interface Frame {
   readonly hasOlder: boolean
 }
 
-function frameOf(
+function renderFrame(
   { editor, anchor, alarm, chosen, edited }: State,
   view: ChatView,
   { columns, rows }: { readonly columns: number; readonly rows: number },
-  laidOut: LaidOut,
+  laidOut: ConversationLayout,
 ): Frame {
   const typed = editorRows(editor, columns)
   const alarms = alarm === '' ? [] : wrap([{ text: alarm, look: 'alarm' as const }], columns)
   const shownAlarms = alarms.slice(0, alarmRowsMax)
   const height = Math.max(1, rows - 2 - typed.length - shownAlarms.length)
-  const { lines, below, isAtTop } = inSight(laidOut, anchor, height)
+  const { lines, below, isAtTop } = computeViewport(laidOut, anchor, height)
   const blank = Array.from({ length: height - lines.length }, (): Row => [])
   const rowsAll: readonly Row[] = [
     headerRow(view, columns),
     ...blank,
-    ...lines.map((line) => markedPieces(line, chosen)),
+    ...lines.map((line) => markSelectedLine(line, chosen)),
     ruleRow(below, columns, hintOf(view, chosen, edited)),
     ...shownAlarms,
     ...typed,
@@ -215,8 +215,8 @@ function frameOf(
 }
 
 function headerRow({ title, status }: ChatView, columns: number): Row {
-  const right = cut(harmlessLine(status), Math.max(0, columns - 10))
-  const left = cut(harmlessLine(title), Math.max(0, columns - widthOf(right) - 2))
+  const right = truncateToWidth(toSafeLine(status), Math.max(0, columns - 10))
+  const left = truncateToWidth(toSafeLine(title), Math.max(0, columns - widthOf(right) - 2))
   const gap = ' '.repeat(Math.max(1, columns - widthOf(left) - widthOf(right)))
   return [
     { text: left, look: 'title' },
@@ -236,12 +236,12 @@ function hintOf(
 }
 
 function ruleRow(below: number, columns: number, hint: string): Row {
-  const said = hint === '' && below > 0 ? `${below} more below (Esc)` : harmlessLine(hint)
-  const text = said === '' ? '' : cut(`── ${said} `, columns)
+  const label = hint === '' && below > 0 ? `${below} more below (Esc)` : toSafeLine(hint)
+  const text = label === '' ? '' : truncateToWidth(`── ${label} `, columns)
   return [{ text: text + '─'.repeat(Math.max(0, columns - widthOf(text))), look: 'quiet' }]
 }
 
-interface Acting {
+interface KeyHandlerContext {
   readonly state: () => State
   readonly frame: () => Frame
   change(changes: Partial<State>): void
@@ -250,40 +250,40 @@ interface Acting {
   /** Hands the terminal over to a picture, and redraws the chat afterwards. */
   cover(picture: Uint8Array, gone?: AbortSignal): Promise<void>
   /** The queue of submissions. The first is being sent, and the others wait for it. */
-  readonly unsent: Submitted[]
+  readonly unsent: Submission[]
   /** Called when the queue of submissions has become empty. */
   onSent(): void
 }
 
-function createActing(
+function createKeyHandler(
   { port, sentenceOf }: ScreenProps,
-  { state, frame, change, drawAnew, end, cover, unsent, onSent }: Acting,
+  { state, frame, change, drawAnew, end, cover, unsent, onSent }: KeyHandlerContext,
 ): (key: Key) => void {
   const fail = (error: unknown) => {
-    const sentence = sentenceOf(error)
-    if (sentence === undefined) end(error)
-    else change({ alarm: harmlessLine(sentence) })
+    const errorMessage = sentenceOf(error)
+    if (errorMessage === undefined) end(error)
+    else change({ alarm: toSafeLine(errorMessage) })
   }
   /** Submits inputs one at a time. If one fails, it returns to the editor together with everything typed after it. */
   const submit = async (text: string) => {
     const { chosen, edited, anchor } = state()
-    const isAboutOne = chosen !== undefined || edited !== undefined
-    const after = { chosen: undefined, edited: undefined, anchor: isAboutOne ? anchor : undefined }
+    const hasTarget = chosen !== undefined || edited !== undefined
+    const after = { chosen: undefined, edited: undefined, anchor: hasTarget ? anchor : undefined }
     change({ editor: emptyEditor, alarm: '', ...after })
     unsent.push({ text, about: { chosen, edited } })
     if (unsent.length > 1) return
     try {
       for (let next = unsent[0]; next !== undefined; next = unsent[0]) {
-        const wish = await port.submit(next.text, next.about)
+        const result = await port.submit(next.text, next.about)
         unsent.shift()
-        follow(wish)
+        applyResult(result)
       }
     } catch (error) {
       const [failed, ...others] = unsent.splice(0)
-      const isKept = failed && (failed.about.edited || !bareCommand.test(failed.text))
-      const back = isKept ? [failed, ...others] : others
-      const editor = editorWith(joined([...back, state().editor]))
-      change({ editor, ...back[0]?.about })
+      const restoresFailed = failed && (failed.about.edited || !bareCommand.test(failed.text))
+      const restored = restoresFailed ? [failed, ...others] : others
+      const editor = editorWith(joinTexts([...restored, state().editor]))
+      change({ editor, ...restored[0]?.about })
       fail(error)
     }
     onSent()
@@ -293,22 +293,22 @@ function createActing(
     const isNone = chosen === undefined
     change({ chosen, anchor: isNone ? anchor : anchorFor(frame().lines, chosen, anchor) })
   }
-  const follow = (wish: Wish) => {
-    if (wish === 'quit') end()
-    if (typeof wish === 'string') return
-    if ('choose' in wish) choose(wish.choose)
-    if ('picture' in wish) cover(wish.picture, wish.gone).catch(fail)
-    if (!('edit' in wish)) return
+  const applyResult = (result: SubmitResult) => {
+    if (result === 'quit') end()
+    if (typeof result === 'string') return
+    if ('choose' in result) choose(result.choose)
+    if ('picture' in result) cover(result.picture, result.gone).catch(fail)
+    if (!('edit' in result)) return
     const isFree = state().editor.text === ''
-    if (isFree) change({ editor: editorWith(wish.text), edited: wish.edit })
+    if (isFree) change({ editor: editorWith(result.text), edited: result.edit })
     else change({ alarm: 'Send or clear your draft first, then edit.' })
   }
   const chooseNext = (by: -1 | 1) => {
     const { laidOut, isAtTop, hasOlder } = frame()
     if (by === -1 && isAtTop && hasOlder) port.older().catch(fail)
-    choose(nextChoice(laidOut.items, state().chosen, by))
+    choose(moveSelection(laidOut.items, state().chosen, by))
   }
-  const leave = () => {
+  const handleEscape = () => {
     const { chosen, edited, editor } = state()
     const isDone = chosen === undefined && edited === undefined
     const left = { editor: edited === undefined ? editor : emptyEditor, alarm: '' }
@@ -318,7 +318,7 @@ function createActing(
     const { laidOut, height, isAtTop, hasOlder } = frame()
     const lines = by(height)
     if (lines < 0 && isAtTop && hasOlder) port.older().catch(fail)
-    change({ anchor: scrolled(laidOut, state().anchor, height, lines) })
+    change({ anchor: scrollBy(laidOut, state().anchor, height, lines) })
   }
   return (key) => {
     const { editor } = state()
@@ -346,7 +346,7 @@ function createActing(
       case 'choose-below':
         return chooseNext(1)
       case 'latest':
-        return leave()
+        return handleEscape()
     }
   }
 }

@@ -2,12 +2,12 @@
  * Determines which lines of a conversation are visible. New messages do not move the lines that the user is reading.
  * Only the items near the visible area are examined, so the others need no layout.
  */
-import type { LaidOut, Line } from './lay-out.js'
+import type { ConversationLayout, Line } from './lay-out.js'
 
 /** The scroll position, as the lowest visible line. Undefined means that the view follows the newest message. */
 export type Anchor = { readonly item: string; readonly line: string } | undefined
 
-export interface Sight {
+export interface Viewport {
   readonly lines: readonly Line[]
   /** The number of items below the visible area. */
   readonly below: number
@@ -15,13 +15,13 @@ export interface Sight {
 }
 
 /** The position of a line: the index of its item, and its index within that item. */
-interface Place {
+interface LinePosition {
   readonly item: number
   readonly line: number
 }
 
-export function inSight(laidOut: LaidOut, anchor: Anchor, height: number): Sight {
-  const last = lowest(laidOut, anchor, height)
+export function computeViewport(laidOut: ConversationLayout, anchor: Anchor, height: number): Viewport {
+  const last = lowestVisibleLine(laidOut, anchor, height)
   const lines: Line[] = []
   let { item, line } = last
   for (; item >= 0 && lines.length < height; item--) {
@@ -41,16 +41,16 @@ export function inSight(laidOut: LaidOut, anchor: Anchor, height: number): Sight
  * @param by The number of lines, negative for up.
  * @returns The new anchor.
  */
-export function scrolled(laidOut: LaidOut, anchor: Anchor, height: number, by: number): Anchor {
+export function scrollBy(laidOut: ConversationLayout, anchor: Anchor, height: number, by: number): Anchor {
   const { items, linesAt } = laidOut
-  const wanted = moved(laidOut, lowest(laidOut, anchor, height), by)
-  const { item, line } = notTooHigh(laidOut, wanted, height)
+  const wanted = movePosition(laidOut, lowestVisibleLine(laidOut, anchor, height), by)
+  const { item, line } = clampToFullScreen(laidOut, wanted, height)
   const lines = linesAt(item)
   if (item >= items.length - 1 && line >= lines.length - 1) return undefined
   return { item: items[item]?.key ?? '', line: lines[line]?.key ?? '' }
 }
 
-function lowest(laidOut: LaidOut, anchor: Anchor, height: number): Place {
+function lowestVisibleLine(laidOut: ConversationLayout, anchor: Anchor, height: number): LinePosition {
   const { items, linesAt } = laidOut
   const newest = items.length - 1
   const item = anchor === undefined ? -1 : items.findLastIndex(({ key }) => key === anchor.item)
@@ -58,20 +58,20 @@ function lowest(laidOut: LaidOut, anchor: Anchor, height: number): Place {
   const lines = linesAt(item)
   const line = lines.findLastIndex(({ key }) => key === anchor?.line)
   // The anchor's line may no longer exist: after a resize, the item can have fewer lines.
-  return notTooHigh(laidOut, { item, line: line === -1 ? lines.length - 1 : line }, height)
+  return clampToFullScreen(laidOut, { item, line: line === -1 ? lines.length - 1 : line }, height)
 }
 
 /** Moves a position down as far as needed for the screen to be full, if there are enough lines. */
-function notTooHigh(laidOut: LaidOut, place: Place, height: number): Place {
-  let missing = height - 1 - place.line
-  for (let item = place.item - 1; item >= 0 && missing > 0; item--) {
+function clampToFullScreen(laidOut: ConversationLayout, position: LinePosition, height: number): LinePosition {
+  let missing = height - 1 - position.line
+  for (let item = position.item - 1; item >= 0 && missing > 0; item--) {
     missing -= laidOut.linesAt(item).length
   }
-  return missing > 0 ? moved(laidOut, place, missing) : place
+  return missing > 0 ? movePosition(laidOut, position, missing) : position
 }
 
 /** Moves a position by a number of lines, but not beyond the first or last line. */
-function moved({ items, linesAt }: LaidOut, { item, line }: Place, by: number): Place {
+function movePosition({ items, linesAt }: ConversationLayout, { item, line }: LinePosition, by: number): LinePosition {
   let to = line + by
   let at = item
   while (to < 0 && at > 0) {

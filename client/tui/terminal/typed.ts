@@ -1,6 +1,6 @@
 /** Parses the input of the chat as either a slash command or a message. */
 
-export type Typed =
+export type ChatInput =
   | {
       readonly kind: 'command'
       readonly word: string
@@ -11,16 +11,16 @@ export type Typed =
   | { readonly kind: 'text'; readonly text: string }
 
 /** Matches the commands that take a text, which may have several lines. */
-const withText = /^\/(?:edit|file)\s/
+const multilineCommandPattern = /^\/(?:edit|file)\s/
 
 /**
  * Parses the input. Apart from `/edit` and `/file`, a command is a single line. Its word has exactly one slash, so that
  * file paths and code comments are sent as messages.
  */
-export function readTyped(typed: string): Typed {
+export function parseChatInput(typed: string): ChatInput {
   const whole = typed.trimEnd()
   const text = whole.replace(/^\n+/, '')
-  if (text.includes('\n') && !withText.test(text)) return { kind: 'text', text }
+  if (text.includes('\n') && !multilineCommandPattern.test(text)) return { kind: 'text', text }
   const [word = '', argument] = text.split(/\s+/, 2)
   if (/^\/[^/]*$/.test(word)) {
     return { kind: 'command', word, argument, rest: text.slice(word.length).trim() }

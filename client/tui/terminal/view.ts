@@ -35,7 +35,7 @@ export interface ChatView {
 }
 
 /** The message that a submission applies to. */
-export interface About {
+export interface SubmissionTarget {
   /** The key of the selected item. */
   readonly chosen?: string | undefined
   /** The key of the message that is being edited. The submission is its new text. */
@@ -43,7 +43,7 @@ export interface About {
 }
 
 /** The instruction for the screen after a submission. */
-export type Wish =
+export type SubmitResult =
   | 'stay'
   | 'quit'
   /** Selects an item. */
@@ -65,7 +65,7 @@ export interface ChatPort {
    * Handles submitted input: a message, or a command if it begins with `/`.
    * @throws Any error that prevented it. The input then returns to the editor.
    */
-  submit(text: string, about?: About): Promise<Wish>
+  submit(text: string, target?: SubmissionTarget): Promise<SubmitResult>
   /** Loads the next page of older messages. */
   older(): Promise<void>
 }

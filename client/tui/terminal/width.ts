@@ -4,8 +4,8 @@
  * assumed, so that no terminal cuts off the end of a full line.
  */
 import { eastAsianWidth } from 'get-east-asian-width'
-import { showable } from '../../library/helpers.js'
-import { forTerminal } from '../text/plain-text.js'
+import { toShowable } from '../../library/helpers.js'
+import { stripTerminalHazards } from '../text/plain-text.js'
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'grapheme' })
 /** Matches printable ASCII, in which each character is one grapheme and one column wide. */
@@ -39,9 +39,9 @@ function isJoined(last: string, segment: string): boolean {
 }
 
 /** Matches characters without width: invisible ones, combining marks, and the jamo that complete a Korean syllable. */
-const withoutWidth =
+const zeroWidthPattern =
   /[\p{Default_Ignorable_Code_Point}\p{Cc}\p{Mn}\p{Me}\u1160-\u11ff\ud7b0-\ud7ff]/u
-const pictured = /\p{Extended_Pictographic}/u
+const pictographPattern = /\p{Extended_Pictographic}/u
 /** The combining mark that turns a digit into a keycap, which some terminals show as an emoji. */
 const keycap = '\u20e3'
 
@@ -55,23 +55,23 @@ export function widthOf(text: string): number {
 function columnsOf(character: string): number {
   if (character >= ' ' && character <= '~') return 1
   if (character === keycap) return 1
-  if (withoutWidth.test(character)) return 0
-  if (pictured.test(character)) return 2
+  if (zeroWidthPattern.test(character)) return 0
+  if (pictographPattern.test(character)) return 2
   return eastAsianWidth(character.codePointAt(0) ?? 0)
 }
 
 /** Sanitises text to one line, without characters that could move the cursor or reverse the writing direction. */
-export function harmlessLine(text: string): string {
-  return forTerminal(showable(text, 'line'))
+export function toSafeLine(text: string): string {
+  return stripTerminalHazards(toShowable(text, 'line'))
 }
 
 /** Sanitises text like `toSafeLine`, but keeps its line breaks. */
-export function harmlessText(text: string): string {
-  return forTerminal(showable(text, 'paragraphs'))
+export function toSafeText(text: string): string {
+  return stripTerminalHazards(toShowable(text, 'paragraphs'))
 }
 
 /** Truncates text to a number of columns, and marks the cut with an ellipsis. */
-export function cut(text: string, columns: number): string {
+export function truncateToWidth(text: string, columns: number): string {
   if (widthOf(text) <= columns) return text
   let kept = ''
   let width = 1

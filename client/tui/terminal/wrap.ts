@@ -1,29 +1,29 @@
 /** Wraps styled text into terminal lines. */
 import { graphemesOf, widthOf } from './width.js'
 
-export interface Piece<Look> {
+export interface Span<Look> {
   readonly text: string
   readonly look: Look
 }
 
-interface Cell<Look> extends Piece<Look> {
+interface Cell<Look> extends Span<Look> {
   readonly width: number
 }
 
 /** The width of a tab stop, as is common in editors. */
 const tabColumns = 4
 /** The zero-width space. Khmer, Thai and other scripts without spaces may use it to mark the end of a word. */
-const wordEnd = '\u200b'
+const zeroWidthSpace = '\u200b'
 
 /**
  * Wraps spans into lines of a given width. A line feed starts a new line, and a tab advances to the next tab stop.
  * @param at With `words`, lines break at spaces where possible, and the space at a break is dropped.
  */
 export function wrap<Look>(
-  pieces: readonly Piece<Look>[],
+  spans: readonly Span<Look>[],
   columns: number,
   at: 'words' | 'anywhere' = 'words',
-): Piece<Look>[][] {
+): Span<Look>[][] {
   const lines: Cell<Look>[][] = []
   let line: Cell<Look>[] = []
   let width = 0
@@ -32,7 +32,7 @@ export function wrap<Look>(
     line = []
     width = 0
   }
-  for (const { text, look } of pieces) {
+  for (const { text, look } of spans) {
     for (const grapheme of graphemesOf(text)) {
       if (grapheme === '\n') {
         end()
@@ -44,7 +44,7 @@ export function wrap<Look>(
           end()
           continue
         }
-        const carried = at === 'words' ? afterLastWord(line, columns / 2) : []
+        const carried = at === 'words' ? detachLastWord(line, columns / 2) : []
         end()
         line = carried
         width = widthOfCells(carried)
@@ -54,7 +54,7 @@ export function wrap<Look>(
     }
   }
   end()
-  return lines.map(joined)
+  return lines.map(mergeCells)
 }
 
 /**
@@ -76,8 +76,8 @@ function isSpace<Look>({ text }: Cell<Look>): boolean {
  * Removes the last word and the space before it from a line, and returns the word. It removes nothing if the word is
  * wider than `columnsMax`, as in scripts without spaces.
  */
-function afterLastWord<Look>(line: Cell<Look>[], columnsMax: number): Cell<Look>[] {
-  const last = line.findLastIndex((cell) => isSpace(cell) || cell.text.endsWith(wordEnd))
+function detachLastWord<Look>(line: Cell<Look>[], columnsMax: number): Cell<Look>[] {
+  const last = line.findLastIndex((cell) => isSpace(cell) || cell.text.endsWith(zeroWidthSpace))
   const end = line[last]
   if (end === undefined || last === 0) return []
   const word = line.slice(last + 1)
@@ -90,18 +90,18 @@ function widthOfCells<Look>(cells: readonly Cell<Look>[]): number {
   return cells.reduce((sum, { width }) => sum + width, 0)
 }
 
-function joined<Look>(line: readonly Cell<Look>[]): Piece<Look>[] {
-  const pieces: Piece<Look>[] = []
+function mergeCells<Look>(line: readonly Cell<Look>[]): Span<Look>[] {
+  const spans: Span<Look>[] = []
   for (const { text, look } of line) {
-    const last = pieces.at(-1)
-    if (last?.look === look) pieces[pieces.length - 1] = { text: last.text + text, look }
-    else pieces.push({ text, look })
+    const last = spans.at(-1)
+    if (last?.look === look) spans[spans.length - 1] = { text: last.text + text, look }
+    else spans.push({ text, look })
   }
-  return pieces
+  return spans
 }
 
 /** Returns a row unchanged if it fits, and otherwise the part that fits. */
-export function cutRow<Look>(row: readonly Piece<Look>[], columns: number): readonly Piece<Look>[] {
+export function truncateRow<Look>(row: readonly Span<Look>[], columns: number): readonly Span<Look>[] {
   const width = row.reduce((sum, { text }) => sum + widthOf(text), 0)
   return width <= columns ? row : (wrap(row, columns, 'anywhere')[0] ?? [])
 }

@@ -1,6 +1,6 @@
 /** Emoji shortcodes, for keyboards without emoji. They are the same as in common chat apps and code-hosting sites. */
 
-const emojiByWord: Readonly<Record<string, string>> = {
+const emojiByShortcode: Readonly<Record<string, string>> = {
   '+1': '👍',
   like: '👍',
   thumbsup: '👍',
@@ -26,7 +26,7 @@ const emojiByWord: Readonly<Record<string, string>> = {
 }
 
 /** Returns the emoji for a shortcode such as `+1` or `:tada:`. Any other input is returned unchanged. */
-export function typedEmoji(typed: string): string {
+export function expandEmojiShortcode(typed: string): string {
   const word = typed.toLowerCase().replace(/^:(.+):$/, '$1')
-  return Object.hasOwn(emojiByWord, word) ? (emojiByWord[word] ?? typed) : typed
+  return Object.hasOwn(emojiByShortcode, word) ? (emojiByShortcode[word] ?? typed) : typed
 }

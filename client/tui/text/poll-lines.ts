@@ -1,19 +1,19 @@
 /** Shows a secret vote as lines of text, and reads the choice that a user types. */
-import { brief } from '../../../proto/basics/brief.js'
-import { counted } from '../../../proto/basics/count-with-noun.js'
-import { dayOf, dayText } from '../../../proto/basics/days.js'
+import { truncateMiddle } from '../../../proto/basics/brief.js'
+import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
+import { dayOf, formatDay } from '../../../proto/basics/days.js'
 import { UsageError } from '../../rpc/failures.js'
-import type { AnswerOf } from '../../rpc/server/methods.js'
+import type { ResultOf } from '../../rpc/server/methods.js'
 import { table } from './table.js'
 
-export type Poll = AnswerOf<'polls.open'>
+export type Poll = ResultOf<'polls.open'>
 
 /**
  * Finds the choice that the user typed by its text or number.
  * @returns Its index, counted from 0.
  * @throws UsageError
  */
-export function choiceMeant({ choices }: Poll, typed: string): number {
+export function resolveChoice({ choices }: Poll, typed: string): number {
   const isSame = (one: string) => one.trim().toLowerCase() === typed.trim().toLowerCase()
   // Match the text first, because a choice may itself be a number, such as a year.
   const byWords = choices.findIndex(isSame)
@@ -21,25 +21,25 @@ export function choiceMeant({ choices }: Poll, typed: string): number {
   const number = /^\d{1,2}$/.test(typed.trim()) ? Number(typed) : 0
   if (number >= 1 && number <= choices.length) return number - 1
   const all = choices.map((one, i) => `${i + 1} ${one}`).join(', ')
-  throw new UsageError(`'${brief(typed)}' is not one of the choices: ${all}`)
+  throw new UsageError(`'${truncateMiddle(typed)}' is not one of the choices: ${all}`)
 }
 
 export function lastDayOf({ endsAt }: Pick<Poll, 'endsAt'>): string {
-  return dayText(dayOf(Date.parse(endsAt) - 1))
+  return formatDay(dayOf(Date.parse(endsAt) - 1))
 }
 
 /** Formats an ISO time, such as `2027-01-31 14:05 (UTC)`. */
-function minuteOf(time: string): string {
+function formatUtcMinute(time: string): string {
   return `${time.slice(0, 16).replace('T', ' ')} (UTC)`
 }
 
-const whatIsKnown = [
+const privacyNotes = [
   'Members of the federation know who takes part, but not what anybody votes for.',
   'A name has one vote. One person can have several names, unless names are by invitation.',
 ]
 
 /** Formats the question and choices of a poll, and what the user should know before voting. */
-export function cardLines(poll: Poll): string[] {
+export function formatPollCard(poll: Poll): string[] {
   const { link, question, choices, organiser, isOver, ageDays } = poll
   return [
     question,
@@ -49,16 +49,16 @@ export function cardLines(poll: Poll): string[] {
       [isOver ? 'closed at' : 'open until', `the end of ${lastDayOf(poll)} (UTC)`],
       [
         'who can vote',
-        ageDays === 0 ? 'every name' : `names at least ${counted(ageDays, 'day')} old`,
+        ageDays === 0 ? 'every name' : `names at least ${countWithNoun(ageDays, 'day')} old`,
       ],
       ['link', link],
     ]),
-    ...(isOver || 'choice' in poll.own ? [] : whatIsKnown),
+    ...(isOver || 'choice' in poll.own ? [] : privacyNotes),
   ]
 }
 
 /** Formats the state of the user's vote, and the command to run next. */
-export function ownLines({ own, choices, isOver }: Poll): string[] {
+export function formatOwnVote({ own, choices, isOver }: Poll): string[] {
   const chosen = 'choice' in own ? `'${choices[own.choice]}'` : ''
   const said = (): string[] => {
     switch (own.state) {
@@ -70,18 +70,18 @@ export function ownLines({ own, choices, isOver }: Poll): string[] {
           : ['To vote, run: rookery poll vote LINK CHOICE, with the number or text of a choice.']
       case 'waiting':
         return [
-          `Your vote for ${chosen} will be sent at ${minuteOf(own.leavesAt)}. The delay keeps it secret.`,
+          `Your vote for ${chosen} will be sent at ${formatUtcMinute(own.leavesAt)}. The delay keeps it secret.`,
           'Keep Rookery running until then: rookery login --stay. Otherwise your vote is sent with the next rookery login, and members may be able to guess that it is yours.',
         ]
       case 'leaving':
         return isOver
           ? [`Your vote for ${chosen} may have arrived too late. Count the votes to check.`]
           : [
-              `Sending your vote for ${chosen}: ${counted(own.holders, 'member has', 'members have')} it so far.`,
+              `Sending your vote for ${chosen}: ${countWithNoun(own.holders, 'member has', 'members have')} it so far.`,
             ]
       case 'cast':
         return [
-          `Your vote for ${chosen} is cast: ${counted(own.holders, 'member has', 'members have')} it.`,
+          `Your vote for ${chosen} is cast: ${countWithNoun(own.holders, 'member has', 'members have')} it.`,
         ]
       case 'refused':
         return [own.code === 'too-late' ? own.reason : `You cannot vote: ${own.reason}`]

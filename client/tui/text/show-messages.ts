@@ -1,5 +1,5 @@
 /** Messages and conversations as lines for people. */
-import { type Progress, shownAtMs, showTime, titleOf } from '../../library/helpers.js'
+import { type DeliveryProgress, shownAtMs, showTime, titleOf } from '../../library/helpers.js'
 import type {
   Contact,
   Conversation,
@@ -12,19 +12,19 @@ import type {
   RookeryEvent,
   Upload,
 } from '../../library/index.js'
-import { type DescribedFile, reactionWords, saidWords, uploadWords } from './message-words.js'
-import { lifetimeText } from './typed-lifetime.js'
+import { type DescribedFile, formatReactions, formatMessageBody, formatUploadState } from './message-words.js'
+import { formatLifetime } from './typed-lifetime.js'
 
 /** The fields of a message from which its status remark is made. */
-interface Remarked extends Progress {
+interface MessageStatusFields extends DeliveryProgress {
   readonly isDoubtful?: boolean | undefined
   readonly isAfterRemoval?: boolean | undefined
   readonly upload?: Upload | undefined
-  readonly edited?: Progress | undefined
+  readonly edited?: DeliveryProgress | undefined
 }
 
 /** The fields of a message that are needed to print it. */
-interface Told extends Noted, Remarked {
+interface PrintableMessage extends SystemMessageFields, MessageStatusFields {
   readonly id: string
   readonly kind: Message['kind']
   readonly place: number
@@ -33,19 +33,19 @@ interface Told extends Noted, Remarked {
   readonly reactions?: readonly Reaction[] | undefined
 }
 
-interface Noted extends Pick<Message, 'sender' | 'text'> {
+interface SystemMessageFields extends Pick<Message, 'sender' | 'text'> {
   readonly direction?: Message['direction']
   readonly note?: NoteKind | undefined
   readonly names?: readonly string[] | undefined
 }
 
 /** Formats one message. The further lines of a multi-line text are indented past the timestamp. */
-export function messageLines(message: Told): string[] {
-  const [first = '', ...others] = sentenceOf(message).split('\n')
-  const before = `${showMinute(shownAtMs(message))}  `
-  const remarks = remarkText(message)
+export function messageLines(message: PrintableMessage): string[] {
+  const [first = '', ...others] = formatContent(message).split('\n')
+  const before = `${formatLocalMinute(shownAtMs(message))}  `
+  const remarks = formatRemarks(message)
   const lines = [before + first, ...others.map((line) => ' '.repeat(before.length) + line)]
-  const after = [remarks && `(${remarks})`, reactionWords(message.reactions)].filter(Boolean)
+  const after = [remarks && `(${remarks})`, formatReactions(message.reactions)].filter(Boolean)
   const last = lines.length - 1
   return lines.map((line, i) => (i === last ? [line, ...after].join('  ') : line))
 }
@@ -54,67 +54,67 @@ export function messageLines(message: Told): string[] {
  * Formats the status remarks of a message, such as `edited` and its delivery state. The result is empty if there are
  * none.
  */
-export function remarkText(message: Remarked): string {
+export function formatRemarks(message: MessageStatusFields): string {
   const { edited, upload, isDoubtful } = message
   // For an edited message, the delivery state of the edit is more relevant than that of the original.
-  const state = stateText(edited?.state === undefined ? message : { ...edited, isDoubtful })
+  const state = formatDeliveryState(edited?.state === undefined ? message : { ...edited, isDoubtful })
   const removal = message.isAfterRemoval ? 'from a device that had just been removed' : undefined
-  const remarks = [edited && 'edited', removal, state, uploadWords(upload)]
+  const remarks = [edited && 'edited', removal, state, formatUploadState(upload)]
   return remarks.filter((one) => one !== undefined).join(', ')
 }
 
-function sentenceOf(message: Told): string {
-  if (message.kind === 'note') return noteText(message)
-  return `${message.sender}: ${saidWords(message)}`
+function formatContent(message: PrintableMessage): string {
+  if (message.kind === 'note') return formatSystemMessage(message)
+  return `${message.sender}: ${formatMessageBody(message)}`
 }
 
 /** Formats a system message, such as a change of the group's members, as a sentence. */
-export function noteText({ note, sender, direction, names = [], text }: Noted): string {
-  const whom = names.join(', ')
+export function formatSystemMessage({ note, sender, direction, names = [], text }: SystemMessageFields): string {
+  const affectedNames = names.join(', ')
   const because = text === '' ? '' : `: ${text}`
-  const sentences: Readonly<Record<NoteKind, string>> = {
+  const descriptions: Readonly<Record<NoteKind, string>> = {
     created:
       text === ''
         ? `${sender} started this conversation.`
-        : `${sender} created the group '${text}' with ${whom}.`,
-    joined: `${sender} added ${whom}.`,
+        : `${sender} created the group '${text}' with ${affectedNames}.`,
+    joined: `${sender} added ${affectedNames}.`,
     'joined-later':
       'This device joined here. You can copy earlier messages from your other devices.',
-    added: addedText(sender, whom, text),
-    removed: `${sender} removed ${whom}.`,
+    added: describeAddition(sender, affectedNames, text),
+    removed: `${sender} removed ${affectedNames}.`,
     left:
       text === 'no-device'
         ? `${sender} no longer has a device in this group.`
-        : `${whom === '' ? sender : whom} left.`,
+        : `${affectedNames === '' ? sender : affectedNames} left.`,
     renamed: `${sender} renamed the group to '${text}'.`,
     recreated: `${sender} restarted this conversation${because}.`,
-    lifetime: lifetimeNote(names[0], direction === 'in' ? sender : undefined, Number(text) * 1_000),
+    lifetime: describeLifetimeChange(names[0], direction === 'in' ? sender : undefined, Number(text) * 1_000),
     deleted:
-      whom === ''
+      affectedNames === ''
         ? `${sender} deleted this message.`
-        : `${whom} deleted this message from ${sender}.`,
+        : `${affectedNames} deleted this message from ${sender}.`,
     promoted:
-      whom === sender ? `${sender} became an admin.` : `${sender} gave the admin role to ${whom}.`,
-    demoted: `${sender} took the admin role from ${whom}.`,
+      affectedNames === sender ? `${sender} became an admin.` : `${sender} gave the admin role to ${affectedNames}.`,
+    demoted: `${sender} took the admin role from ${affectedNames}.`,
     rights: `${sender} set the rights of members who are not admins: ${text.replaceAll(',', ', ') || 'none'}.`,
     'unknown-members': 'You have no other chat with anyone in this group.',
     'messages-lost': `Messages from ${sender} may be missing${because}.`,
-    'key-changed': `The key of ${whom === '' ? sender : whom} has changed${reasonOf(text)}. Compare the safety number, then accept it.`,
+    'key-changed': `The key of ${affectedNames === '' ? sender : affectedNames} has changed${keyChangeSuffixOf(text)}. Compare the safety number, then accept it.`,
   }
-  return note === undefined ? text : sentences[note]
+  return note === undefined ? text : descriptions[note]
 }
 
 /**
  * Describes how members were added.
  * @param entry The rule of the join link under which the adding member claims to have admitted them.
  */
-function addedText(member: string, whom: string, entry: string): string {
-  const sentences: Readonly<Record<string, string>> = {
-    anybody: `${whom} joined with the group link, through ${member}.`,
-    known: `${whom} joined with the group link, as a contact of ${member}.`,
-    'by-hand': `${member} approved the request from ${whom}.`,
+function describeAddition(member: string, affectedNames: string, entry: string): string {
+  const descriptions: Readonly<Record<string, string>> = {
+    anybody: `${affectedNames} joined with the group link, through ${member}.`,
+    known: `${affectedNames} joined with the group link, as a contact of ${member}.`,
+    'by-hand': `${member} approved the request from ${affectedNames}.`,
   } satisfies Record<GroupEntry, string>
-  return sentences[entry] ?? `${member} added ${whom}.`
+  return descriptions[entry] ?? `${member} added ${affectedNames}.`
 }
 
 /**
@@ -122,7 +122,7 @@ function addedText(member: string, whom: string, entry: string): string {
  * @param who The member who set the timer, if known.
  * @param reporter The member who passed the setting on.
  */
-function lifetimeNote(
+function describeLifetimeChange(
   who: string | undefined,
   reporter: string | undefined,
   lifetimeMs: number,
@@ -131,11 +131,11 @@ function lifetimeNote(
     const source = reporter === undefined ? '' : `, according to ${reporter}`
     return lifetimeMs === 0
       ? `Disappearing messages are off${source}.`
-      : `Messages disappear after ${lifetimeText(lifetimeMs)}${source}.`
+      : `Messages disappear after ${formatLifetime(lifetimeMs)}${source}.`
   }
   return lifetimeMs === 0
     ? `${who} turned off disappearing messages.`
-    : `${who} set messages to disappear after ${lifetimeText(lifetimeMs)}.`
+    : `${who} set messages to disappear after ${formatLifetime(lifetimeMs)}.`
 }
 
 /** The explanation for each kind of key change. */
@@ -149,11 +149,11 @@ export const keyChangeTexts: Readonly<Record<KeyChange, string>> = {
 /** Returns the warning that the user must see at once for this event, if there is one. */
 export function warningOf(event: RookeryEvent): string | undefined {
   if (event.kind === 'warning') return event.sentence
-  return event.kind === 'contact-changed' ? changeWarning(event.contact) : undefined
+  return event.kind === 'contact-changed' ? keyChangeWarningOf(event.contact) : undefined
 }
 
 /** Returns the warning about a contact's changed key, or undefined if the key is still the trusted one. */
-export function changeWarning({
+export function keyChangeWarningOf({
   name,
   state,
   keyChange,
@@ -166,7 +166,7 @@ export function changeWarning({
 }
 
 /** Returns the explanation to append to a `key-changed` system message, or an empty string if the cause is unknown. */
-function reasonOf(text: string): string {
+function keyChangeSuffixOf(text: string): string {
   return Object.hasOwn(keyChangeTexts, text) ? `: ${keyChangeTexts[text as KeyChange]}` : ''
 }
 
@@ -174,11 +174,11 @@ function reasonOf(text: string): string {
  * Describes the delivery state of a sent message. For a received message, it returns a warning if the sender's new key
  * had not been accepted.
  */
-export function stateText({
+export function formatDeliveryState({
   state,
   deliveries = {},
   isDoubtful,
-}: Progress & { readonly isDoubtful?: boolean | undefined }): string | undefined {
+}: DeliveryProgress & { readonly isDoubtful?: boolean | undefined }): string | undefined {
   if (isDoubtful) return 'may be from somebody else: the key had changed'
   if (state === undefined) return undefined
   const all = Object.entries(deliveries)
@@ -207,7 +207,7 @@ export function headingOf(
 }
 
 /** Formats a time in this computer's time zone, such as `2026-11-29 14:05`. */
-function showMinute(timeMs: number): string {
+function formatLocalMinute(timeMs: number): string {
   const date = new Date(timeMs)
   if (Number.isNaN(date.getTime())) return showTime(timeMs)
   const two = (value: number) => String(value).padStart(2, '0')
@@ -220,7 +220,7 @@ export function shortKeyOf(key: string): string {
 }
 
 /** Splits the 60 digits of a safety number into two lines, which are easier to read aloud. */
-export function halvesOf(number: string): string[] {
+export function splitSafetyNumber(number: string): string[] {
   const words = number.split(' ')
   const half = Math.ceil(words.length / 2)
   return [words.slice(0, half).join(' '), words.slice(half).join(' ')]

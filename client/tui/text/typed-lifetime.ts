@@ -1,5 +1,5 @@
 /** Parses and formats the lifetime of disappearing messages. */
-import { brief } from '../../../proto/basics/brief.js'
+import { truncateMiddle } from '../../../proto/basics/brief.js'
 import { durationOf } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 
@@ -16,18 +16,18 @@ const unitsMs: Readonly<Record<string, number>> = {
  * @returns The milliseconds, or 0 for `off`.
  * @throws UsageError
  */
-export function typedLifetimeMs(typed: string): number {
+export function parseLifetimeMs(typed: string): number {
   if (typed.toLowerCase() === 'off') return 0
   const [, count = '', unit = ''] = /^(\d{1,6}) *([mhdw])$/i.exec(typed.trim()) ?? []
   const unitMs = unitsMs[unit.toLowerCase()]
   if (unitMs !== undefined && Number(count) > 0) return Number(count) * unitMs
   throw new UsageError(
-    `'${brief(typed)}' is not a valid time. Use off, 1h, 1d, 1w or 4w, for example.`,
+    `'${truncateMiddle(typed)}' is not a valid time. Use off, 1h, 1d, 1w or 4w, for example.`,
   )
 }
 
 /** Formats a lifetime, such as `4 weeks`. */
-export function lifetimeText(lifetimeMs: number): string {
+export function formatLifetime(lifetimeMs: number): string {
   const { count, unit } = durationOf(lifetimeMs)
   return `${count} ${unit}${count === 1 ? '' : 's'}`
 }

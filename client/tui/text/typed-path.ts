@@ -1,9 +1,9 @@
 /** Parses a path that was typed or dropped into the terminal chat, where no shell handles quotes and escapes. */
 import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { expandedPath } from '../../platform/files/folders.js'
+import { expandTilde } from '../../platform/files/folders.js'
 
-export interface TypedPath {
+export interface PathWithCaption {
   /** The absolute path. */
   readonly path: string
   /** The text after the path, which is the file's caption. */
@@ -11,19 +11,19 @@ export interface TypedPath {
 }
 
 /** Matches the first argument. Terminals either quote a dropped path or put a backslash before each space. */
-const first = /^(?:'([^']*)'|"([^"]*)"|((?:\\.|[^\s\\])+))\s*/s
+const firstArgumentPattern = /^(?:'([^']*)'|"([^"]*)"|((?:\\.|[^\s\\])+))\s*/s
 
 /**
  * Splits the input into a path and a caption.
  * @param folder The base for relative paths.
  */
-export function typedPath(typed: string, folder: string): TypedPath {
-  const pathOf = (name: string) => resolve(folder, expandedPath(name))
+export function parsePathWithCaption(typed: string, folder: string): PathWithCaption {
+  const pathOf = (name: string) => resolve(folder, expandTilde(name))
   // Try the whole input as a path first. Names with spaces then need no quotes, and the backslashes of Windows paths
   // are kept.
   const whole = pathOf(typed)
   if (statSync(whole, { throwIfNoEntry: false }) !== undefined) return { path: whole, text: '' }
-  const [begin = '', single, double, plain = ''] = first.exec(typed) ?? []
+  const [begin = '', single, double, plain = ''] = firstArgumentPattern.exec(typed) ?? []
   const name = single ?? double ?? plain.replace(/\\(.)/gs, '$1')
   return { path: pathOf(name), text: typed.slice(begin.length) }
 }

@@ -1,7 +1,7 @@
 /** Loads `configuration.json`, in which the page's server names the federation and the mixnet. */
 import type { PageMixnet } from '../../library/browser.js'
-import { answered } from './answered.js'
-import { words } from './i18n/words.js'
+import { fetchWithTimeout } from './answered.js'
+import { translations } from './i18n/words.js'
 
 export interface Configuration {
   /** The invite of the federation that this page serves. If it is absent, the user has to provide one. */
@@ -9,16 +9,16 @@ export interface Configuration {
   readonly mixnet: Pick<PageMixnet, 'kind' | 'apiUrl'>
 }
 
-const answerMsMax = 20_000
+const responseTimeoutMs = 20_000
 
 /**
  * Fetches the configuration.
  * @throws Error with a translated message if the server does not deliver it.
  */
 export async function loadConfiguration(): Promise<Configuration> {
-  const response = await answered('configuration.json', answerMsMax).catch((cause: unknown) => {
-    throw new Error(words.value.broken.server, { cause })
+  const response = await fetchWithTimeout('configuration.json', responseTimeoutMs).catch((cause: unknown) => {
+    throw new Error(translations.value.broken.server, { cause })
   })
-  if (!response.ok) throw new Error(words.value.broken.status(response.status))
+  if (!response.ok) throw new Error(translations.value.broken.status(response.status))
   return (await response.json()) as Configuration
 }

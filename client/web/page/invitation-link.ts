@@ -12,26 +12,26 @@ export type InvitationFault = 'cut' | 'foreign'
  * Returns the invitation code in a link, or the reason why the link is unusable.
  * @param link The invite in the URL that the user opened.
  */
-export function codeOfLink(
+export function invitationCodeOf(
   link: string | undefined,
   { federationId }: Invite,
 ): { readonly code?: string | undefined; readonly fault?: InvitationFault } {
   if (link === undefined) return {}
-  let read: Invite
+  let parsed: Invite
   try {
-    read = parseNewInvite(link)
+    parsed = parseNewInvite(link)
   } catch (error) {
     if (error instanceof ClientError) return { fault: 'cut' }
     throw error
   }
-  return equalBytes(read.federationId, federationId) ? { code: read.code } : { fault: 'foreign' }
+  return equalBytes(parsed.federationId, federationId) ? { code: parsed.code } : { fault: 'foreign' }
 }
 
 /**
  * Returns `invite` with the link's invitation code added, if the link is for the same federation. A truncated link is
  * ignored, so that it does not lock out a user who already has a name.
  */
-export function withCodeOf(link: string | undefined, invite: Invite): Invite {
-  const { code } = codeOfLink(link, invite)
+export function withInvitationCode(link: string | undefined, invite: Invite): Invite {
+  const { code } = invitationCodeOf(link, invite)
   return invite.code === undefined && code !== undefined ? { ...invite, code } : invite
 }

@@ -1,5 +1,5 @@
 /** Builds and parses the URL fragments that link to a chat, and finds links to secret votes. */
-import { normalName } from '../../library/browser.js'
+import { normaliseName } from '../../library/browser.js'
 
 export interface Route {
   /** The conversation key: `@alice` for `#/alice`, or a hexadecimal group id for `#/group/…`. */
@@ -20,15 +20,15 @@ export function hrefOfGroupLink(link: string): string {
   return `#/?${link}`
 }
 
-export function readRoute(hash: string): Route {
-  const text = decoded(hash.replace(/^#/, ''))
-  const begin = text.search(/rookery:/i)
-  const path = begin === -1 ? text : text.slice(0, begin)
+export function parseRoute(hash: string): Route {
+  const text = tryDecodeUri(hash.replace(/^#/, ''))
+  const inviteStart = text.search(/rookery:/i)
+  const path = inviteStart === -1 ? text : text.slice(0, inviteStart)
   const [groupLink] = /rookery-group:[a-z2-7]*/i.exec(path) ?? []
   return {
     ...(groupLink && { groupLink }),
     conversation: conversationIn(path),
-    invite: begin === -1 ? undefined : text.slice(begin),
+    invite: inviteStart === -1 ? undefined : text.slice(inviteStart),
   }
 }
 
@@ -38,13 +38,13 @@ function conversationIn(path: string): string | undefined {
   const name = /^\/([^/?&]+)/.exec(path)?.[1]
   if (name === undefined) return undefined
   try {
-    return `@${normalName(name)}`
+    return `@${normaliseName(name)}`
   } catch {
     return undefined
   }
 }
 
-function decoded(text: string): string {
+function tryDecodeUri(text: string): string {
   try {
     return decodeURIComponent(text)
   } catch {
@@ -53,13 +53,13 @@ function decoded(text: string): string {
 }
 
 /** Parses the first link to a chat in pasted text, ignoring the text around it. */
-export function linkIn(typed: string): Route | undefined {
+export function findChatLink(typed: string): Route | undefined {
   const [hash] = /#\/\S+/.exec(typed) ?? []
-  return hash === undefined ? undefined : readRoute(hash)
+  return hash === undefined ? undefined : parseRoute(hash)
 }
 
 /** Returns the first link to a secret vote in a message text, if any. */
-export function pollLinkIn(text: string): string | undefined {
+export function findPollLink(text: string): string | undefined {
   // A truncated link matches too, so that the user can be told that it is incomplete.
   return /rookery-poll:[a-z2-7]{1,58}/.exec(text)?.[0]
 }

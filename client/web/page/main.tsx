@@ -1,25 +1,25 @@
 /** The entry point of the page. */
 import { render } from 'preact'
-import { noteProblem } from '../../library/browser.js'
+import { recordProblem } from '../../library/browser.js'
 import { loadSettings } from './account/settings.js'
-import { showLanguage } from './i18n/words.js'
+import { loadPreferredLanguage } from './i18n/words.js'
 import { Page } from './page.js'
-import { followDays } from './today.js'
+import { trackToday } from './today.js'
 import { registerServiceWorker } from './updates.js'
 import { App } from './views/app.js'
 
 // An uncaught error is a bug in the page, and is recorded for the user's problem report.
-addEventListener('error', ({ error }) => noteProblem('page', error))
-addEventListener('unhandledrejection', ({ reason }) => noteProblem('page', reason))
+addEventListener('error', ({ error }) => recordProblem('page', error))
+addEventListener('unhandledrejection', ({ reason }) => recordProblem('page', reason))
 const root = document.querySelector('#app')
 if (root === null) throw new Error('index.html has an element #app')
 // The settings are loaded before the first render, because they determine the language.
 await loadSettings().catch(() => {})
 // If the translations cannot be fetched, the page stays in English.
-await showLanguage().catch(() => {})
+await loadPreferredLanguage().catch(() => {})
 const page = new Page()
 root.replaceChildren()
 render(<App page={page} />, root)
 void page.begin()
-followDays()
+trackToday()
 registerServiceWorker()

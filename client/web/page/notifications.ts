@@ -4,12 +4,12 @@
  */
 import type { Message } from '../../library/browser.js'
 import type { Chats } from './account/chats.js'
-import type { GoneMessages } from './account/gone-messages.js'
-import { unnamedTag } from './account/rung-pages.js'
+import type { RemovedMessages } from './account/gone-messages.js'
+import { genericNotificationTag } from './account/rung-pages.js'
 import { settings } from './account/settings.js'
-import { words } from './i18n/words.js'
+import { translations } from './i18n/words.js'
 import { hrefOf } from './links.js'
-import { saidText } from './views/said-text.js'
+import { messageSummary } from './views/said-text.js'
 
 /** The key of the message that each conversation's notification quotes, if this page has shown it. */
 const quotedKeys = new Map<string, string>()
@@ -26,43 +26,43 @@ export async function notify(
 ): Promise<void> {
   const { conversation, sender } = message
   const { notifications } = settings.peek()
-  const isAway = document.visibilityState !== 'visible'
-  const isWanted = notifications !== 'off' && isAway && !chats.isMuted(conversation)
+  const isHidden = document.visibilityState !== 'visible'
+  const isWanted = notifications !== 'off' && isHidden && !chats.isMuted(conversation)
   if (!isWanted || !('Notification' in globalThis) || Notification.permission !== 'granted') return
-  const { notification } = words.peek()
-  const isNamed = notifications === 'names' && !isLocked
+  const { notification } = translations.peek()
+  const showsDetails = notifications === 'names' && !isLocked
   const registration = await navigator.serviceWorker?.getRegistration()
   // A later notification with the same tag replaces the earlier one.
-  const tag = isNamed ? conversation : unnamedTag
+  const tag = showsDetails ? conversation : genericNotificationTag
   // The old notification is closed first. A replacement would be silent, because Safari does not support `renotify`.
   for (const former of (await registration?.getNotifications({ tag })) ?? []) former.close()
-  const facts: NotificationOptions = {
-    body: isNamed ? saidText(message).slice(0, 200) : notification.text,
+  const options: NotificationOptions = {
+    body: showsDetails ? messageSummary(message).slice(0, 200) : notification.text,
     icon: 'icon.svg',
     tag,
-    data: isNamed ? hrefOf(conversation) : undefined,
+    data: showsDetails ? hrefOf(conversation) : undefined,
   }
-  if (isNamed) quotedKeys.set(conversation, message.key)
-  await registration?.showNotification(isNamed ? sender : notification.title, facts)
+  if (showsDetails) quotedKeys.set(conversation, message.key)
+  await registration?.showNotification(showsDetails ? sender : notification.title, options)
   // The user may have returned and read the message in the meantime.
-  await takeBackRead(chats)
+  await closeReadNotifications(chats)
 }
 
 /** Closes the notifications of chats that have no unread messages. */
-export async function takeBackRead(chats: Chats): Promise<void> {
+export async function closeReadNotifications(chats: Chats): Promise<void> {
   if (!chats.isRead.peek()) return
   const registration = await navigator.serviceWorker?.getRegistration()
   for (const notification of (await registration?.getNotifications()) ?? []) {
     const { tag } = notification
-    const unread = tag === unnamedTag ? chats.unread.peek() : chats.byKey.peek().get(tag)?.unread
+    const unread = tag === genericNotificationTag ? chats.unread.peek() : chats.byKey.peek().get(tag)?.unread
     if (unread === 0) notification.close()
   }
 }
 
 /** Closes the notification of a conversation, unless it is known to quote a message that remains. */
-export async function closeNotificationOf({ conversation, key }: GoneMessages): Promise<void> {
+export async function closeNotificationOf({ conversation, key }: RemovedMessages): Promise<void> {
   const quoted = quotedKeys.get(conversation)
   if (key !== undefined && quoted !== undefined && quoted !== key) return
   const registration = await navigator.serviceWorker?.getRegistration()
-  for (const one of (await registration?.getNotifications({ tag: conversation })) ?? []) one.close()
+  for (const notification of (await registration?.getNotifications({ tag: conversation })) ?? []) notification.close()
 }

@@ -18,58 +18,58 @@ import {
   restoreHome,
 } from '../../library/browser.js'
 import { Account } from './account/account.js'
-import { followAttention } from './account/attention.js'
+import { syncOnVisibilityChange } from './account/attention.js'
 import { Chats } from './account/chats.js'
 import { currentHome } from './account/current-home.js'
-import { keepNote } from './account/disk.js'
-import { Drafts, takeFormerDrafts } from './account/drafts.js'
-import type { OpenedHome } from './account/home-lock.js'
-import { replaceHomeBy } from './account/home-restore.js'
+import { trySaveLocally } from './account/disk.js'
+import { Drafts, migrateDrafts } from './account/drafts.js'
+import type { HomeCredentials } from './account/home-lock.js'
+import { replaceCurrentHome } from './account/home-restore.js'
 import {
   isLocked,
-  plainSecret,
-  sealedSecret,
+  loadOrCreateSecret,
+  sealSecret,
   secretScryptCost,
-  unlockedSecret,
-  wasPlain,
+  unlockSecret,
+  wasSecretStoredPlain,
 } from './account/home-secret.js'
-import { LateWaking } from './account/late-waking.js'
+import { LazyPushNotifications } from './account/late-waking.js'
 import { MessageFiles } from './account/message-files.js'
-import { notedSignal } from './account/noted-signal.js'
-import { OldMessages } from './account/old-messages.js'
-import { loadFact, saveFact } from './account/page-facts.js'
+import { persistedSignal } from './account/noted-signal.js'
+import { HistoryTransfers } from './account/old-messages.js'
+import { loadPageValue, savePageValue } from './account/page-facts.js'
 import { Profiles } from './account/profiles.js'
-import { SafeKeeping } from './account/safe-keeping.js'
-import { SealedNotes } from './account/sealed-notes.js'
+import { BackupReminders } from './account/safe-keeping.js'
+import { EncryptedLocalStorage } from './account/sealed-notes.js'
 import { settings } from './account/settings.js'
-import { removeSuperfluous } from './account/superfluous-homes.js'
-import { TextSearch } from './account/text-search.js'
+import { cleanUpHomes } from './account/superfluous-homes.js'
+import { MessageSearch } from './account/text-search.js'
 import { PageTraffic } from './account/traffic.js'
 import { UnsavedEdits } from './account/unsaved-edits.js'
 import { UnsentFiles } from './account/unsent-files.js'
-import { UnsentTexts } from './account/unsent-texts.js'
+import { UnsentMessages } from './account/unsent-texts.js'
 import { type Configuration, loadConfiguration } from './configuration.js'
-import { problemText, words } from './i18n/words.js'
-import { withCodeOf } from './invitation-link.js'
+import { problemText, translations } from './i18n/words.js'
+import { withInvitationCode } from './invitation-link.js'
 import { route } from './route.js'
 
 /** An open account, with the state and services that the views use. */
 export interface Session {
   readonly account: Account
   readonly chats: Chats
-  readonly search: TextSearch
+  readonly search: MessageSearch
   readonly profiles: Profiles
   /** The last invitation created for a friend, or an empty string. It is stored because each name gets only a few. */
   readonly lastInvitation: Signal<string>
-  readonly stopAttending: () => void
+  readonly stopVisibilitySync: () => void
   readonly drafts: Drafts
-  readonly unsent: UnsentTexts
+  readonly unsent: UnsentMessages
   readonly unsentFiles: UnsentFiles
   readonly edits: UnsavedEdits
   readonly files: MessageFiles
-  readonly oldMessages: OldMessages
-  readonly keeping: SafeKeeping
-  readonly waking: LateWaking
+  readonly transfers: HistoryTransfers
+  readonly reminders: BackupReminders
+  readonly waking: LazyPushNotifications
   readonly traffic: PageTraffic
   readonly home: string
   readonly secret: string
@@ -101,7 +101,7 @@ export type Screen =
  */
 const lastNameKey = 'rookery last name'
 /** Time for the tab that has the home to answer a request to leave. A frozen tab never does. */
-const tabAnswerMs = 20_000
+const tabResponseTimeoutMs = 20_000
 
 /** The result of an action that affected the passphrase lock. */
 export type LockOutcome =
@@ -119,11 +119,11 @@ export class Page {
   #configuration: Configuration | undefined
   #invite: Invite | undefined
   /** The name that the user wants to recover with its recovery phrase. */
-  readonly returning: Signal<string | undefined> = signal(undefined)
+  readonly nameToRecover: Signal<string | undefined> = signal(undefined)
 
   constructor() {
     this.#tabs.addEventListener('message', ({ data }) => {
-      if (data === 'leave') void this.#leaveToAnother()
+      if (data === 'leave') void this.#handOverToOtherTab()
     })
   }
 
@@ -131,12 +131,12 @@ export class Page {
     try {
       this.#configuration = await loadConfiguration()
       const text =
-        this.#configuration.invite ?? route.value.invite ?? (await loadFact<string>('invite'))
+        this.#configuration.invite ?? route.value.invite ?? (await loadPageValue<string>('invite'))
       if (text === undefined) this.screen.value = { kind: 'uninvited' }
       else await this.join(text)
-      void removeSuperfluous().catch(() => {})
+      void cleanUpHomes().catch(() => {})
     } catch (error) {
-      this.#break(error)
+      this.#showError(error)
     }
   }
 
@@ -146,14 +146,14 @@ export class Page {
    */
   async join(typed: string): Promise<void> {
     try {
-      this.#invite = withCodeOf(route.value.invite, parseNewInvite(typed))
+      this.#invite = withInvitationCode(route.value.invite, parseNewInvite(typed))
     } catch {
-      this.screen.value = { kind: 'uninvited', problem: words.value.uninvited.wrong }
+      this.screen.value = { kind: 'uninvited', problem: translations.value.uninvited.wrong }
       return
     }
     // Only the first invite is stored, so that a link to another federation does not change the next visit.
-    if ((await loadFact('invite')) === undefined) {
-      await saveFact('invite', formatInvite(this.#invite))
+    if ((await loadPageValue('invite')) === undefined) {
+      await savePageValue('invite', formatInvite(this.#invite))
     }
     await this.#open()
   }
@@ -166,7 +166,7 @@ export class Page {
   async useHere(): Promise<void> {
     this.screen.value = { kind: 'opening' }
     const unanswered = new AbortController()
-    const timer = setTimeout(() => unanswered.abort(), tabAnswerMs)
+    const timer = setTimeout(() => unanswered.abort(), tabResponseTimeoutMs)
     // A tab that has answered gets as much time as it needs to close the home.
     const onMessage = ({ data }: MessageEvent): void => {
       if (data === 'leaving') clearTimeout(timer)
@@ -185,8 +185,8 @@ export class Page {
    * Starts again with an empty home, after the browser has deleted the stored data.
    * @param returning The name that the user wants to recover with its recovery phrase, if any.
    */
-  async beginAnew(returning?: string): Promise<void> {
-    this.returning.value = returning
+  async startOver(returning?: string): Promise<void> {
+    this.nameToRecover.value = returning
     localStorage.removeItem(lastNameKey)
     // Any remains of the home database cannot be decrypted without its secret.
     await removeHome(await currentHome(this.#federation().id))
@@ -195,8 +195,8 @@ export class Page {
 
   /** Deletes a locked home whose passphrase is forgotten, and starts again with an empty one. */
   async deleteLocked(): Promise<void> {
-    const nothing = async () => {}
-    await replaceHomeBy(this.#federation().id, { make: nothing, leave: nothing })
+    const noop = async () => {}
+    await replaceCurrentHome(this.#federation().id, { make: noop, leave: noop })
     await this.#open()
   }
 
@@ -209,25 +209,25 @@ export class Page {
     const wasLocked = (await isLocked(await currentHome(id))) === true
     let hasLeft = false
     try {
-      const opened = await replaceHomeBy(id, {
+      const opened = await replaceCurrentHome(id, {
         make: async ({ home, secret }) => {
           const options = { home, passphrase: secret, scryptCost: secretScryptCost }
           await restoreHome(options, file, backupPassphrase)
-          await this.#expectOurs(options)
+          await this.#assertSameFederation(options)
         },
         leave: async () => {
           const screen = this.screen.value
           if (screen.kind !== 'open') return
           hasLeft = true
           this.screen.value = { kind: 'opening' }
-          await this.#leave(screen.session)
+          await this.#closeSession(screen.session)
         },
       })
       if (wasLocked) this.lockOutcome.value = { kind: 'gone' }
       await this.#start(opened, invite)
     } catch (error) {
       if (!hasLeft) throw error
-      this.#break(error)
+      this.#showError(error)
     }
   }
 
@@ -235,13 +235,13 @@ export class Page {
    * Checks that a restored home belongs to this page's federation.
    * @throws Error if it belongs to another one, whose names mean nothing here.
    */
-  async #expectOurs(options: BrowserHomeOptions): Promise<void> {
+  async #assertSameFederation(options: BrowserHomeOptions): Promise<void> {
     const home = await openBrowserHome(options)
     const text = home.invite
     await home.close()
     const { id } = this.#federation()
     if (text === undefined || bytesToHex(parseInvite(text).federationId).startsWith(id)) return
-    throw new Error(words.value.restoring.elsewhere)
+    throw new Error(translations.value.restoring.elsewhere)
   }
 
   /**
@@ -253,8 +253,8 @@ export class Page {
     if (screen.kind !== 'open') return
     const { session } = screen
     this.screen.value = { kind: 'locking', share: 0 }
-    await this.#leave(session)
-    let opened: OpenedHome = session
+    await this.#closeSession(session)
+    let opened: HomeCredentials = session
     let outcome: LockOutcome = { kind: 'set' }
     try {
       opened = await this.#lockHome(session, passphrase)
@@ -262,15 +262,15 @@ export class Page {
       outcome = { kind: 'failed', problem: problemText(error) }
     }
     this.lockOutcome.value = outcome
-    await this.#start(opened, session.invite).catch((error: unknown) => this.#refuse(error))
+    await this.#start(opened, session.invite).catch((error: unknown) => this.#showOpenError(error))
   }
 
-  async #lockHome(opened: OpenedHome, passphrase: string): Promise<OpenedHome> {
-    const { lockHome } = await import('./account/home-lock.js')
+  async #lockHome(opened: HomeCredentials, passphrase: string): Promise<HomeCredentials> {
+    const { lockWithPassphrase: lockHome } = await import('./account/home-lock.js')
     return lockHome(
       this.#federation().id,
       opened,
-      (secret) => sealedSecret(secret, passphrase),
+      (secret) => sealSecret(secret, passphrase),
       (share) => {
         this.screen.value = { kind: 'locking', share }
       },
@@ -283,7 +283,7 @@ export class Page {
     if (screen.kind !== 'open') return
     const { home, secret, invite } = screen.session
     this.screen.value = { kind: 'opening' }
-    await this.#leave(screen.session)
+    await this.#closeSession(screen.session)
     await this.#start({ home, secret }, invite)
   }
 
@@ -298,35 +298,35 @@ export class Page {
     const { invite, id } = this.#federation()
     try {
       const home = await currentHome(id)
-      const known = await isLocked(home)
+      const lockState = await isLocked(home)
       const lastName = localStorage.getItem(lastNameKey)
-      if (known === undefined && lastName?.startsWith(`${id} `)) {
+      if (lockState === undefined && lastName?.startsWith(`${id} `)) {
         this.screen.value = { kind: 'lost', name: lastName.slice(id.length + 1) }
         return
       }
-      if (known === true && passphrase === undefined) {
+      if (lockState === true && passphrase === undefined) {
         this.screen.value = { kind: 'locked', isWrong: false }
         return
       }
       const opened =
         passphrase === undefined
-          ? { home, secret: await plainSecret(home) }
-          : await this.#unlocked(home, passphrase)
+          ? { home, secret: await loadOrCreateSecret(home) }
+          : await this.#unlock(home, passphrase)
       await this.#start(opened, invite)
     } catch (error) {
-      this.#refuse(error)
+      this.#showOpenError(error)
     }
   }
 
   /** Shows the screen that explains why the home could not be opened. */
-  #refuse(error: unknown): void {
+  #showOpenError(error: unknown): void {
     // Browsers offer no Web Locks to a page that was loaded from another computer without HTTPS.
     const isInsecure = navigator.locks === undefined
     const code = error instanceof HomeError ? error.code : undefined
-    if (isInsecure) this.#break(new Error(words.value.broken.insecure))
+    if (isInsecure) this.#showError(new Error(translations.value.broken.insecure))
     else if (code === 'locked') this.screen.value = { kind: 'elsewhere' }
     else if (code === 'passphrase') this.screen.value = { kind: 'locked', isWrong: true }
-    else this.#break(error)
+    else this.#showError(error)
   }
 
   /**
@@ -334,15 +334,15 @@ export class Page {
    * secret.
    * @throws HomeError `passphrase`
    */
-  async #unlocked(home: string, passphrase: string): Promise<OpenedHome> {
-    const opened = { home, secret: await unlockedSecret(home, passphrase) }
-    if (!(await wasPlain(home))) return opened
+  async #unlock(home: string, passphrase: string): Promise<HomeCredentials> {
+    const opened = { home, secret: await unlockSecret(home, passphrase) }
+    if (!(await wasSecretStoredPlain(home))) return opened
     this.screen.value = { kind: 'locking', share: 0 }
     // If that fails, for example on a full disk, the old home opens and the next unlock tries again.
     return this.#lockHome(opened, passphrase).catch(() => opened)
   }
 
-  async #start({ home, secret }: OpenedHome, invite: Invite): Promise<void> {
+  async #start({ home, secret }: HomeCredentials, invite: Invite): Promise<void> {
     const { isDirect } = settings.value
     const mixnet = this.#mixnet()
     const traffic = new PageTraffic(mixnet)
@@ -353,40 +353,40 @@ export class Page {
       return this.#open()
     }
     // Drafts that do not fit into local storage stay in the page store.
-    await takeFormerDrafts().catch(() => {})
+    await migrateDrafts().catch(() => {})
     account.name.subscribe((name) => {
       if (name === undefined) return
-      keepNote(lastNameKey, `${this.#federation().id} ${name}`)
+      trySaveLocally(lastNameKey, `${this.#federation().id} ${name}`)
       traffic.startCover()
     })
-    traffic.followUser()
-    const notes = new SealedNotes(account.vault)
-    const chats = new Chats(account, notes)
-    const drafts = new Drafts(notes)
-    account.onEvent((event) => drafts.heed(event))
+    traffic.trackUserActivity()
+    const localEntries = new EncryptedLocalStorage(account.vault)
+    const chats = new Chats(account, localEntries)
+    const drafts = new Drafts(localEntries)
+    account.onEvent((event) => drafts.handleEvent(event))
     const session: Session = {
       account,
       chats,
-      search: new TextSearch(account),
+      search: new MessageSearch(account),
       profiles: new Profiles(account),
-      lastInvitation: notedSignal(notes, 'last invitation', {
+      lastInvitation: persistedSignal(localEntries, 'last invitation', {
         none: '',
         parse: String,
         format: String,
       }),
-      stopAttending: followAttention(account),
+      stopVisibilitySync: syncOnVisibilityChange(account),
       drafts,
-      unsent: new UnsentTexts(account, notes, (conversation) => chats.answered(conversation)),
-      unsentFiles: new UnsentFiles(account, notes, home, (conversation) =>
+      unsent: new UnsentMessages(account, localEntries, (conversation) => chats.answered(conversation)),
+      unsentFiles: new UnsentFiles(account, localEntries, home, (conversation) =>
         chats.answered(conversation),
       ),
       files: new MessageFiles(account),
-      oldMessages: new OldMessages(account),
-      edits: new UnsavedEdits(account, notes, (conversation, text) =>
-        drafts.of(conversation).takeUp(text),
+      transfers: new HistoryTransfers(account),
+      edits: new UnsavedEdits(account, localEntries, (conversation, text) =>
+        drafts.of(conversation).append(text),
       ),
-      keeping: new SafeKeeping(account, home),
-      waking: new LateWaking(account, home),
+      reminders: new BackupReminders(account, home),
+      waking: new LazyPushNotifications(account, home),
       traffic,
       home,
       secret,
@@ -408,20 +408,20 @@ export class Page {
     }
   }
 
-  async #leaveToAnother(): Promise<void> {
+  async #handOverToOtherTab(): Promise<void> {
     const screen = this.screen.value
     if (screen.kind !== 'open') return
     this.screen.value = { kind: 'elsewhere' }
     this.#tabs.postMessage('leaving')
-    await this.#leave(screen.session)
+    await this.#closeSession(screen.session)
   }
 
-  async #leave(session: Session): Promise<void> {
-    const { chats, profiles, account, unsent, unsentFiles, files, edits, keeping } = session
-    session.stopAttending()
+  async #closeSession(session: Session): Promise<void> {
+    const { chats, profiles, account, unsent, unsentFiles, files, edits, reminders: keeping } = session
+    session.stopVisibilitySync()
     session.waking.close()
     session.traffic.close()
-    session.oldMessages.close()
+    session.transfers.close()
     session.search.close()
     keeping.close()
     unsent.close()
@@ -433,7 +433,7 @@ export class Page {
     await account.close()
   }
 
-  #break(error: unknown): void {
+  #showError(error: unknown): void {
     this.screen.value = { kind: 'broken', problem: problemText(error) }
   }
 }

@@ -12,7 +12,7 @@ import { adjacencyGraphs, dictionary } from '@zxcvbn-ts/language-common'
 const guessesMin = 1e10
 
 /** The assumed size of the vocabulary from which a person picks a word. */
-const wordsChosenFrom = 5_000
+const vocabularySize = 5_000
 /** A longer run of letters is unlikely to be a single word. */
 const wordLettersMax = 20
 
@@ -33,18 +33,18 @@ class WordMatcher {
   }
 }
 
-const estimate = new ZxcvbnFactory(
+const estimator = new ZxcvbnFactory(
   { dictionary, graphs: adjacencyGraphs },
   {
     word: {
       // The cast is needed because the matcher's declared base class exists only as a type.
       Matching: WordMatcher as never,
-      scoring: () => wordsChosenFrom,
+      scoring: () => vocabularySize,
       feedback: () => null,
     },
   },
 )
 
 export function isGuessable(passphrase: string): boolean {
-  return estimate.check(passphrase).guesses < guessesMin
+  return estimator.check(passphrase).guesses < guessesMin
 }

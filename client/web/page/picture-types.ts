@@ -23,7 +23,7 @@ const smallFilePixelsMax = 4_096 * 4_096
  */
 const largeFilePixelsMax = 8_192 * 8_192
 
-const endings: Readonly<Record<string, string>> = {
+const extensions: Readonly<Record<string, string>> = {
   'image/jpeg': 'jpg',
   'image/png': 'png',
   'image/gif': 'gif',
@@ -37,7 +37,7 @@ const endings: Readonly<Record<string, string>> = {
  */
 export function pictureTypeOf(head: Uint8Array): string | undefined {
   const type = mediaTypeOf(head)
-  return Object.hasOwn(endings, type) ? type : undefined
+  return Object.hasOwn(extensions, type) ? type : undefined
 }
 
 /** Returns the picture in a received file, or undefined if the file is none that the page may decode. */
@@ -61,9 +61,9 @@ function checkedPicture(content: Uint8Array, pixelsMax: number): Blob | undefine
 /**
  * Returns the file name for saving a picture. Its extension matches the actual type, whatever name the sender gave it.
  */
-export function pictureName(name: string, type: string, atMs: number): string {
-  const ending = endings[type] ?? 'jpg'
-  if (name === '') return `rookery-${new Intl.DateTimeFormat('sv').format(atMs)}.${ending}`
-  const isNamedSo = new RegExp(`\\.(?:${ending}${ending === 'jpg' ? '|jpeg' : ''})$`, 'i')
-  return isNamedSo.test(name) ? name : `${name}.${ending}`
+export function pictureFileName(name: string, type: string, atMs: number): string {
+  const extension = extensions[type] ?? 'jpg'
+  if (name === '') return `rookery-${new Intl.DateTimeFormat('sv').format(atMs)}.${extension}`
+  const extensionPattern = new RegExp(`\\.(?:${extension}${extension === 'jpg' ? '|jpeg' : ''})$`, 'i')
+  return extensionPattern.test(name) ? name : `${name}.${extension}`
 }

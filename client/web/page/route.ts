@@ -1,11 +1,11 @@
 /** The route in the page's URL: the open conversation, and any invite to a federation. */
 import { type Signal, signal } from '@preact/signals'
-import { hrefOf, type Route, readRoute } from './links.js'
+import { hrefOf, type Route, parseRoute } from './links.js'
 
-export const route: Signal<Route> = signal(readRoute(location.hash))
+export const route: Signal<Route> = signal(parseRoute(location.hash))
 
 addEventListener('hashchange', () => {
-  route.value = readRoute(location.hash)
+  route.value = parseRoute(location.hash)
 })
 
 export function goTo(conversation: string | undefined): void {

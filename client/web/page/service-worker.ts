@@ -2,16 +2,16 @@
  * The service worker. It caches the page so that it opens without its server, and handles pushes. All files of a
  * version are cached together, and the build supplies their names.
  */
-import { loadFact } from './account/page-facts.js'
+import { loadPageValue } from './account/page-facts.js'
 import {
-  havePagesFetch,
-  type RingMessage,
-  type RungPage,
-  unnamedTag,
+  askPagesToFetch,
+  type PushMessageToPage,
+  type PushTargetPage,
+  genericNotificationTag,
 } from './account/rung-pages.js'
 import type { Settings } from './account/settings.js'
-import { answered, newestAnswer } from './answered.js'
-import { type RingWords, ringWords } from './i18n/waking.js'
+import { fetchWithTimeout, fetchOrCached } from './answered.js'
+import { type PushNotificationTexts, pushNotificationTexts } from './i18n/waking.js'
 
 declare const SITE_FILES: readonly string[]
 declare const SITE_VERSION: string
@@ -35,11 +35,11 @@ export interface NotificationClick {
   readonly href: string | undefined
 }
 
-interface PageClient extends RungPage {
+interface PageClient extends PushTargetPage {
   readonly url: string
   focus(): Promise<unknown>
   navigate(url: string): Promise<unknown>
-  postMessage(message: NotificationClick | RingMessage, ports?: Transferable[]): void
+  postMessage(message: NotificationClick | PushMessageToPage, ports?: Transferable[]): void
 }
 
 interface WorkerScope {
@@ -67,11 +67,11 @@ const headers = ` ${scope.siteHeaders ?? ''}`
 const cacheName = prefix + SITE_VERSION + headers
 /** The only file that the server may change at any time, so a fresh copy is preferred to the cached one. */
 const configurationFile = 'configuration.json'
-const answerMsMax = 20_000
+const responseTimeoutMs = 20_000
 /**
  * The time limit for downloading all files, on a slow network. An installation that never ended would block later ones.
  */
-const installMsMax = 15 * 60_000
+const installTimeoutMs = 15 * 60_000
 
 scope.addEventListener('install', (event) => event.waitUntil(install()))
 scope.addEventListener('activate', (event) => event.waitUntil(activate()))
@@ -82,17 +82,17 @@ scope.addEventListener('message', ({ data }) => {
 })
 
 /** A push means that something has arrived in the mailbox. The push itself has no content. */
-scope.addEventListener('push', (event) => event.waitUntil(tellUnlessSeen('ring')))
+scope.addEventListener('push', (event) => event.waitUntil(notifyUnlessPageFetches('ring')))
 
 /** The browser's push endpoint has changed, and only the page can register the new one with a node. */
 scope.addEventListener('pushsubscriptionchange', (event) =>
-  event.waitUntil(tellUnlessSeen('renew')),
+  event.waitUntil(notifyUnlessPageFetches('renew')),
 )
 
 scope.addEventListener('notificationclick', (event) => {
   const { notification } = event
   notification.close()
-  event.waitUntil(show(notification.data ?? undefined))
+  event.waitUntil(focusOrOpenPage(notification.data ?? undefined))
 })
 
 scope.addEventListener('fetch', (event) => {
@@ -100,7 +100,7 @@ scope.addEventListener('fetch', (event) => {
   const url = new URL(request.url)
   if (request.method !== 'GET' || url.origin !== self.location.origin) return
   event.respondWith(
-    url.pathname.endsWith(`/${configurationFile}`) ? newest(request) : kept(request),
+    url.pathname.endsWith(`/${configurationFile}`) ? respondFresh(request) : respondFromCache(request),
   )
 })
 
@@ -108,24 +108,24 @@ scope.addEventListener('fetch', (event) => {
  * Shows a generic notification, unless a page is visible or fetches the messages. Without a page there is no Nym client
  * that could fetch them.
  */
-async function tellUnlessSeen(what: keyof RingWords): Promise<void> {
+async function notifyUnlessPageFetches(textKey: keyof PushNotificationTexts): Promise<void> {
   const pages = await scope.clients.matchAll({ type: 'window' })
-  if (await havePagesFetch(pages)) return
-  const { language } = (await loadFact<Partial<Settings>>('settings').catch(() => {})) ?? {}
-  const wished = [language ?? [], navigator.languages].flat().map((tag) => tag.slice(0, 2))
-  const said = wished.map((tag) => ringWords[tag]).find((one) => one) ?? ringWords.en
+  if (await askPagesToFetch(pages)) return
+  const { language } = (await loadPageValue<Partial<Settings>>('settings').catch(() => {})) ?? {}
+  const preferred = [language ?? [], navigator.languages].flat().map((tag) => tag.slice(0, 2))
+  const texts = preferred.map((tag) => pushNotificationTexts[tag]).find((one) => one) ?? pushNotificationTexts.en
   // The old notification is closed first, because a replacement would be silent.
-  const shown = await scope.registration.getNotifications({ tag: unnamedTag })
+  const shown = await scope.registration.getNotifications({ tag: genericNotificationTag })
   for (const notification of shown) notification.close()
-  const facts = { body: said?.[what] ?? '', icon: 'icon.svg', tag: unnamedTag }
-  await scope.registration.showNotification('Rookery', facts)
+  const options = { body: texts?.[textKey] ?? '', icon: 'icon.svg', tag: genericNotificationTag }
+  await scope.registration.showNotification('Rookery', options)
 }
 
 /**
  * Focuses the page, or opens it.
  * @param href The URL fragment of the chat to show, or undefined if the notification names no chat.
  */
-async function show(href: string | undefined): Promise<void> {
+async function focusOrOpenPage(href: string | undefined): Promise<void> {
   const [page] = await scope.clients.matchAll({ type: 'window' })
   if (page === undefined) return void (await scope.clients.openWindow(`./${href ?? ''}`))
   // The page changes its route itself, because `navigate` would reload it.
@@ -136,16 +136,16 @@ async function show(href: string | undefined): Promise<void> {
 async function install(): Promise<void> {
   const files = ['./', configurationFile, ...SITE_FILES.filter((file) => file !== 'index.html')]
   const cache = await caches.open(cacheName)
-  const signal = AbortSignal.timeout(installMsMax)
+  const signal = AbortSignal.timeout(installTimeoutMs)
   await cache.addAll(files.map((file) => new Request(file, { cache: 'no-cache', signal })))
   if (await hasOtherHeaders()) await scope.skipWaiting()
 }
 
 async function activate(): Promise<void> {
-  const isShutOut = await hasOtherHeaders()
+  const haveHeadersChanged = await hasOtherHeaders()
   await removeOldVersions()
   await scope.clients.claim()
-  if (!isShutOut) return
+  if (!haveHeadersChanged) return
   // The reloads are not awaited, because pages load only after this worker has become active.
   for (const page of await scope.clients.matchAll({ type: 'window' })) void page.navigate(page.url)
 }
@@ -165,13 +165,13 @@ async function removeOldVersions(): Promise<void> {
   await Promise.all(old.map((name) => caches.delete(name)))
 }
 
-async function kept(request: Request): Promise<Response> {
+async function respondFromCache(request: Request): Promise<Response> {
   const cache = await caches.open(cacheName)
-  const known = await cache.match(request, { ignoreSearch: true })
+  const cached = await cache.match(request, { ignoreSearch: true })
   // A new Response takes the URL of the request, including the query from which a worker reads its startup options.
-  return known === undefined ? answered(request, answerMsMax) : new Response(known.body, known)
+  return cached === undefined ? fetchWithTimeout(request, responseTimeoutMs) : new Response(cached.body, cached)
 }
 
-async function newest(request: Request): Promise<Response> {
-  return newestAnswer(request, await caches.open(cacheName), answerMsMax)
+async function respondFresh(request: Request): Promise<Response> {
+  return fetchOrCached(request, await caches.open(cacheName), responseTimeoutMs)
 }

@@ -5,7 +5,7 @@
 import { type PictureLimits, pictureLimits } from '../../library/browser.js'
 import {
   decodePicture,
-  drawWithin,
+  renderWithinLimits,
   previewLimits,
   sizeWithin,
 } from '../../library/browser-pictures.js'
@@ -28,49 +28,49 @@ export interface SmallerPicture extends DrawnPicture {
  * Returns a scaled-down copy of a picture, with a preview.
  * @throws DOMException if the browser cannot decode the file as a picture.
  */
-export async function smallerPicture(file: Blob): Promise<SmallerPicture> {
-  const whole = await decodePicture(file)
+export async function shrinkPicture(file: Blob): Promise<SmallerPicture> {
+  const bitmap = await decodePicture(file)
   try {
-    const drawn = await within(whole, pictureLimits)
-    const { content } = await within(whole, previewLimits)
+    const drawn = await drawWithinLimits(bitmap, pictureLimits)
+    const { content } = await drawWithinLimits(bitmap, previewLimits)
     const preview = new Uint8Array(await content.arrayBuffer())
-    return { ...drawn, preview, original: { width: whole.width, height: whole.height } }
+    return { ...drawn, preview, original: { width: bitmap.width, height: bitmap.height } }
   } finally {
-    whole.close()
+    bitmap.close()
   }
 }
 
-async function within(whole: ImageBitmap, limits: PictureLimits): Promise<DrawnPicture> {
-  const fitting = await drawWithin(limits, async (side, quality) => {
-    const drawn = await draw(whole, side, quality)
+async function drawWithinLimits(bitmap: ImageBitmap, limits: PictureLimits): Promise<DrawnPicture> {
+  const fitting = await renderWithinLimits(limits, async (side, quality) => {
+    const drawn = await draw(bitmap, side, quality)
     return { drawn, bytes: drawn.content.size }
   })
   if (fitting !== undefined) return fitting.drawn
   throw new DOMException('This picture does not get small enough.', 'EncodingError')
 }
 
-async function draw(whole: ImageBitmap, length: number, quality: number): Promise<DrawnPicture> {
-  const canvas = Object.assign(document.createElement('canvas'), sizeWithin(whole, length))
+async function draw(bitmap: ImageBitmap, length: number, quality: number): Promise<DrawnPicture> {
+  const canvas = Object.assign(document.createElement('canvas'), sizeWithin(bitmap, length))
   const { width, height } = canvas
   const context = canvas.getContext('2d')
   if (context === null) throw new DOMException('There is no room to draw.', 'EncodingError')
   context.imageSmoothingQuality = 'high'
-  context.drawImage(whole, 0, 0, width, height)
-  const modern = await encoded(canvas, 'image/webp', quality)
-  if (modern.type === 'image/webp') return { content: modern, width, height }
+  context.drawImage(bitmap, 0, 0, width, height)
+  const webp = await encodeCanvas(canvas, 'image/webp', quality)
+  if (webp.type === 'image/webp') return { content: webp, width, height }
   // Safari cannot encode WebP, and JPEG has no transparency, so the picture gets a white background.
   context.globalCompositeOperation = 'destination-over'
   context.fillStyle = 'white'
   context.fillRect(0, 0, width, height)
-  return { content: await encoded(canvas, 'image/jpeg', quality), width, height }
+  return { content: await encodeCanvas(canvas, 'image/jpeg', quality), width, height }
 }
 
-function encoded(canvas: HTMLCanvasElement, type: string, quality: number): Promise<Blob> {
+function encodeCanvas(canvas: HTMLCanvasElement, type: string, quality: number): Promise<Blob> {
   return new Promise((resolve, reject) => {
-    const take = (content: Blob | null) => {
+    const handleBlob = (content: Blob | null) => {
       if (content !== null) resolve(content)
       else reject(new DOMException('This picture cannot be written.', 'EncodingError'))
     }
-    canvas.toBlob(take, type, quality)
+    canvas.toBlob(handleBlob, type, quality)
   })
 }

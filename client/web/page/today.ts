@@ -2,26 +2,26 @@
 import { type ReadonlySignal, signal } from '@preact/signals'
 
 /** A time within the day that the page treats as today. */
-const shown = signal(Date.now())
-export const today: ReadonlySignal<number> = shown
+const currentDay = signal(Date.now())
+export const today: ReadonlySignal<number> = currentDay
 
 /**
  * The interval for polling the clock. A single timer until midnight would be late after the computer has slept, and
  * wrong after a change of time zone.
  */
-const lookMs = 30_000
+const pollIntervalMs = 30_000
 
 /**
  * Updates `today` if the day has changed.
  * @param nowMs The current time, which tests can set.
  */
-export function lookAtClock(nowMs = Date.now()): void {
-  if (!isSameDay(shown.peek(), nowMs)) shown.value = nowMs
+export function updateToday(nowMs = Date.now()): void {
+  if (!isSameDay(currentDay.peek(), nowMs)) currentDay.value = nowMs
 }
 
-export function followDays(): void {
-  setInterval(() => lookAtClock(), lookMs)
-  document.addEventListener('visibilitychange', () => lookAtClock())
+export function trackToday(): void {
+  setInterval(() => updateToday(), pollIntervalMs)
+  document.addEventListener('visibilitychange', () => updateToday())
 }
 
 export function isSameDay(a: number, b: number): boolean {

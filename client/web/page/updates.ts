@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals'
 
 /** The interval for checking for updates, because some users never close the page. */
-const updateMs = 3_600_000
+const updateIntervalMs = 3_600_000
 
 /** A function that activates the new version and reloads the page. Undefined if there is no new version. */
 export const newVersion = signal<(() => void) | undefined>(undefined)
@@ -15,24 +15,24 @@ export function registerServiceWorker(): void {
     // The first service worker has the same version as the page that it takes over, so no reload is needed.
     if (!isFirst) location.reload()
   })
-  serviceWorker.register('service-worker.js').then(follow, () => {
+  serviceWorker.register('service-worker.js').then(watchForUpdates, () => {
     // The page works without a service worker, but then needs its server on each visit.
   })
 }
 
-function follow(registration: ServiceWorkerRegistration): void {
-  const look = () => {
+function watchForUpdates(registration: ServiceWorkerRegistration): void {
+  const checkWaitingWorker = () => {
     const { waiting } = registration
     if (waiting !== null && navigator.serviceWorker.controller !== null) {
       newVersion.value = () => waiting.postMessage('take over')
     }
   }
-  look()
+  checkWaitingWorker()
   registration.addEventListener('updatefound', () => {
-    registration.installing?.addEventListener('statechange', look)
+    registration.installing?.addEventListener('statechange', checkWaitingWorker)
   })
   // Checks explicitly, because the browser's own check waits until the page is idle, which can take minutes.
   const update = () => void registration.update().catch(() => {})
   update()
-  setInterval(update, updateMs)
+  setInterval(update, updateIntervalMs)
 }

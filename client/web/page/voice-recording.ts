@@ -14,7 +14,7 @@ export interface VoiceRecording {
 
 /** A bit rate that is enough for speech. Ten minutes take about two megabytes. */
 const bitsPerSecond = 24_000
-const savedEachMs = 3_000
+const saveIntervalMs = 3_000
 /** The formats that browsers can record, in order of preference. */
 const types = ['audio/webm;codecs=opus', 'audio/ogg;codecs=opus', 'audio/mp4;codecs=opus']
 
@@ -50,7 +50,7 @@ export async function recordVoice(
     // A failed intermediate save is ignored. The final save in `stop` reports whether storage is full.
     if (recorder.state === 'recording') saveAll().catch(() => {})
   })
-  recorder.start(savedEachMs)
+  recorder.start(saveIntervalMs)
   return {
     lengthMs,
     async stop() {

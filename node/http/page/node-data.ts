@@ -1,16 +1,16 @@
 /** The dashboard's data about its node. The API is polled only while the page is visible. */
 import { type Signal, signal } from '@preact/signals'
 import type * as schemas from '../schemas.js'
-import type { Answer } from '../schemas.js'
+import type { ResponseOf } from '../schemas.js'
 
-export type Status = Answer<typeof schemas.Status>
-export type MixnetWay = Answer<typeof schemas.MixnetWay>
-export type Presence = Answer<typeof schemas.Presence>
-export type Contests = Answer<typeof schemas.Contests>
-export type Quality = Answer<typeof schemas.Quality>
-export type MixNodes = Answer<typeof schemas.MixNodes>
-export type Figures = Answer<typeof schemas.Figures>
-type History = Answer<typeof schemas.History>
+export type Status = ResponseOf<typeof schemas.Status>
+export type MixnetWay = ResponseOf<typeof schemas.MixnetWay>
+export type Presence = ResponseOf<typeof schemas.Presence>
+export type Contests = ResponseOf<typeof schemas.Contests>
+export type Quality = ResponseOf<typeof schemas.Quality>
+export type MixNodes = ResponseOf<typeof schemas.MixNodes>
+export type Figures = ResponseOf<typeof schemas.Figures>
+type History = ResponseOf<typeof schemas.History>
 
 export const status = signal<Status | undefined>(undefined)
 export const mixnet = signal<MixnetWay | undefined>(undefined)
@@ -21,17 +21,17 @@ export const mixNodes = signal<MixNodes | undefined>(undefined)
 /** The samples of the last hour, oldest first. There is one every ten seconds, plus the latest live sample. */
 export const figures = signal<readonly Figures[]>([])
 /** The time when the node stopped answering, in milliseconds since 1970. Undefined while it answers. */
-export const silentSince = signal<number | undefined>(undefined)
+export const unreachableSinceMs = signal<number | undefined>(undefined)
 
-const everyMs = 5_000
-const answerMsMax = 15_000
+const pollIntervalMs = 5_000
+const requestTimeoutMs = 15_000
 const hourMs = 3_600_000
 /** The time between two points of a plot. */
 const spacingMs = 10_000
 const reconnectMs = 3_000
 
 async function load<Value>(path: string, into: Signal<Value | undefined>): Promise<void> {
-  const response = await fetch(`api/${path}`, { signal: AbortSignal.timeout(answerMsMax) })
+  const response = await fetch(`api/${path}`, { signal: AbortSignal.timeout(requestTimeoutMs) })
   if (!response.ok) throw new Error(`${path}: status ${response.status}`)
   into.value = (await response.json()) as Value
 }
@@ -46,16 +46,16 @@ async function loadAll(): Promise<void> {
       load('quality', quality),
       load('mix-nodes', mixNodes),
     ])
-    silentSince.value = undefined
+    unreachableSinceMs.value = undefined
   } catch {
-    silentSince.value ??= Date.now()
+    unreachableSinceMs.value ??= Date.now()
   }
 }
 
 /** Starts polling the node and receiving its live figures, for as long as the page is open. */
-export function follow(): void {
+export function startFollowingNode(): void {
   void loadAll()
-  setInterval(() => document.visibilityState === 'visible' && void loadAll(), everyMs)
+  setInterval(() => document.visibilityState === 'visible' && void loadAll(), pollIntervalMs)
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'visible') void loadAll()
   })
@@ -69,14 +69,14 @@ async function followFigures(): Promise<void> {
   const url = new URL('api/live', location.href)
   url.protocol = url.protocol.replace('http', 'ws')
   const socket = new WebSocket(url)
-  socket.addEventListener('message', ({ data }) => add(JSON.parse(String(data)) as Figures))
+  socket.addEventListener('message', ({ data }) => addSample(JSON.parse(String(data)) as Figures))
   socket.addEventListener('close', () => setTimeout(() => void followFigures(), reconnectMs))
 }
 
 /**
  * Appends a live sample. It replaces the previous one, unless that is at least `spacingMs` after its own predecessor.
  */
-function add(now: Figures): void {
+function addSample(now: Figures): void {
   const kept = figures.value.filter(({ atMs }) => atMs > now.atMs - hourMs)
   const [before, last] = kept.slice(-2)
   const isClose = last !== undefined && last.atMs - (before?.atMs ?? 0) < spacingMs

@@ -1,16 +1,16 @@
 /** Tests that a user who was offline for weeks or months gets back into every conversation without manual help. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { one, world } from './people.js'
+import { openUser, createWorld } from './people.js'
 
 const dayMs = 86_400_000
 
 for (const days of [31, 91, 180, 400]) {
   t.test(`a user who is offline for ${days} days can get a first message and join a new group`, async (t) => {
-    const place = world(300 + days)
+    const place = createWorld(300 + days)
     const { clock } = place
-    const alice = await one(place, 'alice')
-    const bob = await one(place, 'bob')
+    const alice = await openUser(place, 'alice')
+    const bob = await openUser(place, 'bob')
     // Let bob's last-resort key package age before he goes offline.
     await clock.pass(20 * dayMs)
     await bob.messenger.close()
@@ -29,10 +29,10 @@ for (const days of [31, 91, 180, 400]) {
 }
 
 t.test('sending to a user who has been offline for two years fails with the right reason', async (t) => {
-  const place = world(301)
+  const place = createWorld(301)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await bob.messenger.close()
   await clock.pass(730 * dayMs)
   await alice.messenger.send('bob', 'Are you back?')
@@ -52,14 +52,14 @@ for (const placesKnown of ['14 days', 'a year'] as const) {
   t.test(
     `a member catches up on group changes when nodes keep commit slots for ${placesKnown}`,
     async (t) => {
-      const place = world(310)
+      const place = createWorld(310)
       const { clock, office } = place
       if (placesKnown === 'a year') office.placesKnownMs = 365 * dayMs
       const [alice, bob, carol, dave] = [
-        await one(place, 'alice'),
-        await one(place, 'bob'),
-        await one(place, 'carol'),
-        await one(place, 'dave'),
+        await openUser(place, 'alice'),
+        await openUser(place, 'bob'),
+        await openUser(place, 'carol'),
+        await openUser(place, 'dave'),
       ]
       const group = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
       await clock.pass(60_000)
@@ -98,14 +98,14 @@ for (const placesKnown of ['14 days', 'a year'] as const) {
 }
 
 t.test('a member who returns to a quiet group commits only once her state is current', async (t) => {
-  const place = world(320)
+  const place = createWorld(320)
   const { clock } = place
   const [alice, bob, carol] = [
-    await one(place, 'alice'),
-    await one(place, 'bob'),
-    await one(place, 'carol'),
+    await openUser(place, 'alice'),
+    await openUser(place, 'bob'),
+    await openUser(place, 'carol'),
   ]
-  const [dave, erin] = [await one(place, 'dave'), await one(place, 'erin')]
+  const [dave, erin] = [await openUser(place, 'dave'), await openUser(place, 'erin')]
   const group = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
   await clock.pass(dayMs)
   for (const each of [bob, carol]) await each.messenger.acceptRequest(group)
@@ -128,12 +128,12 @@ t.test('a member who returns to a quiet group commits only once her state is cur
 t.test(
   'a sender who leaves a group does not see a message as delivered to a user who never joined',
   async (t) => {
-    const place = world(320)
+    const place = createWorld(320)
     const { clock } = place
     const [alice, bob, carol] = [
-      await one(place, 'alice'),
-      await one(place, 'bob'),
-      await one(place, 'carol'),
+      await openUser(place, 'alice'),
+      await openUser(place, 'bob'),
+      await openUser(place, 'carol'),
     ]
     await carol.messenger.close()
     const group = await bob.messenger.createGroup('Walks', ['alice', 'carol'])

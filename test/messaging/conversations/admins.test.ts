@@ -5,10 +5,10 @@
 import t from 'tap'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
-import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
-import { closeAtEnd, forgeGroup, pretendAdmin, shown, takeOver } from './hostile.js'
-import { Device, one, register, type World, world } from './people.js'
-import { three } from './three-members.js'
+import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './earlier-messenger.js'
+import { closeAtEnd, forgeGroup, pretendAdmin, visibleState, takeOver } from './hostile.js'
+import { Device, openUser, register, type World, createWorld } from './people.js'
+import { createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -26,7 +26,7 @@ async function groupOf({ clock }: World, creator: Device, ...members: Device[]):
 
 async function people(t: Parameters<typeof closeAtEnd>[0], place: World, ...names: string[]) {
   const devices: Device[] = []
-  for (const name of names) devices.push(await one(place, name))
+  for (const name of names) devices.push(await openUser(place, name))
   closeAtEnd(t, ...devices)
   return devices as [Device, Device, Device, Device]
 }
@@ -53,7 +53,7 @@ async function unheard(
 }
 
 t.test('admins appoint admins and choose the rights of other members', async (t) => {
-  const place = world(5101)
+  const place = createWorld(5101)
   const { clock } = place
   const [alice, bob, carol, dave] = await people(t, place, 'alice', 'bob', 'carol', 'dave')
   const key = await groupOf(place, alice, bob, carol)
@@ -111,8 +111,8 @@ t.test('admins appoint admins and choose the rights of other members', async (t)
 })
 
 t.test('only the creator turns admins on', async (t) => {
-  const place = world(5102)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(5102)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   closeAtEnd(t, alice, bob, carol)
   t.equal(bob.messenger.conversation(key)?.roles, undefined)
   await t.rejects(bob.messenger.changeRoles(key, {}), refused)
@@ -150,17 +150,17 @@ t.test('a member who ignores the roles changes nothing, and can be removed', asy
   }
   for (const [title, attack] of Object.entries(attacks)) {
     await t.test(title, async (t) => {
-      const place = world(5103)
+      const place = createWorld(5103)
       const { clock } = place
       const [alice, bob, mallory] = await people(t, place, 'alice', 'bob', 'mallory', 'dave')
       const key = await groupOf(place, alice, bob, mallory)
       await alice.messenger.changeRoles(key, { restrict: ['invite'] })
       await clock.pass(hourMs)
-      const before = [await shown(alice, key), await shown(bob, key)]
+      const before = [await visibleState(alice, key), await visibleState(bob, key)]
       await pretendAdmin(mallory, key)
       await attack(mallory, key)
       await clock.pass(hourMs)
-      t.strictSame([await shown(alice, key), await shown(bob, key)], before)
+      t.strictSame([await visibleState(alice, key), await visibleState(bob, key)], before)
       t.match(bob.warnings()[0], /'mallory' tried a change of this group that only admins can make/)
 
       await alice.messenger.remove(key, 'mallory')
@@ -172,7 +172,7 @@ t.test('a member who ignores the roles changes nothing, and can be removed', asy
 })
 
 t.test('drops forbidden content from a member who ignores the roles', async (t) => {
-  const place = world(5104)
+  const place = createWorld(5104)
   const { clock, random } = place
   const [alice, bob, mallory] = await people(t, place, 'alice', 'bob', 'mallory')
   const key = await groupOf(place, alice, bob, mallory)
@@ -180,7 +180,7 @@ t.test('drops forbidden content from a member who ignores the roles', async (t) 
   await alice.messenger.changeRoles(key, { restrict: ['rename', 'timer'] })
   await clock.pass(hourMs)
   const hostile = await takeOver(mallory, key)
-  const before = await shown(bob, key)
+  const before = await visibleState(bob, key)
   const setAtMs = clock.nowMs()
   const lifetime = { seconds: 60, setAtMs }
   const link = { secret: random(16), entry: 'anybody' } as const
@@ -192,7 +192,7 @@ t.test('drops forbidden content from a member who ignores the roles', async (t) 
   await hostile(bob, { kind: 'group-link', id: random(16), link, setAtMs, former: [] })
   await hostile(bob, { kind: 'lifetime', id: random(16), lifetime, isKnown: true })
   await hostile(bob, { kind: 'deletion', id: random(16), of: hexToBytes(id), writer: 'alice' })
-  t.strictSame(await shown(bob, key), before)
+  t.strictSame(await visibleState(bob, key), before)
   await hostile(bob, { kind: 'text', id: random(16), text: 'Hi', sentAtMs: setAtMs, lifetime })
   t.equal(bob.messenger.conversation(key)?.lifetimeMs, 0, 'a text does not set the timer either')
   t.strictSame(
@@ -202,7 +202,7 @@ t.test('drops forbidden content from a member who ignores the roles', async (t) 
 })
 
 t.test('a forged Welcome gives its sender no power over existing messages', async (t) => {
-  const place = world(5110)
+  const place = createWorld(5110)
   const { clock, random } = place
   const [alice, bob, eve] = await people(t, place, 'alice', 'bob', 'eve')
   const key = await groupOf(place, alice, bob, eve)
@@ -247,7 +247,7 @@ t.test('forged Welcomes cannot move a member to another group with the same id',
   }
   for (const [title, given] of Object.entries(cases)) {
     await t.test(title, async (t) => {
-      const place = world(5112)
+      const place = createWorld(5112)
       const { clock } = place
       const [alice, bob, eve] = await people(t, place, 'alice', 'bob', 'eve')
       const key = await groupOf(place, alice, bob, eve)
@@ -270,7 +270,7 @@ t.test('forged Welcomes cannot move a member to another group with the same id',
 })
 
 t.test('messages with a forged epoch cost a group one empty commit a day', async (t) => {
-  const place = world(5114)
+  const place = createWorld(5114)
   const { clock, random } = place
   const [alice, bob, carol, eve] = await people(t, place, 'alice', 'bob', 'carol', 'eve')
   const key = await groupOf(place, alice, bob, carol, eve)
@@ -293,7 +293,7 @@ t.test('messages with a forged epoch cost a group one empty commit a day', async
 })
 
 t.test('a member whom a non-admin invites learns the link and the timer', async (t) => {
-  const place = world(5111)
+  const place = createWorld(5111)
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
   const key = await groupOf(place, alice, bob)
   await alice.messenger.changeLink(key, { entry: 'by-hand' })
@@ -306,7 +306,7 @@ t.test('a member whom a non-admin invites learns the link and the timer', async 
 })
 
 t.test('until an admin is online, messages disappear for a new member too', async (t) => {
-  const place = world(5131)
+  const place = createWorld(5131)
   const { clock } = place
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
   const key = await groupOf(place, alice, bob)
@@ -332,7 +332,7 @@ t.test('until an admin is online, messages disappear for a new member too', asyn
 })
 
 t.test("an admin repeats a member's invitation that has expired", async (t) => {
-  const place = world(5113)
+  const place = createWorld(5113)
   const { clock } = place
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
   const key = await groupOf(place, alice, bob)
@@ -348,7 +348,7 @@ t.test("an admin repeats a member's invitation that has expired", async (t) => {
 })
 
 t.test('an admin deletes a message of another member for all', async (t) => {
-  const place = world(5105)
+  const place = createWorld(5105)
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
   const key = await groupOf(place, alice, bob, carol)
   const spam = await carol.messenger.sendGroup(key, 'Spam')
@@ -380,7 +380,7 @@ t.test('the longest-standing member succeeds the last admin', async (t) => {
   }
   for (const [title, end] of Object.entries(ends)) {
     await t.test(title, async (t) => {
-      const place = world(5106)
+      const place = createWorld(5106)
       const { clock } = place
       const [alice, bob, carol, zoe] = await people(t, place, 'alice', 'bob', 'carol', 'zoe')
       const key = await groupOf(place, alice, carol, zoe)
@@ -403,7 +403,7 @@ t.test('the longest-standing member succeeds the last admin', async (t) => {
 })
 
 t.test('a member cannot succeed an admin who is only offline', async (t) => {
-  const place = world(5107)
+  const place = createWorld(5107)
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
   const key = await groupOf(place, alice, bob, carol)
   await alice.messenger.close()
@@ -414,7 +414,7 @@ t.test('a member cannot succeed an admin who is only offline', async (t) => {
 })
 
 t.test('a member re-adds an admin whose missed commits are no longer available', async (t) => {
-  const place = world(5108)
+  const place = createWorld(5108)
   const { clock } = place
   const [alice, bob, carol, dave] = await people(t, place, 'alice', 'bob', 'carol', 'dave')
   const key = await groupOf(place, alice, bob, carol)
@@ -429,10 +429,10 @@ t.test('a member re-adds an admin whose missed commits are no longer available',
 })
 
 t.test('an older client (f24a687) in a group with admins', async (t) => {
-  const place = world(5109)
+  const place = createWorld(5109)
   const { clock } = place
   const [alice, bob, carol] = await people(t, place, 'alice', 'bob', 'carol')
-  const [olga] = (await earlierPerson(place, 'olga', await earlierMessenger('f24a687'))) as [Device]
+  const [olga] = (await openReleasedDevices(place, 'olga', await loadReleasedMessenger('f24a687'))) as [Device]
   closeAtEnd(t, olga)
   const key = await groupOf(place, alice, bob, olga)
   await alice.messenger.changeRoles(key, { restrict: ['rename'] })
@@ -466,7 +466,7 @@ t.test('an older client (f24a687) in a group with admins', async (t) => {
   })
 
   await t.test('gets the roles after it is upgraded', async (t) => {
-    await update(olga)
+    await upgradeClient(olga)
     await clock.pass(6 * hourMs)
     t.strictSame(olga.messenger.conversation(key)?.roles, {
       admins: ['alice'],

@@ -1,16 +1,16 @@
 /** Tests that an announced removal takes effect before its commit, which has to wait while the sequencer is down. */
 import t, { type Test } from 'tap'
-import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
+import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
 import { takeOver } from './hostile.js'
-import { type Device, one, world } from './people.js'
-import { closeAll, notesOf, three } from './three-members.js'
+import { type Device, openUser, createWorld } from './people.js'
+import { closeAll, notesOf, createGroupOfThree } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
 /** Returns a group of alice, bob and carol whose sequencer does not answer. */
 async function duringOutage(t: Test, seed: number) {
-  const place = world(seed)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(seed)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   t.teardown(() => closeAll([alice, bob, carol].filter(({ isAlive }) => isAlive)))
   await place.clock.pass(hourMs)
   place.office.silent.add('alice')
@@ -104,7 +104,7 @@ t.test('an announcement that arrives after a new invitation is ignored', async (
 
 t.test('an announcement that crosses a commit is repeated', async (t) => {
   const { clock, office, random, source, alice, bob, carol, key } = await duringOutage(t, 5006)
-  const dave = await one({ clock, office, random, source }, 'dave')
+  const dave = await openUser({ clock, office, random, source }, 'dave')
   t.teardown(() => closeAll([dave]))
   office.silent.clear()
   office.relayed.add('bob')
@@ -124,10 +124,10 @@ t.test('an announcement that crosses a commit is repeated', async (t) => {
 })
 
 t.test('an older client gets no announcement, and follows the commit', async (t) => {
-  const place = world(5007)
-  const alice = await one(place, 'alice')
-  const carol = await one(place, 'carol')
-  const [bob] = await earlierPerson(place, 'bob', await earlierMessenger())
+  const place = createWorld(5007)
+  const alice = await openUser(place, 'alice')
+  const carol = await openUser(place, 'carol')
+  const [bob] = await openReleasedDevices(place, 'bob', await loadReleasedMessenger())
   if (bob === undefined) throw new Error('Bob has no device.')
   t.teardown(() => closeAll([alice, bob, carol]))
   const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])

@@ -1,14 +1,14 @@
 /** Tests that a receiver checks who may send which content, whatever the sender's client does. */
 import t from 'tap'
 import type { Content } from '../../../client/messaging/content/content.js'
-import { encodeKnock, linkProof } from '../../../client/messaging/content/knock.js'
+import { encodeJoinRequest, linkProof } from '../../../client/messaging/content/knock.js'
 import { openPollText } from '../../../client/messaging/conversations/open-poll.js'
 import { removalGraceMs } from '../../../client/messaging/groups/removed-senders.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
-import { closeAtEnd, shown, takeOver } from './hostile.js'
-import { Device, federationId, one, person, register, type World, world } from './people.js'
-import { three } from './three-members.js'
+import { closeAtEnd, visibleState, takeOver } from './hostile.js'
+import { Device, federationId, openUser, openDevices, register, type World, createWorld } from './people.js'
+import { createGroupOfThree } from './three-members.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -55,10 +55,10 @@ async function marks({ messenger }: Device, key: string) {
 }
 
 t.test('a stolen device changes nothing once its name has dropped it', async (t) => {
-  const place = world(5001)
+  const place = createWorld(5001)
   const { clock } = place
-  const [laptop, phone] = (await person(place, 'alice', 2)) as [Device, Device]
-  const bob = await one(place, 'bob')
+  const [laptop, phone] = (await openDevices(place, 'alice', 2)) as [Device, Device]
+  const bob = await openUser(place, 'bob')
   closeAtEnd(t, laptop, bob)
   await bob.messenger.send('alice', 'Where do I pay?')
   await clock.pass(hourMs)
@@ -74,11 +74,11 @@ t.test('a stolen device changes nothing once its name has dropped it', async (t)
     [bob, '@alice'],
     [laptop, '@bob'],
   ] as const) {
-    const before = await shown(victim, key)
+    const before = await visibleState(victim, key)
     for (const content of changes(place, 'alice', id)) await thief(victim, content, removedAtMs)
     await thief(victim, text(place, 'Pay to 6666'), removedAtMs + removalGraceMs + 1)
     await thief(victim, text(place, 'Pay to 6666'))
-    t.strictSame(await shown(victim, key), before, victim.name)
+    t.strictSame(await visibleState(victim, key), before, victim.name)
     t.strictSame(victim.warnings(), [])
   }
 
@@ -95,10 +95,10 @@ t.test('a stolen device changes nothing once its name has dropped it', async (t)
 t.test(
   'a contact who cannot tell when a device was lost marks all its messages',
   async (t) => {
-    const place = world(5020)
+    const place = createWorld(5020)
     const { clock } = place
-    const [laptop, phone] = (await person(place, 'alice', 2)) as [Device, Device]
-    const bob = await one(place, 'bob')
+    const [laptop, phone] = (await openDevices(place, 'alice', 2)) as [Device, Device]
+    const bob = await openUser(place, 'bob')
     closeAtEnd(t, bob)
     await bob.messenger.send('alice', 'Where do I pay?')
     await clock.pass(hourMs)
@@ -114,9 +114,9 @@ t.test(
     register(place, 'alice', [laptop], 3, newKey)
     await bob.open()
     await clock.pass(7 * hourMs)
-    const before = await shown(bob, '@alice')
+    const before = await visibleState(bob, '@alice')
     for (const content of changes(place, 'alice', id)) await thief(bob, content, sentAtMs)
-    t.strictSame(await shown(bob, '@alice'), before)
+    t.strictSame(await visibleState(bob, '@alice'), before)
     await thief(bob, text(place, 'Pay to 6666'), sentAtMs)
     t.strictSame((await marks(bob, '@alice')).slice(1), [
       ['Pay to 1111', false],
@@ -126,10 +126,10 @@ t.test(
 )
 
 t.test('a stolen device is refused before a commit has removed it', async (t) => {
-  const place = world(5002)
+  const place = createWorld(5002)
   const { clock } = place
-  const [laptop, phone] = (await person(place, 'alice', 2)) as [Device, Device]
-  const bob = await one(place, 'bob')
+  const [laptop, phone] = (await openDevices(place, 'alice', 2)) as [Device, Device]
+  const bob = await openUser(place, 'bob')
   closeAtEnd(t, bob)
   await bob.messenger.send('alice', 'Hello')
   await clock.pass(hourMs)
@@ -149,9 +149,9 @@ t.test('a stolen device is refused before a commit has removed it', async (t) =>
 })
 
 t.test('an old copy of a former member changes nothing', async (t) => {
-  const place = world(5003)
+  const place = createWorld(5003)
   const { clock } = place
-  const { alice, bob, carol, key } = await three(place)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   closeAtEnd(t, alice, bob)
   const { id } = await carol.messenger.sendGroup(key, 'Hello')
   await clock.pass(hourMs)
@@ -165,11 +165,11 @@ t.test('an old copy of a former member changes nothing', async (t) => {
 
   // Bob has only just read the commit, but the removal counts from its arrival in his mailbox.
   for (const victim of [alice, bob]) {
-    const before = await shown(victim, key)
+    const before = await visibleState(victim, key)
     const storedAtMs = removedAtMs + 5 * minuteMs
     for (const content of changes(place, 'carol', id)) await copy(victim, content, storedAtMs)
     await copy(victim, text(place, 'Too late'), removedAtMs + hourMs)
-    t.strictSame(await shown(victim, key), before, victim.name)
+    t.strictSame(await visibleState(victim, key), before, victim.name)
     await copy(victim, text(place, 'Just after'), storedAtMs)
     t.strictSame(await marks(victim, key), [
       ['Hello', false],
@@ -179,8 +179,8 @@ t.test('an old copy of a former member changes nothing', async (t) => {
 })
 
 t.test('a member who has announced that she leaves is refused before she is removed', async (t) => {
-  const place = world(5004)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(5004)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   closeAtEnd(t, bob)
   await alice.messenger.close()
   const hostile = await takeOver(carol, key)
@@ -190,8 +190,8 @@ t.test('a member who has announced that she leaves is refused before she is remo
 })
 
 t.test('a removed member is refused while the sequencer is down', async (t) => {
-  const place = world(5012)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(5012)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   closeAtEnd(t, alice, bob)
   const hostile = await takeOver(carol, key)
   place.office.silent.add('alice')
@@ -203,9 +203,9 @@ t.test('a removed member is refused while the sequencer is down', async (t) => {
 })
 
 t.test('a member who is invited again can write again', async (t) => {
-  const place = world(5005)
+  const place = createWorld(5005)
   const { clock } = place
-  const { alice, bob, carol, key } = await three(place)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   closeAtEnd(t, alice, bob, carol)
   await carol.messenger.leave(key)
   await clock.pass(hourMs)
@@ -218,9 +218,9 @@ t.test('a member who is invited again can write again', async (t) => {
 })
 
 t.test('a removal from a recreated group also applies to the old one', async (t) => {
-  const place = world(5006)
+  const place = createWorld(5006)
   const { clock } = place
-  const { alice, bob, carol, key } = await three(place)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   closeAtEnd(t, alice, bob)
   const next = await alice.messenger.recreate(key, '')
   await clock.pass(hourMs)
@@ -233,14 +233,14 @@ t.test('a removal from a recreated group also applies to the old one', async (t)
 })
 
 t.test('a member cannot set an invisible title, or name a successor group that she did not create', async (t) => {
-  const place = world(5007)
+  const place = createWorld(5007)
   const { clock } = place
-  const { alice, bob, carol, key } = await three(place)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   closeAtEnd(t, alice, bob)
   const other = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
   await clock.pass(hourMs)
   const hostile = await takeOver(carol, key)
-  const before = await shown(bob, key)
+  const before = await visibleState(bob, key)
   for (const title of ['', ' ', 'x'.repeat(65)]) {
     await hostile(bob, { kind: 'group-note', note: 'renamed', text: title })
   }
@@ -251,16 +251,16 @@ t.test('a member cannot set an invisible title, or name a successor group that s
     groupId: hexToBytes(other),
   })
   await hostile(bob, { kind: 'decision', decision: 'cleared', name: '', atMs: clock.nowMs() })
-  t.strictSame(await shown(bob, key), before)
+  t.strictSame(await visibleState(bob, key), before)
   await hostile(bob, { kind: 'group-note', note: 'renamed', text: 'x'.repeat(64) })
   t.equal(bob.messenger.conversation(key)?.title, 'x'.repeat(64))
 })
 
 t.test('a backdated timer erases nothing, and its system message names the sender', async (t) => {
   for (const via of ['text', 'report', 'announcement'] as const) {
-    const place = world(5008)
+    const place = createWorld(5008)
     const { clock, random } = place
-    const { alice, bob, carol, key } = await three(place)
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
     closeAtEnd(t, alice, bob)
     await alice.messenger.sendGroup(key, 'Minutes')
     await bob.messenger.sendGroup(key, 'Thanks')
@@ -291,10 +291,10 @@ t.test('a backdated timer erases nothing, and its system message names the sende
 })
 
 t.test('a blocked user', async (t) => {
-  const place = world(5009)
+  const place = createWorld(5009)
   const { clock } = place
-  const { alice, bob, carol, key } = await three(place)
-  const dave = await one(place, 'dave')
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
   closeAtEnd(t, alice, bob, carol, dave)
   await bob.messenger.send('dave', 'Hello')
   await bob.messenger.changeLink(key, { entry: 'by-hand' })
@@ -310,17 +310,17 @@ t.test('a blocked user', async (t) => {
 
   await t.test('cannot put system messages into the direct conversation', async (t) => {
     const hostile = await takeOver(dave, '@bob')
-    const before = await shown(bob, '@dave')
+    const before = await visibleState(bob, '@dave')
     await hostile(bob, { kind: 'history-note', note: 'messages-lost', text: 'Call me' })
     await hostile(bob, { kind: 'group-note', note: 'renamed', text: 'Call me' })
-    t.strictSame(await shown(bob, '@dave'), before)
+    t.strictSame(await visibleState(bob, '@dave'), before)
   })
 
   await t.test('cannot reopen a group that the user has left, but a contact can', async (t) => {
     await bob.messenger.block('carol')
     await bob.messenger.leave(key)
     await clock.pass(hourMs)
-    const before = await shown(bob, key)
+    const before = await visibleState(bob, key)
     await carol.messenger.invite(key, ['bob'])
     await clock.until(
       () => carol.messenger.conversation(key)?.members.includes('bob') === true,
@@ -329,7 +329,7 @@ t.test('a blocked user', async (t) => {
     await carol.messenger.sendGroup(key, 'Gotcha')
     await carol.messenger.rename(key, 'Gotcha')
     await clock.pass(hourMs)
-    t.strictSame(await shown(bob, key), before)
+    t.strictSame(await visibleState(bob, key), before)
     t.strictSame(carol.messenger.conversation(key)?.members, ['alice'])
 
     await alice.messenger.invite(key, ['bob'])
@@ -343,10 +343,10 @@ t.test('a blocked user', async (t) => {
 t.test(
   "only a join request with the requester's signature is approved automatically",
   async (t) => {
-    const place = world(5010)
+    const place = createWorld(5010)
     const { clock, random } = place
-    const { alice, bob, carol, key } = await three(place)
-    const zoe = await one(place, 'zoe')
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    const zoe = await openUser(place, 'zoe')
     closeAtEnd(t, alice, bob, zoe)
     await bob.messenger.send('zoe', 'Hello')
     await carol.messenger.changeLink(key, {})
@@ -360,7 +360,7 @@ t.test(
       sentAtMs: clock.nowMs(),
     }
     const signed = (by: Device, changed: object = {}) =>
-      encodeKnock(federationId, by.signer, { ...claim, link: linkProof(secret), ...changed })
+      encodeJoinRequest(federationId, by.signer, { ...claim, link: linkProof(secret), ...changed })
     const forgeries = [
       signed(carol),
       signed(carol, { deviceKey: carol.signer.publicKey }),
@@ -384,9 +384,9 @@ t.test(
 )
 
 t.test('a poll cannot be edited', async (t) => {
-  const place = world(5011)
+  const place = createWorld(5011)
   const { clock, random } = place
-  const { alice, bob, carol, key } = await three(place)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   closeAtEnd(t, alice, bob)
   const original = openPollText('Who pays?', ['Ann', 'Bob'])
   const swapped = openPollText('Who pays?', ['Bob', 'Ann'])
@@ -413,10 +413,10 @@ t.test('a poll cannot be edited', async (t) => {
 })
 
 t.test("the owner's other device does not pass on a thief's marked message", async (t) => {
-  const place = world(5021)
+  const place = createWorld(5021)
   const { clock } = place
-  const [laptop, phone] = (await person(place, 'alice', 2)) as [Device, Device]
-  const bob = await one(place, 'bob')
+  const [laptop, phone] = (await openDevices(place, 'alice', 2)) as [Device, Device]
+  const bob = await openUser(place, 'bob')
   const tablet = new Device(place, 'bob')
   await laptop.messenger.send('bob', 'Hello')
   await clock.pass(hourMs)

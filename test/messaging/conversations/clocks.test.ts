@@ -1,7 +1,7 @@
 /** Tests that on every device a reply is shown after the message it answers, however wrong the clocks are. */
 import t from 'tap'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
-import { type Device, one, type World, world } from './people.js'
+import { type Device, openUser, type World, createWorld } from './people.js'
 import { noFaults } from './post-office.js'
 
 const second = 1_000
@@ -10,7 +10,7 @@ const day = 24 * hour
 
 /** Opens a user whose clock is off by `skewMs`. The test can change the offset later through `skew.ms`. */
 async function withClock(place: World, name: string, skewMs: number) {
-  const device = await one(place, name)
+  const device = await openUser(place, name)
   await device.messenger.close()
   const skew = { ms: skewMs }
   device.options = { timeMs: () => place.clock.nowMs() + skew.ms }
@@ -47,7 +47,7 @@ const inOrder = [0, 1, 2, 3].map((number) => `text ${number}`)
 t.test('replies stay in order between two users with permanently wrong clocks', async (t) => {
   const skews = [0, -100 * second, 10 * hour]
   for (const [ofAlice, ofBob] of skews.flatMap((one) => skews.map((other) => [one, other]))) {
-    const place = world(71)
+    const place = createWorld(71)
     const alice = await withClock(place, 'alice', ofAlice ?? 0)
     const bob = await withClock(place, 'bob', ofBob ?? 0)
     await talk(place, [alice, bob], (from, to, text) => from.messenger.send(to.name, text))
@@ -66,7 +66,7 @@ t.test('messages written offline with a wrong clock stay in order', async (t) =>
     20 * hour,
     400 * day,
   ]) {
-    const place = world(72)
+    const place = createWorld(72)
     const alice = await withClock(place, 'alice', 0)
     const bob = await withClock(place, 'bob', 0)
     await talk(place, [alice, bob], async (from, to, text) => {
@@ -91,7 +91,7 @@ for (const { what, hoursMax, faults, pauseMs } of [
 ]) {
   t.test(`group messages stay in causal order: ${what}`, async (t) => {
     for (const seed of [1, 2]) {
-      const place = world(73 + seed)
+      const place = createWorld(73 + seed)
       const source = seededRandom(seed)
       const draw = (below: number) => (source.bytes(1)[0] ?? 0) % below
       const devices = []

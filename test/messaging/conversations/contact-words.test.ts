@@ -4,12 +4,12 @@
  */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
-import { Device, one, person, register, type World, world } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
+import { Device, openUser, openDevices, register, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-const earlier = await earlierMessenger()
+const earlier = await loadReleasedMessenger()
 
 /**
  * Runs `work`, and returns for each resulting envelope to `name` whether the home node counts it as coming from a
@@ -28,12 +28,12 @@ async function contactsIn(
 }
 
 t.test('the recipient of a message learns the token and counts as a contact', async (t) => {
-  const place = world(601)
+  const place = createWorld(601)
   const { clock } = place
   const [alice, bob, eve] = [
-    await one(place, 'alice'),
-    await one(place, 'bob'),
-    await one(place, 'eve'),
+    await openUser(place, 'alice'),
+    await openUser(place, 'bob'),
+    await openUser(place, 'eve'),
   ]
   const first = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Tea?'))
   t.notOk(first.includes(true), 'bob does not know her yet')
@@ -59,11 +59,11 @@ t.test('the recipient of a message learns the token and counts as a contact', as
 })
 
 t.test('tokens reach group members and all devices of a name', async (t) => {
-  const place = world(602)
+  const place = createWorld(602)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const [laptop, phone] = await person(place, 'bob', 2)
-  const carol = await one(place, 'carol')
+  const alice = await openUser(place, 'alice')
+  const [laptop, phone] = await openDevices(place, 'bob', 2)
+  const carol = await openUser(place, 'carol')
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   const key = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
   await clock.pass(hourMs)
@@ -75,7 +75,7 @@ t.test('tokens reach group members and all devices of a name', async (t) => {
   t.equal(office.words.get('bob')?.length, 1, 'both devices have the same')
   await alice.messenger.sendGroup(key, 'Welcome')
   await clock.pass(hourMs)
-  const dora = await one(place, 'dora')
+  const dora = await openUser(place, 'dora')
   const change = await contactsIn(place, 'alice', () => carol.messenger.invite(key, ['dora']))
   t.ok(change.length > 0 && !change.includes(false), 'changes of her group get through as well')
   const copy = await contactsIn(place, 'bob', async () => {
@@ -87,9 +87,9 @@ t.test('tokens reach group members and all devices of a name', async (t) => {
 })
 
 t.test('a flood that uses the token causes a new one, which contacts learn', async (t) => {
-  const place = world(603)
+  const place = createWorld(603)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
   // Accepting triggers bob's first leaf update, which is repeated with his first message.
@@ -118,9 +118,9 @@ t.test('a flood that uses the token causes a new one, which contacts learn', asy
 })
 
 t.test('a restored device learns the token from its home node', async (t) => {
-  const place = world(604)
+  const place = createWorld(604)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
   const before = office.words.get('alice')
@@ -136,9 +136,9 @@ t.test('a restored device learns the token from its home node', async (t) => {
 })
 
 t.test('an older client still receives messages', async (t) => {
-  const place = world(605)
-  const alice = await one(place, 'alice')
-  const [bob] = await earlierPerson(place, 'bob', earlier)
+  const place = createWorld(605)
+  const alice = await openUser(place, 'alice')
+  const [bob] = await openReleasedDevices(place, 'bob', earlier)
   if (bob === undefined) throw new Error('No device.')
   await alice.messenger.send('bob', 'Tea?')
   await place.clock.pass(hourMs)

@@ -1,9 +1,9 @@
 /** Tests trust in contacts: pinned keys, direct mode, and envelopes from senders that cannot be verified. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { type Device, one, register, world } from './people.js'
+import { type Device, openUser, register, createWorld } from './people.js'
 
-async function told(place: ReturnType<typeof world>, from: Device, to: Device, text: string) {
+async function told(place: ReturnType<typeof createWorld>, from: Device, to: Device, text: string) {
   await from.messenger.send(to.name, text)
   const isThere = async () => (await to.texts(`@${from.name}`)).includes(text)
   await place.clock.until(isThere, text)
@@ -12,9 +12,9 @@ async function told(place: ReturnType<typeof world>, from: Device, to: Device, t
 for (const isAnswered of [true, false]) {
   const which = isAnswered ? 'who has answered' : 'who has said nothing yet'
   t.test(`a delivered message is not marked as failed after a key change of a contact ${which}`, async (t) => {
-    const place = world(62)
+    const place = createWorld(62)
     const { clock } = place
-    const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
     if (isAnswered) {
       await told(place, alice, bob, 'before')
       await told(place, bob, alice, 'also before')
@@ -41,9 +41,9 @@ for (const isAnswered of [true, false]) {
 }
 
 t.test('warns about a changed key, and sends nothing until it is accepted', async (t) => {
-  const place = world(61)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(61)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await told(place, alice, bob, 'before')
   await told(place, bob, alice, 'also before')
   const number = alice.messenger.safetyNumber('bob')
@@ -74,9 +74,9 @@ t.test('warns about a changed key, and sends nothing until it is accepted', asyn
 })
 
 t.test('a key change stops a message that is still being sent', async (t) => {
-  const place = world(62)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(62)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await told(place, alice, bob, 'before')
   place.office.isDown = true
   await alice.messenger.send('bob', 'for the one I know')
@@ -98,10 +98,10 @@ t.test('a key change stops a message that is still being sent', async (t) => {
 })
 
 t.test('refuses a Welcome from a device that no registration lists', async (t) => {
-  const place = world(63)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const mallory = await one(place, 'mallory')
+  const place = createWorld(63)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const mallory = await openUser(place, 'mallory')
   await mallory.messenger.send('bob', 'hi')
   // Before bob looks mallory up, her name drops the device that sent the message.
   register(place, 'mallory', [alice], 2)
@@ -114,9 +114,9 @@ t.test('refuses a Welcome from a device that no registration lists', async (t) =
 t.test(
   'direct mode sends straight to the contact, and falls back to the home node',
   async (t) => {
-    const place = world(65)
-    const alice = await one(place, 'alice')
-    const bob = await one(place, 'bob')
+    const place = createWorld(65)
+    const alice = await openUser(place, 'alice')
+    const bob = await openUser(place, 'bob')
     for (const each of [alice, bob]) {
       await each.messenger.close()
       each.options = { isDirect: true }
@@ -161,9 +161,9 @@ t.test(
 )
 
 t.test('corrupted and replayed envelopes change nothing and block nothing', async (t) => {
-  const place = world(66)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(66)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await told(place, alice, bob, 'one')
   const take = place.office.direct.get(bob.address)
   const genuine = place.office.accepted.filter(({ recipient }) => recipient === 'bob')

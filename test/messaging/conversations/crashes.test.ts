@@ -4,7 +4,7 @@
  * the second message would be dropped as a replay and so be missing.
  */
 import t from 'tap'
-import { type Device, one, reopened, sayUntilSaid, type World, world } from './people.js'
+import { type Device, openUser, reopenUntilAlive, sendDespiteCrashes, type World, createWorld } from './people.js'
 
 interface Outcome {
   /** Whether the device reached the planned crash point. */
@@ -27,9 +27,9 @@ async function cutAt(
   isDurable: boolean,
   story: (place: World, alice: Device, bob: Device) => Promise<string | undefined>,
 ): Promise<Outcome> {
-  const place = world(afterCommits)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(afterCommits)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const device = name === 'alice' ? alice : bob
   device.cut = { afterCommits: device.commits + afterCommits, isDurable }
   const fault = await story(place, alice, bob).catch((error: Error) => error.message)
@@ -42,10 +42,10 @@ async function cutAt(
 }
 
 async function talk(place: World, alice: Device, bob: Device): Promise<string | undefined> {
-  await sayUntilSaid(alice, '@bob', 'a1')
-  await sayUntilSaid(alice, '@bob', 'a2')
+  await sendDespiteCrashes(alice, '@bob', 'a1')
+  await sendDespiteCrashes(alice, '@bob', 'a2')
   const reopenAll = async () => {
-    for (const each of [alice, bob]) if (!each.isAlive) await reopened(each)
+    for (const each of [alice, bob]) if (!each.isAlive) await reopenUntilAlive(each)
   }
   const until = async (device: Device, to: string, all: string) => {
     const isSo = async () => {
@@ -57,8 +57,8 @@ async function talk(place: World, alice: Device, bob: Device): Promise<string | 
     })
   }
   await until(bob, '@alice', 'a1 , a2 ')
-  await sayUntilSaid(bob, '@alice', 'b1')
-  await sayUntilSaid(alice, '@bob', 'a3')
+  await sendDespiteCrashes(bob, '@alice', 'b1')
+  await sendDespiteCrashes(alice, '@bob', 'a3')
   const ofAlice = 'a1 delivered, a2 delivered, a3 delivered, b1 '
   const ofBob = 'a1 , a2 , a3 , b1 delivered'
   await until(alice, '@bob', ofAlice)

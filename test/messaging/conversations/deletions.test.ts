@@ -1,15 +1,15 @@
 /** Tests deleting conversations when clocks differ, devices were offline, or a history transfer is running. */
 import t from 'tap'
-import { type Device, one, person, type World, world } from './people.js'
+import { type Device, openUser, openDevices, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
 /** Sets up a conversation in which bob, who has two devices, and carol have both written. */
 async function friends(seed: number) {
-  const place = world(seed)
-  const [phone, laptop] = await person(place, 'bob', 2)
-  const carol = await one(place, 'carol')
+  const place = createWorld(seed)
+  const [phone, laptop] = await openDevices(place, 'bob', 2)
+  const carol = await openUser(place, 'carol')
   if (phone === undefined || laptop === undefined) throw new Error('No devices.')
   await phone.messenger.send('carol', 'hello')
   await place.clock.pass(hourMs)

@@ -1,8 +1,8 @@
 import t from 'tap'
 import {
   displayNameFault,
-  looksOf,
-  typedDisplayName,
+  lookAlikeKeysOf,
+  normalizeDisplayName,
 } from '../../../client/messaging/contacts/display-names.js'
 
 t.test('accepts display names in many scripts', async (t) => {
@@ -20,7 +20,7 @@ t.test('accepts display names in many scripts', async (t) => {
     'Anna 2',
     'alice',
   ]) {
-    t.equal(displayNameFault(typedDisplayName(name), 'alice'), undefined, name)
+    t.equal(displayNameFault(normalizeDisplayName(name), 'alice'), undefined, name)
   }
 })
 
@@ -54,7 +54,7 @@ t.test('rejects display names that could deceive', async (t) => {
 
 t.test('detects look-alike names across scripts', async (t) => {
   const isAlike = (one: string, other: string) =>
-    looksOf(one).some((look) => looksOf(other).includes(look))
+    lookAlikeKeysOf(one).some((look) => lookAlikeKeysOf(other).includes(look))
   for (const [one, other] of [
     ['Anna Bell', 'anna.bell'],
     ['Ánna Bell', 'annabe11'],

@@ -11,7 +11,7 @@ import { Device, register, type World } from './people.js'
 
 type Version = '2cf1d87' | 'f24a687'
 
-export async function earlierMessenger(
+export async function loadReleasedMessenger(
   version: Version = '2cf1d87',
 ): Promise<typeof openMessenger> {
   // Below node_modules, the released code finds the packages that are installed here, so these tests need no registry.
@@ -57,7 +57,7 @@ async function unpack(version: Version, unpacked: URL): Promise<void> {
 }
 
 /** Registers a name with `count` devices that all run `program`, and opens them. */
-export async function earlierPerson(
+export async function openReleasedDevices(
   place: World,
   name: string,
   program: typeof openMessenger,
@@ -73,7 +73,7 @@ export async function earlierPerson(
 }
 
 /** Restarts the device with the current messenger, keeping its store. */
-export async function update(device: Device): Promise<void> {
+export async function upgradeClient(device: Device): Promise<void> {
   await device.messenger.close()
   device.program = (await import('../../../client/messaging/messenger.js')).openMessenger
   await device.open()

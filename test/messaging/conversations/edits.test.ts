@@ -1,12 +1,12 @@
 /** Tests that edited and deleted messages end up the same on all devices, in whatever order the updates arrive. */
 import t from 'tap'
-import { textVersionsMax } from '../../../client/messaging/runtime/limits.js'
+import { messageVersionsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
-import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
-import { type Device, one, person, world } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
+import { type Device, openUser, openDevices, createWorld } from './people.js'
 
 const hourMs = 3_600_000
-const earlier = await earlierMessenger()
+const earlier = await loadReleasedMessenger()
 
 /**
  * Returns the history as the user sees it: each text with its earlier versions in brackets, and the kinds of system
@@ -32,9 +32,9 @@ async function closeAll(...devices: readonly Device[]): Promise<void> {
 
 /** Sets up a conversation between bob and alice, who has two devices. */
 async function friends(seed: number) {
-  const place = world(seed)
-  const bob = await one(place, 'bob')
-  const [laptop, phone] = await person(place, 'alice', 2)
+  const place = createWorld(seed)
+  const bob = await openUser(place, 'bob')
+  const [laptop, phone] = await openDevices(place, 'alice', 2)
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   await laptop.messenger.send('bob', 'one')
   await place.clock.pass(hourMs)
@@ -69,7 +69,7 @@ t.test('handles an edit that overtakes its message, or whose message is lost or 
   const { key } = await laptop.messenger.send('bob', 'two')
   await laptop.messenger.edit(key, 'three')
   await clock.pass(hourMs)
-  office.turnAround('bob', bob.signer.publicKey)
+  office.reverseQueue('bob', bob.signer.publicKey)
   await bob.open()
   await clock.pass(hourMs)
   t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)'])
@@ -124,7 +124,7 @@ t.test('a deleted message becomes a system message and does not reappear', async
   await clock.pass(60_000)
   await laptop.messenger.deleteForAll(early.key)
   await clock.pass(hourMs)
-  office.turnAround('bob', bob.signer.publicKey)
+  office.reverseQueue('bob', bob.signer.publicKey)
   await bob.open()
   await clock.pass(2 * hourMs)
   t.strictSame(await seen(bob, '@alice'), ['one', 'deleted'])
@@ -133,7 +133,7 @@ t.test('a deleted message becomes a system message and does not reappear', async
   await laptop.messenger.send('carol', 'Are you there?')
   const unsent = await lastOf(laptop, '@carol')
   await laptop.messenger.deleteForAll(unsent.key)
-  const carol = await one(laptop.world, 'carol')
+  const carol = await openUser(laptop.world, 'carol')
   await clock.pass(2 * hourMs)
   t.strictSame(carol.messenger.conversations(), [])
   await closeAll(bob, laptop, phone, carol)
@@ -152,7 +152,7 @@ for (const ending of ['deleted', 'deleted on another device', 'expired'] as cons
       office.dropped.clear()
     }
     const { key } = await laptop.messenger.send('bob', 'secret 0')
-    for (let i = 1; i <= textVersionsMax + 2; i++) await laptop.messenger.edit(key, `secret ${i}`)
+    for (let i = 1; i <= messageVersionsMax + 2; i++) await laptop.messenger.edit(key, `secret ${i}`)
     if (ending === 'expired') await bob.messenger.send('alice', 'this carries the timer')
     await clock.pass(hourMs)
     if (ending === 'expired') await bob.messenger.noteShown([key.replace('@bob', '@alice')])
@@ -169,10 +169,10 @@ for (const ending of ['deleted', 'deleted on another device', 'expired'] as cons
 }
 
 t.test('an older client gets an edit as a new message, and no deletion', async (t) => {
-  const place = world(324)
+  const place = createWorld(324)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
-  const [carol] = await earlierPerson(place, 'carol', earlier)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const [carol] = await openReleasedDevices(place, 'carol', earlier)
   if (carol === undefined) throw new Error('No device.')
   const group = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
   await clock.pass(hourMs)

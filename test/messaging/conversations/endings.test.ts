@@ -3,15 +3,15 @@
  * expire.
  */
 import t from 'tap'
-import { type Device, one, register, type World, world } from './people.js'
+import { type Device, openUser, register, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
 /** Sets up a conversation between alice and bob with a message lifetime of one hour. */
 async function friends(seed: number) {
-  const place = world(seed)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(seed)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await place.clock.pass(hourMs)
   await bob.messenger.acceptRequest('@alice')

@@ -5,11 +5,11 @@
 import t from 'tap'
 import type { openMessenger } from '../../../client/messaging/messenger.js'
 import { matches } from '../../support/matches.js'
-import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
-import { one, world } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './earlier-messenger.js'
+import { openUser, createWorld } from './people.js'
 
 const hourMs = 3_600_000
-const found = await earlierMessenger()
+const found = await loadReleasedMessenger()
 const skip = typeof found === 'string' ? found : false
 
 const filled = (byte: number) => new Uint8Array(32).fill(byte)
@@ -27,9 +27,9 @@ const photo = {
 }
 
 t.test('sends a file without a caption', async (t) => {
-  const place = world(331)
+  const place = createWorld(331)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   const { key, file } = await alice.messenger.send('bob', '', { file: photo })
   t.equal(file?.name, 'tea.jpg')
   await clock.pass(hourMs)
@@ -49,16 +49,16 @@ t.test('sends a file without a caption', async (t) => {
 })
 
 t.test('an older client gets a placeholder text for the file', { skip }, async (t) => {
-  const place = world(332)
+  const place = createWorld(332)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const [bob] = await earlierPerson(place, 'bob', found as typeof openMessenger)
+  const alice = await openUser(place, 'alice')
+  const [bob] = await openReleasedDevices(place, 'bob', found as typeof openMessenger)
   if (bob === undefined) throw new Error('No device.')
   await alice.messenger.send('bob', 'Look', { file: photo })
   await clock.pass(hourMs)
   t.strictSame(await bob.texts('@alice'), ['Photo: update to see it\nLook'])
   matches(t, await alice.messenger.history('@bob'), [{ state: 'delivered' }])
-  await update(bob)
+  await upgradeClient(bob)
   await alice.messenger.send('bob', 'one')
   await clock.pass(hourMs)
   await alice.messenger.send('bob', '', { file: photo })

@@ -2,15 +2,15 @@
 import t from 'tap'
 import { decodeContent } from '../../../client/messaging/content/content.js'
 import { decodeInner } from '../../../client/messaging/content/envelope-content.js'
-import { open } from '../../../client/messaging/envelope/envelope.js'
+import { openEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import type { MailboxOptions } from '../../../client/messaging/mail/mail.js'
 import { type MessengerOptions, openMessenger } from '../../../client/messaging/messenger.js'
 import { openEngine } from '../../../client/messaging/mls/engine.js'
 import { decodeGroup, type Group } from '../../../client/messaging/mls/group.js'
-import { join } from '../../../client/messaging/mls/joining.js'
-import { messageFacts, receive } from '../../../client/messaging/mls/messages.js'
+import { joinGroup } from '../../../client/messaging/mls/joining.js'
+import { readMessageHeader, receive } from '../../../client/messaging/mls/messages.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { Device, federationId, one, register, type World, world } from './people.js'
+import { Device, federationId, openUser, register, type World, createWorld } from './people.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -43,13 +43,13 @@ async function stealHome(
     const groups: Group[] = states.map(({ state }) => decodeGroup(engine, state))
     const texts = new Set<string>()
     for (const { envelope } of office.accepted) {
-      const opened = await open(envelope, { federationId, name }, [opener])
+      const opened = await openEnvelope(envelope, { federationId, name }, [opener])
       const inner = opened && decodeInner(opened)
       if (inner?.kind !== 'mls') continue
-      const facts = messageFacts(inner.message)
+      const facts = readMessageHeader(inner.message)
       if (facts?.kind === 'welcome') {
         const own = packages.find(({ key }) => facts.keyPackageRefs.map(bytesToHex).includes(key))
-        if (own !== undefined) groups.push((await join(engine, inner.message, own)).group)
+        if (own !== undefined) groups.push((await joinGroup(engine, inner.message, own)).group)
         continue
       }
       for (const [i, group] of groups.entries()) {
@@ -69,8 +69,8 @@ const lastResortsOf = async ({ memory }: Device) =>
   (await memory.all('packages')).filter(({ isLastResort }) => isLastResort)
 
 t.test('a thief gradually loses access to a chat that began with the last-resort key package', async (t) => {
-  const place = world(701)
-  const alice = await one(place, 'alice')
+  const place = createWorld(701)
+  const alice = await openUser(place, 'alice')
   const { device: bob, steal } = await victim(place, 'bob')
   const write = async (text: string, thenMs: number) => {
     await alice.messenger.send('bob', text)
@@ -95,8 +95,8 @@ t.test('a thief gradually loses access to a chat that began with the last-resort
 })
 
 t.test('a Welcome for a replaced last-resort key package still opens after 27 days in transit', async (t) => {
-  const place = world(702)
-  const [alice, carol] = [await one(place, 'alice'), await one(place, 'carol')]
+  const place = createWorld(702)
+  const [alice, carol] = [await openUser(place, 'alice'), await openUser(place, 'carol')]
   const { device: bob } = await victim(place, 'bob')
   await alice.messenger.send('bob', 'hello')
   await place.clock.pass(minuteMs)
@@ -112,8 +112,8 @@ t.test('a Welcome for a replaced last-resort key package still opens after 27 da
 })
 
 t.test('keeps the old secret while a home node may still serve its key package', async (t) => {
-  const place = world(703)
-  const alice = await one(place, 'alice')
+  const place = createWorld(703)
+  const alice = await openUser(place, 'alice')
   const bob = new Device(place, 'bob')
   register(place, 'bob', [bob], 1)
   const silent = {
@@ -151,12 +151,12 @@ t.test('keeps the old secret while a home node may still serve its key package',
 })
 
 t.test('strangers cause at most one new last-resort key package a day', async (t) => {
-  const place = world(704)
+  const place = createWorld(704)
   const { device: bob } = await victim(place, 'bob')
   await place.clock.pass(dayMs + minuteMs)
   for (const name of ['mallory', 'trudy', 'oscar']) {
     place.office.loseKeyPackages('bob')
-    await (await one(place, name)).messenger.send('bob', 'hi')
+    await (await openUser(place, name)).messenger.send('bob', 'hi')
     await place.clock.pass(minuteMs)
     await bob.messenger.close()
     await bob.open()
@@ -168,10 +168,10 @@ t.test('strangers cause at most one new last-resort key package a day', async (t
 })
 
 t.test('makes no leaf update in a message request or for a blocked name', async (t) => {
-  const place = world(705)
-  const bob = await one(place, 'bob')
-  await (await one(place, 'mallory')).messenger.send('bob', 'hi')
-  await (await one(place, 'trudy')).messenger.send('bob', 'hi')
+  const place = createWorld(705)
+  const bob = await openUser(place, 'bob')
+  await (await openUser(place, 'mallory')).messenger.send('bob', 'hi')
+  await (await openUser(place, 'trudy')).messenger.send('bob', 'hi')
   await place.clock.pass(minuteMs)
   await bob.messenger.acceptRequest('@trudy')
   await bob.messenger.block('trudy')
@@ -183,9 +183,9 @@ t.test('makes no leaf update in a message request or for a blocked name', async 
 })
 
 t.test('each member updates its leaf after joining, then monthly while the group is in use', async (t) => {
-  const place = world(706)
-  const alice = await one(place, 'alice')
-  const others = [await one(place, 'bob'), await one(place, 'carol')]
+  const place = createWorld(706)
+  const alice = await openUser(place, 'alice')
+  const others = [await openUser(place, 'bob'), await openUser(place, 'carol')]
   const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
   await place.clock.pass(minuteMs)
   for (const { messenger } of others) await messenger.acceptRequest(key)

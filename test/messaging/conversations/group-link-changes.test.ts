@@ -5,7 +5,7 @@
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { matches } from '../../support/matches.js'
-import { type Device, one, type World, world } from './people.js'
+import { type Device, openUser, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -22,8 +22,8 @@ async function close(...devices: readonly Device[]): Promise<void> {
 
 /** Sets up a group of alice and bob with a join link, which by default admits anyone. */
 async function walks(place: World, entry: 'by-hand' | 'anybody' = 'anybody') {
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const group = await alice.messenger.createGroup('Walks', ['bob'])
   await place.clock.until(() => bob.messenger.conversation(group) !== undefined, 'bob is in')
   await bob.messenger.acceptRequest(group)
@@ -34,15 +34,15 @@ async function walks(place: World, entry: 'by-hand' | 'anybody' = 'anybody') {
 }
 
 t.test('a member who joined later does not admit a user who was removed earlier', async (t) => {
-  const place = world(3721)
+  const place = createWorld(3721)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place)
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   await eve.messenger.join(link)
   await clock.until(() => isIn(eve, group), 'eve is in')
   await alice.messenger.remove(group, 'eve')
   await clock.until(() => !isIn(eve, group), 'eve is out')
-  const frank = await one(place, 'frank')
+  const frank = await openUser(place, 'frank')
   await frank.messenger.join(link)
   await clock.until(() => entryAt(frank, group) === 'anybody', 'frank is in')
 
@@ -55,10 +55,10 @@ t.test('a member who joined later does not admit a user who was removed earlier'
 })
 
 t.test('a recreated group does not admit a user who was removed from the old one', async (t) => {
-  const place = world(3725)
+  const place = createWorld(3725)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place)
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   await eve.messenger.join(link)
   await clock.until(() => isIn(eve, group), 'eve is in')
   await alice.messenger.remove(group, 'eve')
@@ -75,7 +75,7 @@ t.test('a recreated group does not admit a user who was removed from the old one
 })
 
 t.test('a member who was offline for weeks learns that the link is turned off', async (t) => {
-  const place = world(3722)
+  const place = createWorld(3722)
   const { clock } = place
   const { alice, bob, group } = await walks(place)
   await bob.messenger.close()
@@ -88,7 +88,7 @@ t.test('a member who was offline for weeks learns that the link is turned off', 
 })
 
 t.test('a link set with a timestamp far in the future can still be turned off', async (t) => {
-  const place = world(3723)
+  const place = createWorld(3723)
   const { clock } = place
   const { alice, bob, group } = await walks(place)
   let aheadMs = 0
@@ -107,10 +107,10 @@ t.test('a link set with a timestamp far in the future can still be turned off', 
 })
 
 t.test('a request made with the old link is not admitted under the rule of the new one', async (t) => {
-  const place = world(3724)
+  const place = createWorld(3724)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'by-hand')
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   await alice.messenger.close()
   const mail = place.office.mail(alice.address, () => true)
   let isSilent = true
@@ -131,10 +131,10 @@ t.test('a request made with the old link is not admitted under the rule of the n
 })
 
 t.test('the link keeps working when a member names a successor group that the others are not in', async (t) => {
-  const place = world(3726)
+  const place = createWorld(3726)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place)
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   await bob.messenger.close()
   const mail = place.office.mail(bob.address, () => true)
   const withheld = new Set(['alice'])
@@ -155,7 +155,7 @@ t.test('the link keeps working when a member names a successor group that the ot
 })
 
 t.test('a deleted group reappears when the user is invited again', async (t) => {
-  const place = world(3727)
+  const place = createWorld(3727)
   const { clock } = place
   const { alice, bob, group } = await walks(place)
   await alice.messenger.remove(group, 'bob')

@@ -4,16 +4,16 @@
 import t from 'tap'
 import { deadlineIn } from '../../../client/core/waiting.js'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
-import { encodeKnock, linkProof } from '../../../client/messaging/content/knock.js'
-import { seal } from '../../../client/messaging/envelope/envelope.js'
-import { knocksMax } from '../../../client/messaging/runtime/limits.js'
-import { noteText } from '../../../client/tui/text/show-messages.js'
+import { encodeJoinRequest, linkProof } from '../../../client/messaging/content/knock.js'
+import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
+import { joinRequestsMax } from '../../../client/messaging/runtime/limits.js'
+import { formatSystemMessage } from '../../../client/tui/text/show-messages.js'
 import { parseGroupLink } from '../../../proto/invites/group-link.js'
 import { matches } from '../../support/matches.js'
-import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
-import { Device, federationId, one, person, register, type World, world } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
+import { Device, federationId, openUser, openDevices, register, type World, createWorld } from './people.js'
 
-const found = await earlierMessenger()
+const found = await loadReleasedMessenger()
 const skip = typeof found === 'string' ? found : false
 
 const knocking = (device: Device, group: string) =>
@@ -30,14 +30,14 @@ async function knockAs(place: World, name: string, to: Device, link: string): Pr
   const { clock, office, random } = place
   const stranger = new Device(place, name)
   register(place, name, [stranger], 1)
-  const message = encodeKnock(federationId, stranger.signer, {
+  const message = encodeJoinRequest(federationId, stranger.signer, {
     id: random(16),
     link: linkProof(parseGroupLink(federationId, link).secret),
     name,
     deviceKey: stranger.signer.publicKey,
     sentAtMs: clock.nowMs(),
   })
-  const envelope = await seal({
+  const envelope = await sealEnvelope({
     federationId,
     name: to.name,
     deviceKeys: [to.signer.publicKey],
@@ -50,8 +50,8 @@ async function knockAs(place: World, name: string, to: Device, link: string): Pr
 
 /** Sets up a group of alice and bob with a join link. */
 async function walks(place: World, entry: 'by-hand' | 'known' | 'anybody') {
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const group = await alice.messenger.createGroup('Walks', ['bob'])
   await place.clock.until(() => bob.messenger.conversation(group) !== undefined, 'bob is in')
   await bob.messenger.acceptRequest(group)
@@ -63,10 +63,10 @@ async function walks(place: World, entry: 'by-hand' | 'known' | 'anybody') {
 }
 
 t.test('a link holder asks to join, a member approves, and she receives the next message', async (t) => {
-  const place = world(3701)
+  const place = createWorld(3701)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'by-hand')
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   t.match(link, /^rookery-group:[a-z2-7]+$/)
 
   const asked = await eve.messenger.join(`Come to ${link.slice(0, 40)}\n${link.slice(40)} soon`)
@@ -88,11 +88,11 @@ t.test('a link holder asks to join, a member approves, and she receives the next
 })
 
 t.test('contacts of a member are admitted automatically, and strangers wait for approval', async (t) => {
-  const place = world(3702)
+  const place = createWorld(3702)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'known')
-  const friend = await one(place, 'friend')
-  const stranger = await one(place, 'stranger')
+  const friend = await openUser(place, 'friend')
+  const stranger = await openUser(place, 'stranger')
   await bob.messenger.send('friend', 'Come along')
   await clock.until(async () => (await friend.texts('@bob')).length === 1, 'they know each other')
   // The requests go to alice, who knows neither user.
@@ -115,16 +115,16 @@ t.test('contacts of a member are admitted automatically, and strangers wait for 
 t.test(
   'members see how each user joined, and a newcomer sees whether she knows any member',
   async (t) => {
-    const place = world(3720)
+    const place = createWorld(3720)
     const { clock } = place
     const { alice, bob, group, link } = await walks(place, 'known')
     const [friend, stranger, late] = [
-      await one(place, 'friend'),
-      await one(place, 'stranger'),
-      await one(place, 'late'),
+      await openUser(place, 'friend'),
+      await openUser(place, 'stranger'),
+      await openUser(place, 'late'),
     ]
     const notes = async (device: Device) =>
-      (await device.messenger.history(group)).filter(({ note }) => note !== undefined).map(noteText)
+      (await device.messenger.history(group)).filter(({ note }) => note !== undefined).map(formatSystemMessage)
     const comes = async (device: Device) => {
       await clock.until(() => isIn(device, group), `${device.name} is in`)
       await clock.pass(60_000)
@@ -161,10 +161,10 @@ t.test(
 )
 
 t.test('a request shows as unanswered after a week, and can still be approved', async (t) => {
-  const place = world(3721)
+  const place = createWorld(3721)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'by-hand')
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   const state = () => eve.messenger.joining().map((one) => one.state)
   await eve.messenger.join(link)
   await clock.pass(7 * 86_400_000 - 60_000)
@@ -181,10 +181,10 @@ t.test('a request shows as unanswered after a week, and can still be approved', 
 })
 
 t.test('an open link admits anyone, but a removed user needs approval', async (t) => {
-  const place = world(3703)
+  const place = createWorld(3703)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'anybody')
-  const [eve, tablet] = await person(place, 'eve', 2)
+  const [eve, tablet] = await openDevices(place, 'eve', 2)
   if (eve === undefined || tablet === undefined) throw new Error('No devices.')
   await eve.messenger.join(link)
   await clock.until(() => isIn(eve, group) && isIn(tablet, group), 'on both devices')
@@ -200,10 +200,10 @@ t.test('an open link admits anyone, but a removed user needs approval', async (t
 })
 
 t.test('tells the requester that the link was replaced or turned off', async (t) => {
-  const place = world(3704)
+  const place = createWorld(3704)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'anybody')
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   await bob.messenger.changeLink(group, { isNew: true })
   t.not(await bob.messenger.link(group), link)
   await clock.until(async () => (await alice.messenger.link(group)) !== link, 'alice knows it')
@@ -224,17 +224,17 @@ t.test('tells the requester that the link was replaced or turned off', async (t)
 })
 
 t.test('asks the next member if the first one named in the link has left', async (t) => {
-  const place = world(3705)
+  const place = createWorld(3705)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'anybody')
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   await bob.messenger.remove(group, 'alice')
   await clock.until(() => !isIn(alice, group), 'alice is out')
   await eve.messenger.join(link)
   await clock.until(() => isIn(eve, group), 'bob lets her in', 600_000)
   t.strictSame(eve.messenger.conversation(group)?.members, ['bob'])
 
-  const carol = await one(place, 'carol')
+  const carol = await openUser(place, 'carol')
   await bob.messenger.leave(group)
   await carol.messenger.join(link)
   const state = () => carol.messenger.joining()[0]?.state
@@ -243,10 +243,10 @@ t.test('asks the next member if the first one named in the link has left', async
 })
 
 t.test('two members can approve the same request concurrently', async (t) => {
-  const place = world(3706)
+  const place = createWorld(3706)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'by-hand')
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   await eve.messenger.join(link)
   const isSeen = () => [alice, bob].every((each) => knocking(each, group).includes('eve'))
   await clock.until(isSeen, 'both see her')
@@ -271,9 +271,9 @@ t.test('two members can approve the same request concurrently', async (t) => {
 })
 
 t.test('a truncated or mistyped link sends no request', async (t) => {
-  const place = world(3707)
+  const place = createWorld(3707)
   const { alice, bob, link } = await walks(place, 'anybody')
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   for (const length of [0, 1, 14, 15, 16, 40, link.length - 1]) {
     const cut = eve.messenger.join(link.slice(0, length))
     await t.rejects(cut, { code: 'invalid-input' }, `${length} characters`)
@@ -285,25 +285,25 @@ t.test('a truncated or mistyped link sends no request', async (t) => {
 })
 
 t.test('a flood of requests from strangers does not keep a contact out', async (t) => {
-  const place = world(3708)
+  const place = createWorld(3708)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'known')
-  const friend = await one(place, 'friend')
+  const friend = await openUser(place, 'friend')
   await alice.messenger.send('friend', 'Come along')
   await clock.until(async () => (await friend.texts('@alice')).length === 1, 'they know each other')
-  for (let i = 0; i < knocksMax + 3; i++) await knockAs(place, `stranger${i}`, alice, link)
-  await clock.until(() => knocking(alice, group).length === knocksMax, 'so many are heard')
+  for (let i = 0; i < joinRequestsMax + 3; i++) await knockAs(place, `stranger${i}`, alice, link)
+  await clock.until(() => knocking(alice, group).length === joinRequestsMax, 'so many are heard')
   await friend.messenger.join(link)
   await clock.until(() => isIn(friend, group), 'the friend comes in')
-  t.equal(knocking(alice, group).length, knocksMax)
+  t.equal(knocking(alice, group).length, joinRequestsMax)
   await close(alice, bob, friend)
 })
 
 t.test('ignores a request from a device that its name does not list', async (t) => {
-  const place = world(3709)
+  const place = createWorld(3709)
   const { clock } = place
   const { alice, bob, group, link } = await walks(place, 'anybody')
-  const eve = await one(place, 'eve')
+  const eve = await openUser(place, 'eve')
   const thief = new Device(place, 'eve')
   await thief.open()
   await thief.messenger.join(link)
@@ -316,11 +316,11 @@ t.test('ignores a request from a device that its name does not list', async (t) 
 
 t.test('a member with an older client sees only that a user has joined', { skip }, async (t) => {
   if (typeof found === 'string') return
-  const place = world(3710)
+  const place = createWorld(3710)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const [olga] = await earlierPerson(place, 'olga', found)
-  const eve = await one(place, 'eve')
+  const alice = await openUser(place, 'alice')
+  const [olga] = await openReleasedDevices(place, 'olga', found)
+  const eve = await openUser(place, 'eve')
   if (olga === undefined) throw new Error('No device.')
   const group = await alice.messenger.createGroup('Walks', ['olga'])
   await clock.until(() => olga.messenger.conversation(group) !== undefined, 'olga is in')

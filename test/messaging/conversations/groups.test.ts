@@ -5,13 +5,13 @@ import { decodeGroup } from '../../../client/messaging/mls/group.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { matches } from '../../support/matches.js'
 import { encryptionKeyOf, withCopiedKey } from '../copied-key.js'
-import { Device, one, person, register, world } from './people.js'
+import { Device, openUser, openDevices, register, createWorld } from './people.js'
 import { noFaults } from './post-office.js'
-import { closeAll, joined, three } from './three-members.js'
+import { closeAll, joined, createGroupOfThree } from './three-members.js'
 
 t.test('tracks the delivery of a group message per member', async (t) => {
-  const place = world(21)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(21)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   t.strictSame(bob.messenger.conversation(key)?.title, 'Walks')
   t.equal(bob.messenger.conversation(key)?.creator, 'alice')
   await bob.messenger.sendGroup(key, 'To the lake?')
@@ -30,8 +30,8 @@ t.test('tracks the delivery of a group message per member', async (t) => {
 })
 
 t.test('the first message of a new group is shown after the note that the reader joined', async (t) => {
-  const place = world(30)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(30)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   place.office.faults = { ...noFaults, delayMsMax: 2_000 }
   let key = ''
   const begun = alice.messenger.createGroup('Walks', ['bob']).then((made) => {
@@ -53,8 +53,8 @@ t.test('the first message of a new group is shown after the note that the reader
 })
 
 t.test('envelopes to several members are sent one by one, the first without delay', async (t) => {
-  const place = world(29)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(29)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   await place.clock.pass(60_000)
   const mail = place.office.mail(alice.address, () => true)
   const sentAtMs = new Map<string, number>()
@@ -79,10 +79,10 @@ t.test('envelopes to several members are sent one by one, the first without dela
 })
 
 t.test('if two changes race, one wins the commit slot and the other is redone on top of it', async (t) => {
-  const place = world(22)
-  const { alice, bob, carol, key } = await three(place)
-  const dave = await one(place, 'dave')
-  const erin = await one(place, 'erin')
+  const place = createWorld(22)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
+  const erin = await openUser(place, 'erin')
   await Promise.all([bob.messenger.invite(key, ['dave']), carol.messenger.invite(key, ['erin'])])
   for (const each of [alice, bob, carol, dave, erin]) {
     const others = ['alice', 'bob', 'carol', 'dave', 'erin'].filter((name) => name !== each.name)
@@ -100,9 +100,9 @@ t.test('if two changes race, one wins the commit slot and the other is redone on
 t.test('a member that crashes while changing a group resumes the change', async (t) => {
   for (const isDurable of [false, true]) {
     for (let at = 1; at <= 4; at++) {
-      const place = world(40 + at)
-      const { alice, bob, carol, key } = await three(place)
-      const dave = await one(place, 'dave')
+      const place = createWorld(40 + at)
+      const { alice, bob, carol, key } = await createGroupOfThree(place)
+      const dave = await openUser(place, 'dave')
       await bob.messenger.invite(key, ['dave'])
       bob.cut = { afterCommits: bob.commits + at, isDurable }
       const isIn = joined(dave.messenger, key, ['alice', 'bob', 'carol'])
@@ -117,10 +117,10 @@ t.test('a member that crashes while changing a group resumes the change', async 
 })
 
 t.test('follows a commit that only the sequencer has because its sender crashed', async (t) => {
-  const place = world(29)
-  const { alice, bob, carol, key } = await three(place)
-  await one(place, 'dave')
-  const erin = await one(place, 'erin')
+  const place = createWorld(29)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  await openUser(place, 'dave')
+  const erin = await openUser(place, 'erin')
   await place.clock.pass(60_000)
   await bob.messenger.invite(key, ['dave'])
   // Bob crashes after the commit is durable and has won its slot, so he sends it to no other member.
@@ -137,9 +137,9 @@ t.test('follows a commit that only the sequencer has because its sender crashed'
 })
 
 t.test('a member that missed a commit buffers later messages, fetches the commit and reads them', async (t) => {
-  const place = world(30)
-  const { alice, bob, carol, key } = await three(place)
-  const dave = await one(place, 'dave')
+  const place = createWorld(30)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
   place.office.swallowed.add('carol')
   await bob.messenger.invite(key, ['dave'])
   await place.clock.until(joined(dave.messenger, key, ['alice', 'bob', 'carol']), 'dave in')
@@ -156,8 +156,8 @@ t.test('a member that missed a commit buffers later messages, fetches the commit
 })
 
 t.test('a removed member reads nothing further, and a leaving member is removed by another', async (t) => {
-  const place = world(23)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(23)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   await alice.messenger.sendGroup(key, 'Hello')
   await place.clock.until(async () => (await carol.texts(key)).length === 1, 'carol reads')
   await bob.messenger.remove(key, 'carol')
@@ -192,10 +192,10 @@ t.test('a removed member reads nothing further, and a leaving member is removed 
 })
 
 t.test('a member who was offline, removed and invited again reads the messages from before the removal', async (t) => {
-  const place = world(27)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const carol = await one(place, 'carol')
+  const place = createWorld(27)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const carol = await openUser(place, 'carol')
   await bob.messenger.close()
   const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
   await place.clock.pass(60_000)
@@ -215,8 +215,8 @@ t.test('a member who was offline, removed and invited again reads the messages f
 })
 
 t.test('a new title reaches all members', async (t) => {
-  const place = world(24)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(24)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   await carol.messenger.rename(key, 'Long walks')
   for (const each of [alice, bob, carol]) {
     await place.clock.until(
@@ -229,8 +229,8 @@ t.test('a new title reaches all members', async (t) => {
 })
 
 t.test('a group whose sequencer is gone can be recreated, and the old group names its successor', async (t) => {
-  const place = world(25)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(25)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   const next = await bob.messenger.recreate(key, 'The home of alice is gone.')
   await place.clock.until(() => carol.messenger.conversation(key)?.successor === next, 'carol told')
   await place.clock.until(joined(carol.messenger, next, ['alice', 'bob']), 'carol in')
@@ -243,9 +243,9 @@ t.test('a group whose sequencer is gone can be recreated, and the old group name
 })
 
 t.test('creates no group if one of the members cannot be reached', async (t) => {
-  const place = world(26)
-  const alice = await one(place, 'alice')
-  await one(place, 'bob')
+  const place = createWorld(26)
+  const alice = await openUser(place, 'alice')
+  await openUser(place, 'bob')
   await t.rejects(alice.messenger.createGroup('Two', ['bob', 'nobody']), { code: 'unknown-name' })
   t.strictSame(alice.messenger.conversations(), [])
   await alice.messenger.close()
@@ -254,8 +254,8 @@ t.test('creates no group if one of the members cannot be reached', async (t) => 
 t.test(
   'a new device joins a direct conversation whose creator has left the sequencer',
   async (t) => {
-    const place = world(54)
-    const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+    const place = createWorld(54)
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
     await alice.messenger.send('bob', 'before')
     await place.clock.until(async () => (await bob.texts('@alice')).length === 1, 'before')
     const second = new Device(place, 'alice')
@@ -284,9 +284,9 @@ t.test(
 )
 
 t.test('removes a device of a contact that is no longer listed', async (t) => {
-  const place = world(28)
-  const [laptop, phone] = await person(place, 'alice', 2)
-  const bob = await one(place, 'bob')
+  const place = createWorld(28)
+  const [laptop, phone] = await openDevices(place, 'alice', 2)
+  const bob = await openUser(place, 'bob')
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   await bob.messenger.send('alice', 'hello')
   await place.clock.until(async () => (await phone.texts('@bob')).length === 1, 'hello')
@@ -310,9 +310,9 @@ t.test('removes a device of a contact that is no longer listed', async (t) => {
 })
 
 t.test('does not remove an active member when a node reports the invitation as expired', async (t) => {
-  const place = world(36)
-  const { alice, bob, carol, key } = await three(place)
-  const dave = await one(place, 'dave')
+  const place = createWorld(36)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
   await carol.messenger.close()
   carol.options = {
     mail: {
@@ -335,9 +335,9 @@ t.test('does not remove an active member when a node reports the invitation as e
 t.test(
   'an invited device that copies a member’s key is left out, and the others join',
   async (t) => {
-    const place = world(27)
-    const { alice, bob, carol, key } = await three(place)
-    const dave = await one(place, 'dave')
+    const place = createWorld(27)
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    const dave = await openUser(place, 'dave')
     const mallory = new Device(place, 'mallory')
     register(place, 'mallory', [mallory], 1)
     const engine = await openEngine({

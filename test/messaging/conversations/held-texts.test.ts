@@ -3,7 +3,7 @@
  */
 import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/runtime/limits.js'
-import { Device, one, register, type World, world } from './people.js'
+import { Device, openUser, register, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -22,8 +22,8 @@ async function said(place: World, from: Device, to: Device, text: string): Promi
 
 /** Sets up a conversation in which bob and eve have both written, with nothing left in flight. */
 async function friends(seed: number) {
-  const place = world(seed)
-  const [bob, eve] = [await one(place, 'bob'), await one(place, 'eve')]
+  const place = createWorld(seed)
+  const [bob, eve] = [await openUser(place, 'bob'), await openUser(place, 'eve')]
   await said(place, eve, bob, 'one')
   await said(place, bob, eve, 'two')
   await place.clock.pass(2 * hourMs)
@@ -42,8 +42,8 @@ async function writeTooMuch(from: Device, to: string): Promise<void> {
 
 for (const seed of [201, 202]) {
   t.test(`delivers withheld messages if the sender is accepted before it learns of them (seed ${seed})`, async (t) => {
-    const place = world(seed)
-    const [bob, bot] = [await one(place, 'bob'), await one(place, 'bot')]
+    const place = createWorld(seed)
+    const [bob, bot] = [await openUser(place, 'bob'), await openUser(place, 'bot')]
     await writeTooMuch(bot, 'bob')
     await place.clock.pass(20_000)
     t.equal((await bob.texts('@bot')).length, 20)
@@ -79,7 +79,7 @@ t.test('delivers a withheld message if the resend request overtakes the held not
   await bob.messenger.unblock('eve')
   await clock.pass(60_000)
   t.equal(place.office.waiting('eve', eve.signer.publicKey), 2, 'held, and wanted')
-  place.office.turnAround('eve', eve.signer.publicKey)
+  place.office.reverseQueue('eve', eve.signer.publicKey)
   await eve.open()
   await clock.pass(2 * hourMs)
   t.strictSame(await bob.texts('@eve'), ['one', 'two', 'three'])
@@ -127,9 +127,9 @@ t.test('resends a withheld message with the next one after the recipient has rep
 })
 
 t.test('delivers the withheld messages of a dismissed stranger who is accepted later', async (t) => {
-  const place = world(207)
+  const place = createWorld(207)
   const { clock } = place
-  const [bob, bot] = [await one(place, 'bob'), await one(place, 'bot')]
+  const [bob, bot] = [await openUser(place, 'bob'), await openUser(place, 'bot')]
   await writeTooMuch(bot, 'bob')
   await clock.pass(3 * hourMs)
   await bob.messenger.dismissRequest('@bot')

@@ -1,7 +1,7 @@
 /** Lets a test act as a member whose client ignores the rules. */
 import { type Content, encodeContent } from '../../../client/messaging/content/content.js'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
-import { seal } from '../../../client/messaging/envelope/envelope.js'
+import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { commit } from '../../../client/messaging/mls/committing.js'
 import { type Engine, openEngine } from '../../../client/messaging/mls/engine.js'
 import {
@@ -45,7 +45,7 @@ function forgerOf(engine: Engine, state: Group): Forger {
 async function deliver(victim: Device, message: Uint8Array, storedAtMs: number): Promise<void> {
   const { random, office } = victim.world
   const deviceKeys = [victim.signer.publicKey]
-  const envelope = await seal({
+  const envelope = await sealEnvelope({
     federationId,
     name: victim.name,
     deviceKeys,
@@ -119,7 +119,7 @@ export function closeAtEnd(t: { teardown(run: () => unknown): void }, ...devices
 }
 
 /** Returns everything that the user sees of a conversation. */
-export async function shown({ messenger }: Device, key: string) {
+export async function visibleState({ messenger }: Device, key: string) {
   const history = await messenger.history(key, { limit: 200 })
   const messages = history.map(({ state: _, deliveries: __, ...message }) => message)
   return { conversation: messenger.conversation(key), messages, profiles: messenger.profiles() }

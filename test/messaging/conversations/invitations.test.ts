@@ -4,7 +4,7 @@
  */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { type Device, one, person, world } from './people.js'
+import { type Device, openUser, openDevices, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -27,10 +27,10 @@ for (const [what, isInvitedLater] of [
   ['that invites', true],
 ] as const) {
   t.test(`a group ${what} a user who is offline for 43 days repeats the invitation`, async (t) => {
-    const place = world(501)
+    const place = createWorld(501)
     const { clock } = place
-    const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
-    const dave = await one(place, 'dave')
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    const dave = await openUser(place, 'dave')
     await clock.pass(dayMs)
     await dave.messenger.close()
     const names = isInvitedLater ? ['bob'] : ['bob', 'dave']
@@ -75,9 +75,9 @@ for (const [what, isInvitedLater] of [
 }
 
 t.test('repeats an invitation whose home node is unresponsive when it expires', async (t) => {
-  const place = world(506)
+  const place = createWorld(506)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await clock.pass(hourMs)
   await bob.messenger.close()
   const group = await alice.messenger.createGroup('Walks', ['bob'])
@@ -94,10 +94,10 @@ t.test('repeats an invitation whose home node is unresponsive when it expires', 
 })
 
 t.test('repeats an invitation for both devices of a name', async (t) => {
-  const place = world(508)
+  const place = createWorld(508)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bobs = await person(place, 'bob', 2)
+  const alice = await openUser(place, 'alice')
+  const bobs = await openDevices(place, 'bob', 2)
   await clock.pass(hourMs)
   await closeAll(...bobs)
   const group = await alice.messenger.createGroup('Walks', ['bob'])
@@ -112,10 +112,10 @@ t.test('repeats an invitation for both devices of a name', async (t) => {
 })
 
 t.test('a sender who was offline learns from nodes that a re-invited member got her message', async (t) => {
-  const place = world(509)
+  const place = createWorld(509)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
-  const carol = await one(place, 'carol')
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const carol = await openUser(place, 'carol')
   const group = await bob.messenger.createGroup('Walks', ['alice', 'carol'])
   await clock.pass(hourMs)
   for (const each of [alice, carol]) await each.messenger.acceptRequest(group)
@@ -144,11 +144,11 @@ t.test('a sender who was offline learns from nodes that a re-invited member got 
 })
 
 t.test('an invitation succeeds although a node with a wrong clock serves outdated key packages first', async (t) => {
-  const place = world(505)
+  const place = createWorld(505)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
+  const alice = await openUser(place, 'alice')
   office.publishingAheadMs = 60 * dayMs
-  const bob = await one(place, 'bob')
+  const bob = await openUser(place, 'bob')
   await clock.pass(hourMs)
   office.publishingAheadMs = 0
   await bob.messenger.close()
@@ -165,10 +165,10 @@ t.test('an invitation succeeds although a node with a wrong clock serves outdate
 })
 
 t.test('removes an invited user who is offline for more than a year, and allows a new invitation', async (t) => {
-  const place = world(503)
+  const place = createWorld(503)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const dave = await one(place, 'dave')
+  const alice = await openUser(place, 'alice')
+  const dave = await openUser(place, 'dave')
   await dave.messenger.close()
   const group = await alice.messenger.createGroup('Walks', ['dave'])
   await clock.pass(390 * dayMs)
@@ -192,10 +192,10 @@ t.test('removes an invited user who is offline for more than a year, and allows 
 })
 
 t.test('a node that wrongly reports an invitation as expired locks no member out', async (t) => {
-  const place = world(504)
+  const place = createWorld(504)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
-  const dave = await one(place, 'dave')
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const dave = await openUser(place, 'dave')
   await alice.messenger.close()
   let isWrong = true
   const mail = office.mail(alice.address, () => true)
@@ -227,11 +227,11 @@ t.test('a node that wrongly reports an invitation as expired locks no member out
 })
 
 t.test('a long-unused tablet joins the conversations that began without it', async (t) => {
-  const place = world(505)
+  const place = createWorld(505)
   const { clock } = place
-  const [phone, tablet] = await person(place, 'alice', 2)
+  const [phone, tablet] = await openDevices(place, 'alice', 2)
   if (phone === undefined || tablet === undefined) throw new Error('Two devices are missing.')
-  const [bob, carol] = [await one(place, 'bob'), await one(place, 'carol')]
+  const [bob, carol] = [await openUser(place, 'bob'), await openUser(place, 'carol')]
   await bob.messenger.send('alice', 'Hello')
   await clock.pass(hourMs)
   await phone.messenger.send('bob', 'Hello yourself')
@@ -273,10 +273,10 @@ t.test('a long-unused tablet joins the conversations that began without it', asy
 })
 
 t.test('another member repeats the invitation after the inviter has left', async (t) => {
-  const place = world(506)
+  const place = createWorld(506)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
-  const dave = await one(place, 'dave')
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const dave = await openUser(place, 'dave')
   await dave.messenger.close()
   const group = await alice.messenger.createGroup('Walks', ['bob', 'dave'])
   await clock.pass(hourMs)
@@ -301,9 +301,9 @@ t.test('another member repeats the invitation after the inviter has left', async
 })
 
 t.test('the last message of a member who leaves and is offline for weeks is not marked as failed', async (t) => {
-  const place = world(507)
+  const place = createWorld(507)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   const group = await alice.messenger.createGroup('Walks', ['bob'])
   await clock.pass(hourMs)
   await bob.messenger.acceptRequest(group)

@@ -1,15 +1,15 @@
 /** Tests the last admin's own device after she has left the group. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
-import { one, world } from './people.js'
-import { closeAll, three } from './three-members.js'
+import { openUser, createWorld } from './people.js'
+import { closeAll, createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000
 
 t.test('the last admin who has left accepts her successor', async (t) => {
-  const place = world(5150)
+  const place = createWorld(5150)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   closeAtEnd(t, alice, bob)
   const key = await alice.messenger.createGroup('Walks', ['bob'], { hasAdmins: true })
   await clock.pass(hourMs)
@@ -23,11 +23,11 @@ t.test('the last admin who has left accepts her successor', async (t) => {
 
 t.test('a member who has missed that the admin left does not split the group', async (t) => {
   const dayMs = 24 * hourMs
-  const place = world(5061)
+  const place = createWorld(5061)
   const { clock, office } = place
   office.placesKnownMs = 400 * dayMs
-  const { alice, bob, carol } = await three(place)
-  const dave = await one(place, 'dave')
+  const { alice, bob, carol } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
   const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
   await clock.pass(2 * hourMs)
   await carol.messenger.close()

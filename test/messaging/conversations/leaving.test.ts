@@ -1,18 +1,18 @@
 /** Checks that a member who has left is not also shown as removed. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
-import { one, world } from './people.js'
+import { openUser, createWorld } from './people.js'
 import { notesOf } from './three-members.js'
 
 const hourMs = 3_600_000
 
 for (const hasAdmins of [false, true]) {
   t.test(`a member leaves a group ${hasAdmins ? 'with' : 'without'} admins`, async (t) => {
-    const place = world(811)
+    const place = createWorld(811)
     const [alice, bob, carol] = [
-      await one(place, 'alice'),
-      await one(place, 'bob'),
-      await one(place, 'carol'),
+      await openUser(place, 'alice'),
+      await openUser(place, 'bob'),
+      await openUser(place, 'carol'),
     ]
     closeAtEnd(t, alice, bob, carol)
     const key = await bob.messenger.createGroup('Walks', ['alice', 'carol'], { hasAdmins })

@@ -3,19 +3,19 @@
  */
 import t from 'tap'
 import { unreadMsMax } from '../../../client/messaging/conversations/endings.js'
-import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
-import { type Device, one, person, type World, world } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
+import { type Device, openUser, openDevices, type World, createWorld } from './people.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
-const earlier = await earlierMessenger()
+const earlier = await loadReleasedMessenger()
 
 /** Sets up a conversation between bob and alice, who has two devices. */
 async function friends(seed: number) {
-  const place = world(seed)
-  const bob = await one(place, 'bob')
-  const [laptop, phone] = await person(place, 'alice', 2)
+  const place = createWorld(seed)
+  const bob = await openUser(place, 'bob')
+  const [laptop, phone] = await openDevices(place, 'alice', 2)
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   await laptop.messenger.send('bob', 'one')
   await place.clock.pass(hourMs)
@@ -142,7 +142,7 @@ t.test(
     await laptop.messenger.send('bob', 'after')
     t.equal(lifetimeOf(laptop, '@bob'), 0, 'the phone tells it later')
     await clock.pass(minuteMs)
-    place.office.turnAround('bob', bob.signer.publicKey)
+    place.office.reverseQueue('bob', bob.signer.publicKey)
     await bob.open()
     await clock.pass(2 * hourMs)
     t.strictSame((await bob.texts('@alice')).sort(), ['after', 'before', 'one'])
@@ -269,7 +269,7 @@ const noMailbox: NonNullable<Device['options']['openMailbox']> = async () => ({
 
 t.test("a new group member uses the group's lifetime", async (t) => {
   const { place, clock, bob, laptop, phone } = await friends(425)
-  const carol = await one(place, 'carol')
+  const carol = await openUser(place, 'carol')
   const key = await bob.messenger.createGroup('Walks', ['alice'])
   await clock.pass(hourMs)
   await laptop.messenger.acceptRequest(key)
@@ -290,10 +290,10 @@ t.test("a new group member uses the group's lifetime", async (t) => {
 })
 
 t.test('an older client keeps disappearing messages', async (t) => {
-  const place = world(426)
+  const place = createWorld(426)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
-  const [carol] = await earlierPerson(place, 'carol', earlier)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const [carol] = await openReleasedDevices(place, 'carol', earlier)
   if (carol === undefined) throw new Error('No device.')
   const group = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
   await clock.pass(hourMs)

@@ -1,15 +1,15 @@
 /** Tests that a recreated direct conversation continues where it left off, on every device. */
 import t from 'tap'
-import { Device, one, person, register, world } from './people.js'
+import { Device, openUser, openDevices, register, createWorld } from './people.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
 t.test('a returning device gets the messages that arrived just before the conversation was recreated', async (t) => {
-  const place = world(690)
+  const place = createWorld(690)
   const { clock } = place
-  const [phone, tablet] = await person(place, 'bob', 2)
+  const [phone, tablet] = await openDevices(place, 'bob', 2)
   if (phone === undefined || tablet === undefined) throw new Error('Two devices are missing.')
-  const carol = await one(place, 'carol')
+  const carol = await openUser(place, 'carol')
   await carol.messenger.send('bob', 'Hello')
   await clock.pass(dayMs)
   await phone.messenger.send('carol', 'Hello yourself')

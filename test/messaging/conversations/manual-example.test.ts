@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import t from 'tap'
 import { exampleOf } from '../../support/manual.js'
 import { repositoryFile } from '../../support/vectors.js'
-import { Device, register, world } from './people.js'
+import { Device, register, createWorld } from './people.js'
 
 t.test('the two users of the example greet each other', async (t) => {
   const example = exampleOf('docs/library.md', 'await openMessenger(')
@@ -17,7 +17,7 @@ t.test('the two users of the example greet each other', async (t) => {
   const said = example.replace(/'\.\/dist\//g, `'${dist}`).replaceAll('console.log(', 'said(')
   writeFileSync(file, `const said = (...words) => globalThis.said(words.join(' '))\n${said}`)
   Object.assign(globalThis, { said: (line: unknown) => lines.push(line) })
-  const place = world(71)
+  const place = createWorld(71)
   const alice = new Device(place, 'alice')
   const bob = new Device(place, 'bob')
   register(place, 'alice', [alice], 1)

@@ -1,7 +1,7 @@
 /** Tests that a device looks up unknown group members only when they write or are written to. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { type Device, one, register, type World, world } from './people.js'
+import { type Device, openUser, register, type World, createWorld } from './people.js'
 
 /** Reopens a device, and returns a set that collects the names it looks up. */
 async function withNotes(place: World, device: Device): Promise<Set<string>> {
@@ -24,13 +24,13 @@ async function withNotes(place: World, device: Device): Promise<Set<string>> {
 t.test(
   'a new member looks up the inviter first, then senders, then her own recipients',
   async (t) => {
-    const place = world(101)
+    const place = createWorld(101)
     const { clock } = place
-    const alice = await one(place, 'alice')
-    const bob = await one(place, 'bob')
+    const alice = await openUser(place, 'alice')
+    const bob = await openUser(place, 'bob')
     const names = Array.from({ length: 5 }, (_, i) => `friend${i}`)
     const friends: Device[] = []
-    for (const name of names) friends.push(await one(place, name))
+    for (const name of names) friends.push(await openUser(place, name))
     const asked = await withNotes(place, bob)
     const walks = await alice.messenger.createGroup('Walks', ['bob', ...names])
     const isIn = (each: Device) => each.messenger.conversation(walks) !== undefined
@@ -59,11 +59,11 @@ t.test(
 )
 
 t.test('hides messages from a device that its name does not list, and removes the device', async (t) => {
-  const place = world(102)
+  const place = createWorld(102)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const stolen = await one(place, 'carol')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const stolen = await openUser(place, 'carol')
   await bob.messenger.close()
   const walks = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
   await clock.until(() => stolen.messenger.conversation(walks) !== undefined, 'carol joined')

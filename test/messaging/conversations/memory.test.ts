@@ -9,26 +9,26 @@ import t, { type Test } from 'tap'
 import 'fake-indexeddb/auto'
 import { systemRandom } from '../../../client/core/ports.js'
 import { openPageDatabase } from '../../../client/library/page/database.js'
-import { pageMessages } from '../../../client/library/page/messages.js'
-import { pageVault } from '../../../client/library/page/sealing.js'
-import { open, seal } from '../../../client/messaging/envelope/envelope.js'
+import { createPageMessageStore } from '../../../client/library/page/messages.js'
+import { createPageVault } from '../../../client/library/page/sealing.js'
+import { openEnvelope, sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import type { BareText } from '../../../client/messaging/store/bare-texts.js'
 import {
-  type Change,
+  type RowChange,
   type HistoryRow,
-  type MessageMemory,
+  type MessageStore,
   NothingSavedError,
   type SeenRow,
-  type StateRow,
+  type GroupStateRow,
 } from '../../../client/messaging/store/message-store.js'
-import { rowsOf } from '../../../client/messaging/store/row-pages.js'
-import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
-import { textPage } from '../../../client/messaging/store/text-pages.js'
+import { readPartition } from '../../../client/messaging/store/row-pages.js'
+import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
+import { readTextPage } from '../../../client/messaging/store/text-pages.js'
 import { openDatabase } from '../../../client/store/database.js'
 import { openHome } from '../../../client/store/home.js'
-import { sqliteMessageMemory } from '../../../client/store/sqlite-message-memory.js'
+import { createSqliteMessageStore } from '../../../client/store/sqlite-message-memory.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { Device, federationId, register, world } from './people.js'
+import { Device, federationId, register, createWorld } from './people.js'
 
 const scryptCost = { costLog2: 4, blockSize: 1, parallelism: 1 }
 const device = new Uint8Array(33).fill(2)
@@ -50,7 +50,7 @@ function said(key: string, place: number, text = key): HistoryRow {
   }
 }
 
-function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): void {
+function conformance(name: string, make: (t: Test) => Promise<MessageStore>): void {
   edges(name, make)
   t.test(`${name}: reads texts page by page, also when rows share a position`, async (t) => {
     const memory = await make(t)
@@ -59,20 +59,20 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
     await memory.commit([...rows, ...others].map((put) => ({ table: 'history', put })))
     const read: BareText[] = []
     for (let before = Number.MAX_SAFE_INTEGER; before > 0; ) {
-      const page = await textPage(memory, '@bob', before)
+      const page = await readTextPage(memory, '@bob', before)
       read.push(...page.texts)
       before = page.from
     }
     const places = (all: readonly { place?: number }[]) => all.map(({ place }) => place)
     t.strictSame(places(read), places(rows).reverse())
     t.strictSame(read.map(({ text }) => text).sort(), rows.map(({ text }) => text).sort())
-    t.strictSame(await textPage(memory, '@nobody', 9), { texts: [], from: 0 })
-    t.strictSame(await textPage(memory, '@bob', 0), { texts: [], from: 0 })
+    t.strictSame(await readTextPage(memory, '@nobody', 9), { texts: [], from: 0 })
+    t.strictSame(await readTextPage(memory, '@bob', 0), { texts: [], from: 0 })
   })
 
   t.test(`${name}: returns an equal copy of a stored row`, async (t) => {
     const memory = await make(t)
-    const state: StateRow = { key: 'g', state: Uint8Array.of(1, 2, 3) }
+    const state: GroupStateRow = { key: 'g', state: Uint8Array.of(1, 2, 3) }
     await memory.commit([{ table: 'states', put: state }])
     const found = await memory.get('states', 'g')
     t.strictSame(found, state)
@@ -130,7 +130,7 @@ function conformance(name: string, make: (t: Test) => Promise<MessageMemory>): v
 }
 
 /** Declares tests for cases in which databases differ: extreme numbers, and rows that lack optional fields. */
-function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
+function edges(name: string, make: (t: Test) => Promise<MessageStore>): void {
   const max = Number.MAX_SAFE_INTEGER
 
   t.test(`${name}: accepts any number as the bound of a page or a removal`, async (t) => {
@@ -184,7 +184,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
         table: 'history',
         put,
       }))
-      await t.rejects(memory.commit(changes as Change[]), RangeError, `${place}`)
+      await t.rejects(memory.commit(changes as RowChange[]), RangeError, `${place}`)
       t.strictSame(await memory.all('history'), [], 'and changes nothing')
     }
     await memory.commit([{ table: 'history', put: said('minus zero', -0) }])
@@ -194,7 +194,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
 
   t.test(`${name}: handles rows without a partition or position, and rows that share a position`, async (t) => {
     const memory = await make(t)
-    const put = (row: SeenRow): Change => ({ table: 'seen', put: row })
+    const put = (row: SeenRow): RowChange => ({ table: 'seen', put: row })
     await memory.commit([
       put({ key: 'a' }),
       put({ key: 'b', place: 5 }),
@@ -209,7 +209,7 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
     await memory.commit([...same, put({ key: 'i', shelf: 's', place: 3 })])
     t.strictSame(await memory.page('seen', 's', 8, 3), await memory.page('seen', 's', 8, 3))
     const found: string[] = []
-    for await (const { key } of rowsOf(memory, 'seen', 's', 2)) found.push(key)
+    for await (const { key } of readPartition(memory, 'seen', 's', 2)) found.push(key)
     t.strictSame([found.slice(0, 5).sort(), found.slice(5)], [['d', 'e', 'f', 'g', 'h'], ['i']])
     await memory.commit([put({ key: 'd', place: 7 })])
     t.equal((await memory.page('seen', 's', 8, 9)).length, 5, 'it has left the shelf')
@@ -217,8 +217,8 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
 
   t.test(`${name}: applies the changes of a transaction in order`, async (t) => {
     const memory = await make(t)
-    const put = (place: number): Change => ({ table: 'history', put: said(`${place}`, place) })
-    const removeBelow = (place: number): Change => ({
+    const put = (place: number): RowChange => ({ table: 'history', put: said(`${place}`, place) })
+    const removeBelow = (place: number): RowChange => ({
       table: 'history',
       shelf: '@bob',
       removeBelow: place,
@@ -272,14 +272,14 @@ function edges(name: string, make: (t: Test) => Promise<MessageMemory>): void {
   })
 }
 
-conformance('forgetful', async () => forgetfulMessageMemory())
+conformance('forgetful', async () => createInMemoryMessageStore())
 conformance('page', async (t) => {
   const database = await openPageDatabase(indexedDB, t.name)
   t.teardown(() => database.close())
   // Add a row of another account to the same database. It must stay invisible.
-  const vault = pageVault(new Uint8Array(32).fill(7))
-  await pageMessages(database, vault, 'other').commit([{ table: 'history', put: said('x', 1) }])
-  return pageMessages(database, vault, 'alice')
+  const vault = createPageVault(new Uint8Array(32).fill(7))
+  await createPageMessageStore(database, vault, 'other').commit([{ table: 'history', put: said('x', 1) }])
+  return createPageMessageStore(database, vault, 'alice')
 })
 conformance('home', async (t) => {
   const folder = t.testdir()
@@ -323,11 +323,11 @@ t.test('a data directory keeps messages across a restart, encrypted and separate
 t.test('a full disk reports that nothing was saved, and later commits succeed', async (t) => {
   const database = openDatabase(join(t.testdir(), 'rookery.db'))
   t.teardown(() => database.close())
-  const memory = sqliteMessageMemory(database, pageVault(new Uint8Array(32).fill(7)), 'alice')
+  const memory = createSqliteMessageStore(database, createPageVault(new Uint8Array(32).fill(7)), 'alice')
   await memory.commit([{ table: 'history', put: said('kept', 1) }])
   const pages = database.pragma('max_page_count', { simple: true })
   database.pragma('max_page_count = 1')
-  const changes: Change[] = [
+  const changes: RowChange[] = [
     { table: 'history', remove: 'kept' },
     { table: 'history', put: said('long', 2, 'long '.repeat(50_000)) },
   ]
@@ -340,7 +340,7 @@ t.test('a full disk reports that nothing was saved, and later commits succeed', 
 })
 
 t.test('a conversation between two data directories continues after both are reopened', async (t) => {
-  const place = world(81)
+  const place = createWorld(81)
   const homes = new Map<string, ReturnType<typeof openHome>>()
   const openAt = async (name: string, folder: string) => {
     const home = openHome({ folder, create: true, passphrase: async () => 'horse', scryptCost })
@@ -392,7 +392,7 @@ t.test('a device key in a data directory opens envelopes that are sealed for it'
   const opener = await home.keys.opener(signer.publicKey)
   const inner = Uint8Array.of(1, 2, 3)
   const sealing = { federationId, name: 'alice', deviceKeys: [signer.publicKey], inner }
-  const envelope = await seal({ ...sealing, random: systemRandom })
-  t.strictSame(await open(envelope, sealing, opener ? [opener] : []), inner)
+  const envelope = await sealEnvelope({ ...sealing, random: systemRandom })
+  t.strictSame(await openEnvelope(envelope, sealing, opener ? [opener] : []), inner)
   t.equal(await home.keys.opener(device), undefined)
 })

@@ -1,13 +1,13 @@
 /** Tests that no table keeps a row of a removed message, whichever way it was removed. */
 import t from 'tap'
-import { KeptFiles } from '../../../client/messaging/files/kept-files.js'
+import { LocalFiles } from '../../../client/messaging/files/kept-files.js'
 import {
-  type MessageMemory,
+  type MessageStore,
   NothingSavedError,
   type Table,
 } from '../../../client/messaging/store/message-store.js'
 import { removeOrphanedRows } from '../../../client/messaging/store/orphaned-rows.js'
-import { type Device, one, person, type World, world } from './people.js'
+import { type Device, openUser, openDevices, type World, createWorld } from './people.js'
 import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
@@ -28,7 +28,7 @@ const tables: readonly Table[] = [
 ]
 
 /** Lists the rows of messages, and every other row that has their content. */
-async function rowsIn(memory: MessageMemory): Promise<string[]> {
+async function rowsIn(memory: MessageStore): Promise<string[]> {
   const found: string[] = []
   for (const table of tables) {
     for (const row of await memory.all(table)) {
@@ -52,18 +52,18 @@ const file = {
 
 /** Stores the file of each message, as a download does. */
 async function download({ memory }: Device): Promise<void> {
-  const kept = await KeptFiles.open(memory)
+  const kept = await LocalFiles.open(memory)
   for (const row of await memory.all('history')) {
     if (row.file === undefined || row.amends !== undefined) continue
-    await kept.addWhole({ key: row.key, pieces: 2, keptAtMs: 0, isLeaving: false }, () => filled)
+    await kept.addCompleteFile({ key: row.key, pieces: 2, keptAtMs: 0, isLeaving: false }, () => filled)
   }
 }
 
 async function setUp(seed: number) {
-  const place = world(seed)
-  const [phone, laptop] = await person(place, 'bob', 2)
+  const place = createWorld(seed)
+  const [phone, laptop] = await openDevices(place, 'bob', 2)
   if (phone === undefined || laptop === undefined) throw new Error('No devices.')
-  return { place, phone, laptop, eve: await one(place, 'eve') }
+  return { place, phone, laptop, eve: await openUser(place, 'eve') }
 }
 
 /**
@@ -176,8 +176,8 @@ for (const by of ['author', 'admin']) {
 }
 
 t.test('a reaction that arrived before its message is removed with it', async (t) => {
-  const place = world(507)
-  const [bob, eve] = [await one(place, 'bob'), await one(place, 'eve')]
+  const place = createWorld(507)
+  const [bob, eve] = [await openUser(place, 'bob'), await openUser(place, 'eve')]
   const id = '01'.repeat(16)
   const reactions = { eve: { emoji: '🤫', atMs: 1 } }
   const early = { key: `amended @eve/eve/${id}`, shelf: 'seen', place: 0, reactions }

@@ -2,26 +2,26 @@
 import t from 'tap'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
 import { encodeRemovalNotice } from '../../../client/messaging/content/removal-notice.js'
-import { seal } from '../../../client/messaging/envelope/envelope.js'
-import type { Change } from '../../../client/messaging/store/message-store.js'
+import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
+import type { RowChange } from '../../../client/messaging/store/message-store.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { type Device, federationId, one, world } from './people.js'
-import { closeAll, three } from './three-members.js'
+import { type Device, federationId, openUser, createWorld } from './people.js'
+import { closeAll, createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000
 
-async function restartWith(device: Device, change: Change): Promise<void> {
+async function restartWith(device: Device, change: RowChange): Promise<void> {
   await device.messenger.close()
   await device.memory.commit([change])
   await device.open()
 }
 
 t.test('a direct conversation is not used any more once a third person is added', async (t) => {
-  const place = world(911)
+  const place = createWorld(911)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const eve = await one(place, 'eve')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const eve = await openUser(place, 'eve')
   t.teardown(() => closeAll([alice, bob, eve]))
   await bob.messenger.send('alice', 'Just the two of us')
   await clock.pass(hourMs)
@@ -38,10 +38,10 @@ t.test('a direct conversation is not used any more once a third person is added'
 })
 
 t.test('a new member cannot ask for a message from before it joined', async (t) => {
-  const place = world(912)
+  const place = createWorld(912)
   const { clock } = place
-  const { alice, bob, carol, key } = await three(place)
-  const dave = await one(place, 'dave')
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
   t.teardown(() => closeAll([alice, bob, carol, dave]))
   const earlier = await alice.messenger.sendGroup(key, 'Shall we invite Dave?')
   await clock.pass(hourMs)
@@ -68,9 +68,9 @@ t.test('a new member cannot ask for a message from before it joined', async (t) 
 })
 
 t.test('ignores a removal notice that answers no current request', async (t) => {
-  const place = world(913)
+  const place = createWorld(913)
   const { clock, office, random } = place
-  const { alice, bob, carol, key } = await three(place)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   t.teardown(() => closeAll([alice, bob, carol]))
   const [group] = await bob.memory.all('groups')
   const deliver = office.direct.get(bob.address)
@@ -81,7 +81,7 @@ t.test('ignores a removal notice that answers no current request', async (t) => 
     groupId: hexToBytes(group.key),
     deviceKey: alice.signer.publicKey,
   })
-  const envelope = await seal({
+  const envelope = await sealEnvelope({
     federationId,
     name: 'bob',
     deviceKeys: [bob.signer.publicKey],

@@ -3,10 +3,10 @@ import t from 'tap'
 import { encodeMlsMessage } from 'ts-mls'
 import { ClientError } from '../../../client/core/errors.js'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
-import { seal } from '../../../client/messaging/envelope/envelope.js'
+import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { waitingMax } from '../../../client/messaging/runtime/limits.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { Device, federationId, one, register, type World, world } from './people.js'
+import { Device, federationId, openUser, register, type World, createWorld } from './people.js'
 import { noFaults } from './post-office.js'
 
 async function last(device: Device, conversation: string) {
@@ -22,10 +22,10 @@ t.test(
   'reaches a contact who has only a new device, as after restoring a backup',
   async (t) => {
     for (const isNoticed of [true, false]) {
-      const place = world(isNoticed ? 81 : 82)
+      const place = createWorld(isNoticed ? 81 : 82)
       const { clock } = place
-      const alice = await one(place, 'alice')
-      const bob = await one(place, 'bob')
+      const alice = await openUser(place, 'alice')
+      const bob = await openUser(place, 'bob')
       await alice.messenger.send('bob', 'Hello')
       await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'hello')
       bob.kill()
@@ -47,10 +47,10 @@ t.test(
 )
 
 t.test('a first message that expired with its Welcome arrives when it is retried', async (t) => {
-  const place = world(83)
+  const place = createWorld(83)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   place.office.swallowed.add('bob')
   await alice.messenger.send('bob', 'Hello')
   await clock.pass(15 * 86_400_000)
@@ -64,10 +64,10 @@ t.test('a first message that expired with its Welcome arrives when it is retried
 })
 
 t.test('resends an envelope that a relay accepted but never forwarded', async (t) => {
-  const place = world(84)
+  const place = createWorld(84)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await alice.messenger.send('bob', 'Hello')
   await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'hello')
   office.relayed.add('bob')
@@ -83,8 +83,8 @@ t.test('resends an envelope that a relay accepted but never forwarded', async (t
 })
 
 t.test('reuses the last-resort key package across restarts', async (t) => {
-  const place = world(85)
-  const bob = await one(place, 'bob')
+  const place = createWorld(85)
+  const bob = await openUser(place, 'bob')
   const lastResorts = async () =>
     (await bob.memory.all('packages')).filter(({ isLastResort }) => isLastResort).length
   for (let i = 0; i < 5; i++) {
@@ -102,9 +102,9 @@ t.test('reuses the last-resort key package across restarts', async (t) => {
 })
 
 t.test('sends messages written before a restart ahead of those written after it', async (t) => {
-  const place = world(86)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(86)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   place.office.isDown = true
   for (const text of ['one', 'two', 'three']) await alice.messenger.send('bob', text)
   await alice.messenger.close()
@@ -128,7 +128,7 @@ async function junk(
   messageId = random(16),
 ) {
   const sealing = { federationId, name, deviceKeys: [signer.publicKey], random }
-  const envelope = await seal({ ...sealing, inner: encodeInner(message) })
+  const envelope = await sealEnvelope({ ...sealing, inner: encodeInner(message) })
   return { messageId, envelope, storedAtMs: undefined }
 }
 
@@ -145,10 +145,10 @@ function noMessage({ random }: World, epoch: bigint, groupId = random(32)): Uint
 }
 
 t.test('a forged envelope with the same id does not displace the real one', async (t) => {
-  const place = world(87)
+  const place = createWorld(87)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const mail = office.mail(alice.address, () => true)
   alice.kill()
   alice.options = {
@@ -170,10 +170,10 @@ t.test('a forged envelope with the same id does not displace the real one', asyn
 })
 
 t.test('evicts buffered messages of unknown groups before those of known ones', async (t) => {
-  const place = world(88)
+  const place = createWorld(88)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await alice.messenger.send('bob', 'Hello')
   await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'hello')
   const [group] = await bob.memory.all('groups')
@@ -190,10 +190,10 @@ t.test('evicts buffered messages of unknown groups before those of known ones', 
 })
 
 t.test('gives up with a warning on a change that loses its commit slot every time', async (t) => {
-  const place = world(89)
+  const place = createWorld(89)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const walks = await alice.messenger.createGroup('Walks', ['bob'])
   await clock.until(() => bob.messenger.conversation(walks) !== undefined, 'joined')
   alice.kill()
@@ -213,11 +213,11 @@ t.test('gives up with a warning on a change that loses its commit slot every tim
 })
 
 t.test('a group stays usable if its announced successor does not include this device', async (t) => {
-  const place = world(90)
+  const place = createWorld(90)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const mallory = await one(place, 'mallory')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const mallory = await openUser(place, 'mallory')
   const walks = await alice.messenger.createGroup('Walks', ['bob', 'mallory'])
   const isIn = (each: Device) => each.messenger.conversation(walks) !== undefined
   await clock.until(() => isIn(bob) && isIn(mallory), 'joined')
@@ -247,11 +247,11 @@ t.test('a group stays usable if its announced successor does not include this de
 })
 
 t.test('an invitation from an unknown name does not delay later messages', async (t) => {
-  const place = world(91)
+  const place = createWorld(91)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const mallory = await one(place, 'mallory')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const mallory = await openUser(place, 'mallory')
   await alice.messenger.send('bob', 'Hello')
   await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'hello')
   await bob.messenger.close()
@@ -278,10 +278,10 @@ t.test('an invitation from an unknown name does not delay later messages', async
 })
 
 t.test('fetch() resolves only after processing messages whose sender had to be looked up', async (t) => {
-  const place = world(92)
+  const place = createWorld(92)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await bob.messenger.close()
   await alice.messenger.send('bob', 'Hello')
   await clock.until(async () => (await stateOf(alice, '@bob')) === 'stored', 'stored')
@@ -301,11 +301,11 @@ t.test('fetch() resolves only after processing messages whose sender had to be l
 })
 
 t.test('no message is left waiting after a clock that was far ahead is set back', async (t) => {
-  const place = world(93)
+  const place = createWorld(93)
   const { clock, office } = place
   const aheadMs = 300 * 86_400_000
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await alice.messenger.send('bob', 'Hello')
   await clock.until(async () => (await stateOf(alice, '@bob')) === 'delivered', 'hello')
   clock.shift(aheadMs)
@@ -321,12 +321,12 @@ t.test('no message is left waiting after a clock that was far ahead is set back'
 })
 
 t.test('closing aborts envelopes in flight and starts no new ones', async (t) => {
-  const place = world(94)
+  const place = createWorld(94)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
+  const alice = await openUser(place, 'alice')
   const names = ['bob', 'carol', 'dave']
   for (const name of names) {
-    const other = await one(place, name)
+    const other = await openUser(place, name)
     await alice.messenger.send(name, 'Hello')
     await clock.until(async () => (await stateOf(alice, `@${name}`)) === 'delivered', 'hello')
     await other.messenger.close()

@@ -2,22 +2,22 @@
 import t, { type Test } from 'tap'
 import { keptUpdatesMax, pastEpochsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
-import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
+import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './earlier-messenger.js'
 import { closeAtEnd } from './hostile.js'
-import { type Device, one, person, type World, world } from './people.js'
-import { notesOf, three } from './three-members.js'
+import { type Device, openUser, openDevices, type World, createWorld } from './people.js'
+import { notesOf, createGroupOfThree } from './three-members.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
-const released = await earlierMessenger('f24a687')
+const released = await loadReleasedMessenger('f24a687')
 
 const epochOf = async ({ memory }: Device) => (await memory.all('groups'))[0]?.epoch ?? 0
 
 async function personOf(place: World, name: string, isReleased: boolean): Promise<Device> {
   const [device] = isReleased
-    ? await earlierPerson(place, name, released)
-    : await person(place, name)
+    ? await openReleasedDevices(place, name, released)
+    : await openDevices(place, name)
   if (device === undefined) throw new Error('No device.')
   return device
 }
@@ -47,10 +47,10 @@ for (const isReleased of [false, true]) {
   t.test(
     `a peer on ${client} reads a message after an expired update, with its sender offline`,
     async (t) => {
-      const place = world(801)
+      const place = createWorld(801)
       const { clock } = place
       const alice = await personOf(place, 'alice', isReleased)
-      const bob = await one(place, 'bob')
+      const bob = await openUser(place, 'bob')
       closeAtEnd(t, alice)
       await alice.messenger.send('bob', 'Off I go')
       await clock.pass(hourMs)
@@ -73,13 +73,13 @@ for (const isReleased of [false, true]) {
   )
 
   t.test(`a member on ${client} catches up on expired updates of a group`, async (t) => {
-    const place = world(802)
+    const place = createWorld(802)
     const { clock } = place
     const alice = await personOf(place, 'alice', isReleased)
     const [bob, carol, dave] = [
-      await one(place, 'bob'),
-      await one(place, 'carol'),
-      await one(place, 'dave'),
+      await openUser(place, 'bob'),
+      await openUser(place, 'carol'),
+      await openUser(place, 'dave'),
     ]
     closeAtEnd(t, alice, bob)
     const key = await alice.messenger.createGroup('Walks', ['bob', 'carol', 'dave'])
@@ -107,10 +107,10 @@ for (const isReleased of [false, true]) {
 }
 
 t.test('a second device that was offline reads the messages that the first one has confirmed', async (t) => {
-  const place = world(803)
+  const place = createWorld(803)
   const { clock } = place
-  const [phone, tablet] = (await person(place, 'alice', 2)) as [Device, Device]
-  const bob = await one(place, 'bob')
+  const [phone, tablet] = (await openDevices(place, 'alice', 2)) as [Device, Device]
+  const bob = await openUser(place, 'bob')
   closeAtEnd(t, phone, tablet, bob)
   await phone.messenger.send('bob', 'Hello')
   await clock.pass(hourMs)
@@ -131,9 +131,9 @@ t.test('a second device that was offline reads the messages that the first one h
 })
 
 t.test('an update is repeated at most hourly, and only until another name answers', async (t) => {
-  const place = world(804)
+  const place = createWorld(804)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   closeAtEnd(t, alice, bob)
   await alice.messenger.send('bob', 'Hello')
   await clock.pass(hourMs)
@@ -160,8 +160,8 @@ t.test('an update is repeated at most hourly, and only until another name answer
  * days old.
  */
 async function afterAbsence(t: Test, missed: number, awayDays: number) {
-  const place = world(805)
-  const members = await three(place)
+  const place = createWorld(805)
+  const members = await createGroupOfThree(place)
   const { alice, bob, carol } = members
   closeAtEnd(t, alice, bob, carol)
   await place.clock.pass(hourMs)
@@ -215,9 +215,9 @@ for (const [missed, awayDays] of [
 }
 
 t.test('an update that waits for the sequencer delays no message and causes no warning', async (t) => {
-  const place = world(807)
+  const place = createWorld(807)
   const { clock, office } = place
-  const { alice, bob, carol, key } = await three(place)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   closeAtEnd(t, alice, bob, carol)
   await carol.messenger.close()
   await clock.pass(hourMs)
@@ -232,7 +232,7 @@ t.test('an update that waits for the sequencer delays no message and causes no w
   await clock.pass(10_000)
   for (const device of [alice, carol]) t.strictSame(await device.texts(key), ['Still here'])
   t.strictSame([bob.warnings(), carol.warnings()], [[], []])
-  await one(place, 'dave').then((dave) => closeAtEnd(t, dave))
+  await openUser(place, 'dave').then((dave) => closeAtEnd(t, dave))
   for (const { messenger } of [bob, carol]) await messenger.invite(key, ['dave'])
   await clock.pass(20 * minuteMs)
   for (const device of [bob, carol])
@@ -240,7 +240,7 @@ t.test('an update that waits for the sequencer delays no message and causes no w
 })
 
 t.test('a leaf of f24a687 is replaced once after an upgrade', async (t) => {
-  const place = world(808)
+  const place = createWorld(808)
   const { clock } = place
   const [alice, bob] = [await personOf(place, 'alice', true), await personOf(place, 'bob', true)]
   closeAtEnd(t, alice, bob)
@@ -248,7 +248,7 @@ t.test('a leaf of f24a687 is replaced once after an upgrade', async (t) => {
   await clock.pass(hourMs)
   await bob.messenger.acceptRequest('@alice')
   for (const start of ['first', 'second']) {
-    await update(bob)
+    await upgradeClient(bob)
     await clock.pass(4 * hourMs)
     t.equal(await epochOf(alice), 2, `after the ${start} start`)
   }

@@ -4,21 +4,21 @@
  */
 import t from 'tap'
 import { deadlineIn } from '../../../client/core/waiting.js'
-import { RememberedNames } from '../../../client/messaging/mail/addressees.js'
-import type { Addressee } from '../../../client/messaging/mail/mail.js'
-import { NameCache, NotAsked } from '../../../client/messaging/runtime/name-cache.js'
+import { LookupCache } from '../../../client/messaging/mail/addressees.js'
+import type { RecipientInfo } from '../../../client/messaging/mail/mail.js'
+import { NameCache, LookupNeeded } from '../../../client/messaging/runtime/name-cache.js'
 
 const phone = new Uint8Array(33).fill(1)
 const laptop = new Uint8Array(33).fill(2)
 
-function alice(sequence: number, devices: readonly Uint8Array[]): Addressee {
+function alice(sequence: number, devices: readonly Uint8Array[]): RecipientInfo {
   return { name: 'alice', sequence, issuedAtMs: 0, ownerKey: phone, devices, homeNodes: [] }
 }
 
 function rig() {
   let nowMs = 0
   const clock = { elapsedMs: () => nowMs, nowMs: () => nowMs, startTimer: () => () => {} }
-  const remembered = new RememberedNames(clock)
+  const remembered = new LookupCache(clock)
   const place = { truth: alice(0, [phone]), lookups: 0, followed: [] as number[] }
   const lookUp = () => {
     place.lookups += 1
@@ -44,16 +44,16 @@ function rig() {
 
 t.test('reuses a lookup made for an envelope, but updates the contacts first', async (t) => {
   const { place, cache, lookUp, ask, pass } = rig()
-  t.throws(() => cache.known('alice'), NotAsked)
+  t.throws(() => cache.known('alice'), LookupNeeded)
   lookUp()
-  t.throws(() => cache.known('alice'), NotAsked, 'contacts do not know it yet')
+  t.throws(() => cache.known('alice'), LookupNeeded, 'contacts do not know it yet')
   await ask(false)
   t.equal(cache.known('alice')?.sequence, 0)
   t.strictSame(place, { truth: alice(0, [phone]), lookups: 1, followed: [0] })
 
   place.truth = alice(1, [phone, laptop])
   lookUp()
-  t.throws(() => cache.isListed('alice', laptop), NotAsked, 'it would be put out of its groups')
+  t.throws(() => cache.isListed('alice', laptop), LookupNeeded, 'it would be put out of its groups')
   await ask(false)
   t.ok(cache.isListed('alice', laptop))
   t.strictSame([place.lookups, place.followed], [2, [0, 1]])
@@ -63,20 +63,20 @@ t.test('reuses a lookup made for an envelope, but updates the contacts first', a
   pass(10 * 60_000)
   t.equal(cache.known('alice')?.sequence, 1, 'the same registration, seen again')
   pass(6 * 60_000)
-  t.throws(() => cache.known('alice'), NotAsked, 'too old')
+  t.throws(() => cache.known('alice'), LookupNeeded, 'too old')
 })
 
 t.test('finds a device that was added seconds ago', async (t) => {
   const { place, cache, ask, pass } = rig()
   await ask(false)
   place.truth = alice(1, [phone, laptop])
-  t.throws(() => cache.isListed('alice', laptop), new NotAsked('alice', { isFresh: true }))
+  t.throws(() => cache.isListed('alice', laptop), new LookupNeeded('alice', { isFresh: true }))
   await ask(true)
   t.ok(cache.isListed('alice', laptop))
   const unknown = new Uint8Array(33).fill(3)
   t.notOk(cache.isListed('alice', unknown), 'nodes were asked just now')
   pass(61_000)
-  t.throws(() => cache.isListed('alice', unknown), new NotAsked('alice', { isFresh: true }))
+  t.throws(() => cache.isListed('alice', unknown), new LookupNeeded('alice', { isFresh: true }))
 })
 
 t.test('finds a device that is added right after the first message to its name', async (t) => {
@@ -86,7 +86,7 @@ t.test('finds a device that is added right after the first message to its name',
   place.truth = alice(1, [phone, laptop])
   await ask(false)
   t.equal(place.lookups, 1, 'the next text asks nobody')
-  t.throws(() => cache.isListed('alice', laptop), new NotAsked('alice', { isFresh: true }))
+  t.throws(() => cache.isListed('alice', laptop), new LookupNeeded('alice', { isFresh: true }))
   await ask(true)
   t.ok(cache.isListed('alice', laptop))
 })

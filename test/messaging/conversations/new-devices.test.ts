@@ -1,11 +1,11 @@
 /** Tests that new devices of a name join its conversations and receive the messages meant for them. */
 import t from 'tap'
-import { Device, one, register, world } from './people.js'
-import { closeAll, joined, three } from './three-members.js'
+import { Device, openUser, register, createWorld } from './people.js'
+import { closeAll, joined, createGroupOfThree } from './three-members.js'
 
 t.test('a new device joins every conversation, and a lost one is removed', async (t) => {
-  const place = world(27)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(27)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   await alice.messenger.send('bob', 'before')
   await place.clock.until(async () => (await bob.texts('@alice')).length === 1, 'before')
   const second = new Device(place, 'alice')
@@ -41,9 +41,9 @@ t.test('a new device joins every conversation, and a lost one is removed', async
 })
 
 t.test('a message reaches a device that the recipient has just added', async (t) => {
-  const place = world(28)
+  const place = createWorld(28)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'long ago')
   await clock.pass(3_600_000)
   const tablet = new Device(place, 'bob')
@@ -61,8 +61,8 @@ t.test('a message reaches a device that the recipient has just added', async (t)
 })
 
 t.test("other members add a new device while the name's own devices are offline", async (t) => {
-  const place = world(31)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(31)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   await alice.messenger.send('bob', 'before')
   await place.clock.until(async () => (await bob.texts('@alice')).length === 1, 'before')
   await bob.messenger.acceptRequest('@alice')
@@ -89,8 +89,8 @@ t.test("other members add a new device while the name's own devices are offline"
 })
 
 t.test('a restored device that replaces the old one stays in its groups', async (t) => {
-  const place = world(32)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(32)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   alice.kill()
   const second = new Device(place, 'alice')
   register(place, 'alice', [second], 2, alice.signer.publicKey)
@@ -107,8 +107,8 @@ t.test('a restored device that replaces the old one stays in its groups', async 
 })
 
 t.test('a new device of a contact with a changed key is added only once the key is accepted', async (t) => {
-  const place = world(33)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(33)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   alice.kill()
   const second = new Device(place, 'alice')
   register(place, 'alice', [alice, second], 2, second.signer.publicKey)
@@ -122,8 +122,8 @@ t.test('a new device of a contact with a changed key is added only once the key 
 })
 
 t.test('a removed member does not get back in with a new device', async (t) => {
-  const place = world(34)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(34)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   carol.kill()
   const second = new Device(place, 'carol')
   register(place, 'carol', [carol, second], 2)
@@ -138,8 +138,8 @@ t.test('a removed member does not get back in with a new device', async (t) => {
 })
 
 t.test("a message written offline reaches a recipient's device that was switched off", async (t) => {
-  const place = world(41)
-  const alice = await one(place, 'alice')
+  const place = createWorld(41)
+  const alice = await openUser(place, 'alice')
   const phone = new Device(place, 'bob')
   const tablet = new Device(place, 'bob')
   register(place, 'bob', [phone, tablet], 1)
@@ -159,8 +159,8 @@ t.test("a message written offline reaches a recipient's device that was switched
 })
 
 t.test('a chat that starts before a new device has logged in reaches it soon after', async (t) => {
-  const place = world(5021)
-  const [phone, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(5021)
+  const [phone, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await place.clock.pass(60_000)
   const laptop = new Device(place, 'alice')
   register(place, 'alice', [phone, laptop], 2)

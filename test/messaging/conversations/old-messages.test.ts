@@ -4,14 +4,14 @@ import { packPart } from '../../../client/library/history/pack-part.js'
 import {
   decodePart,
   encodePart,
-  messageLine,
+  encodeMessageLine,
 } from '../../../client/library/history/part-content.js'
-import type { OldMessages } from '../../../client/messaging/conversations/old-messages.js'
+import type { TransferredHistory } from '../../../client/messaging/conversations/old-messages.js'
 import { transferKey } from '../../../client/messaging/conversations/transfers.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
-import { earlierMessenger, update } from './earlier-messenger.js'
-import { Device, one, register, type World, world } from './people.js'
+import { loadReleasedMessenger, upgradeClient } from './earlier-messenger.js'
+import { Device, openUser, register, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 const bytes = (length: number) => new Uint8Array(length).fill(7)
@@ -19,8 +19,8 @@ const bytes = (length: number) => new Uint8Array(length).fill(7)
 /**
  * Packs and decodes all parts of a device's history, including the last one with the messages that arrived meanwhile.
  */
-async function packed({ memory, name, world }: Device): Promise<readonly OldMessages[]> {
-  const parts: OldMessages[] = []
+async function packed({ memory, name, world }: Device): Promise<readonly TransferredHistory[]> {
+  const parts: TransferredHistory[] = []
   let rounds = { before: Number.MAX_SAFE_INTEGER, until: 0 }
   for (let number = 1; ; number++) {
     const begunAt = world.clock.nowMs() * 1_000
@@ -55,9 +55,9 @@ async function further(place: World, first: Device): Promise<Device> {
 t.test(
   'a message in transit arrives although a new device has replaced its sender',
   async (t) => {
-    const place = world(909)
-    const [phone, bob] = [await one(place, 'alice'), await one(place, 'bob')]
-    const dave = await one(place, 'dave')
+    const place = createWorld(909)
+    const [phone, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    const dave = await openUser(place, 'dave')
     await phone.messenger.send('dave', 'hello dave')
     await place.clock.pass(hourMs)
     await bob.messenger.close()
@@ -80,11 +80,11 @@ t.test(
 )
 
 t.test('groups and contacts with a changed key appear as on the other device', async (t) => {
-  const place = world(901)
+  const place = createWorld(901)
   const [alice, bob, carol] = [
-    await one(place, 'alice'),
-    await one(place, 'bob'),
-    await one(place, 'carol'),
+    await openUser(place, 'alice'),
+    await openUser(place, 'bob'),
+    await openUser(place, 'carol'),
   ]
   await alice.messenger.send('bob', 'hello bob')
   await alice.messenger.send('carol', 'hello carol')
@@ -133,8 +133,8 @@ t.test('groups and contacts with a changed key appear as on the other device', a
 })
 
 t.test('a transfer neither changes messages that the device received itself nor restores deleted ones', async (t) => {
-  const place = world(902)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(902)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await place.clock.pass(hourMs)
   await bob.messenger.acceptRequest('@alice')
@@ -173,8 +173,8 @@ t.test('a transfer neither changes messages that the device received itself nor 
 })
 
 t.test('a message received from its author replaces the transferred copy', async (t) => {
-  const place = world(912)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(912)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await place.clock.pass(hourMs)
   await bob.messenger.acceptRequest('@alice')
@@ -196,8 +196,8 @@ t.test('a message received from its author replaces the transferred copy', async
 })
 
 t.test('a message that is transferred again as deleted loses its file', async (t) => {
-  const place = world(930)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(930)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   const keys = { id: bytes(32), key: bytes(32), node: bytes(32) }
   const file = { ...keys, size: 9, pieces: 1, type: 'text/plain', name: 'a.txt' }
   const { key } = await alice.messenger.send('bob', 'one', { file })
@@ -214,8 +214,8 @@ t.test('a message that is transferred again as deleted loses its file', async (t
 })
 
 t.test('transferred disappearing messages expire on the new device too', async (t) => {
-  const place = world(903)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(903)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'stays')
   await place.clock.pass(3 * hourMs)
   await bob.messenger.acceptRequest('@alice')
@@ -249,8 +249,8 @@ t.test('transferred disappearing messages expire on the new device too', async (
 })
 
 t.test('the new device can write to contacts that it knows only from the transfer', async (t) => {
-  const place = world(904)
-  const [alice, bob] = [await one(place, 'alice'), new Device(place, 'bob')]
+  const place = createWorld(904)
+  const [alice, bob] = [await openUser(place, 'alice'), new Device(place, 'bob')]
   // A registration that was never updated has the sequence number 0.
   register(place, 'bob', [bob], 0)
   await bob.open()
@@ -267,8 +267,8 @@ t.test('the new device can write to contacts that it knows only from the transfe
 })
 
 t.test('joining a conversation after its transfer adds no note about missing messages', async (t) => {
-  const place = world(910)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(910)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await place.clock.pass(hourMs)
   await bob.messenger.acceptRequest('@alice')
@@ -287,11 +287,11 @@ t.test('joining a conversation after its transfer adds no note about missing mes
 })
 
 t.test('accepting a changed key on the new device removes no member from a group', async (t) => {
-  const place = world(905)
+  const place = createWorld(905)
   const [alice, bob, carol] = [
-    await one(place, 'alice'),
-    await one(place, 'bob'),
-    await one(place, 'carol'),
+    await openUser(place, 'alice'),
+    await openUser(place, 'bob'),
+    await openUser(place, 'carol'),
   ]
   const walks = await carol.messenger.createGroup('Walks', ['alice', 'bob'])
   await place.clock.pass(hourMs)
@@ -316,8 +316,8 @@ t.test('accepting a changed key on the new device removes no member from a group
 })
 
 t.test('no removal is shown while a new device waits to be added to a group', async (t) => {
-  const place = world(911)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(911)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   const walks = await bob.messenger.createGroup('Walks', ['alice'])
   await place.clock.pass(hourMs)
   await alice.messenger.acceptRequest(walks)
@@ -343,11 +343,11 @@ t.test('no removal is shown while a new device waits to be added to a group', as
 })
 
 t.test('a conversation that was deleted on either device is not restored', async (t) => {
-  const place = world(906)
+  const place = createWorld(906)
   const [alice, bob, carol] = [
-    await one(place, 'alice'),
-    await one(place, 'bob'),
-    await one(place, 'carol'),
+    await openUser(place, 'alice'),
+    await openUser(place, 'bob'),
+    await openUser(place, 'carol'),
   ]
   for (const each of [bob, carol]) {
     await alice.messenger.send(each.name, 'one')
@@ -379,8 +379,8 @@ t.test('a conversation that was deleted on either device is not restored', async
 })
 
 t.test('a contact that was accepted on one device is not a stranger on the new one', async (t) => {
-  const place = world(907)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(907)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await bob.messenger.send('alice', 'one')
   await place.clock.pass(hourMs)
   await alice.messenger.acceptRequest('@bob')
@@ -398,12 +398,12 @@ t.test('a contact that was accepted on one device is not a stranger on the new o
 })
 
 t.test("a member's new device does not readmit a removed user", async (t) => {
-  const place = world(911)
+  const place = createWorld(911)
   const { clock } = place
   const [alice, bob, eve] = [
-    await one(place, 'alice'),
-    await one(place, 'bob'),
-    await one(place, 'eve'),
+    await openUser(place, 'alice'),
+    await openUser(place, 'bob'),
+    await openUser(place, 'eve'),
   ]
   const walks = await alice.messenger.createGroup('Walks', ['bob', 'eve'])
   await clock.pass(hourMs)
@@ -422,8 +422,8 @@ t.test("a member's new device does not readmit a removed user", async (t) => {
 })
 
 t.test('a late message is sorted by when it was written, and is transferred too', async (t) => {
-  const place = world(908)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(908)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await place.clock.pass(hourMs)
   await alice.messenger.send('bob', 'three')
@@ -448,7 +448,7 @@ t.test('a late message is sorted by when it was written, and is transferred too'
 t.test('skips a message with an invalid position', async (t) => {
   const said = { conversation: '@bob', sender: 'bob', id: bytes(16), sentAtMs: 1, arrivedAtMs: 1 }
   const row = { ...said, key: '', kind: 'text', direction: 'in', text: 'one', place: 1 } as const
-  const lines = [messageLine(row), messageLine({ ...row, text: 'two', place: -1 })]
+  const lines = [encodeMessageLine(row), encodeMessageLine({ ...row, text: 'two', place: -1 })]
   const { messages } = await decodePart(
     await encodePart({ conversations: [], contacts: [] }, lines),
   )
@@ -459,11 +459,11 @@ t.test('skips a message with an invalid position', async (t) => {
 })
 
 t.test('acknowledges a part in the conversation in which it was announced', async (t) => {
-  const place = world(909)
+  const place = createWorld(909)
   const [alice, ...others] = [
-    await one(place, 'alice'),
-    await one(place, 'bob'),
-    await one(place, 'carol'),
+    await openUser(place, 'alice'),
+    await openUser(place, 'bob'),
+    await openUser(place, 'carol'),
   ]
   for (const each of others) await alice.messenger.send(each.name, 'one')
   await place.clock.pass(hourMs)
@@ -500,15 +500,15 @@ t.test('acknowledges a part in the conversation in which it was announced', asyn
   for (const each of [alice, laptop, ...others]) await each.messenger.close()
 })
 
-const earlier = await earlierMessenger()
+const earlier = await loadReleasedMessenger()
 const skip = typeof earlier === 'string' ? earlier : false
 
 t.test(
   'announces no transfer to a device with an older client until it is upgraded',
   { skip },
   async (t) => {
-    const place = world(903)
-    const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+    const place = createWorld(903)
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
     await alice.messenger.send('bob', 'one')
     await place.clock.pass(hourMs)
     const tablet = new Device(place, 'alice')
@@ -520,7 +520,7 @@ t.test(
     await alice.messenger.syncDevices()
     await place.clock.pass(3 * hourMs)
     t.equal(await reach(), 'earlier')
-    await update(tablet)
+    await upgradeClient(tablet)
     await alice.messenger.send('bob', 'two')
     await place.clock.pass(6 * hourMs)
     t.equal(await reach(), 'told')

@@ -2,9 +2,9 @@
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import type { Mail } from '../../../client/messaging/mail/mail.js'
-import { unprovenMax } from '../../../client/messaging/runtime/limits.js'
+import { unprovenCommitsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
-import { type Device, one, type World, world } from './people.js'
+import { type Device, openUser, type World, createWorld } from './people.js'
 import { noFaults } from './post-office.js'
 import { notesOf } from './three-members.js'
 
@@ -24,7 +24,7 @@ async function untilOfOneMind(place: World, devices: readonly Device[], key: str
 /** Sets up a group of four, created by alice. */
 async function four(place: World) {
   const devices: Device[] = []
-  for (const name of ['alice', 'bob', 'carol', 'mallory']) devices.push(await one(place, name))
+  for (const name of ['alice', 'bob', 'carol', 'mallory']) devices.push(await openUser(place, name))
   const [alice, bob, carol, mallory] = devices as [Device, Device, Device, Device]
   const key = await alice.messenger.createGroup('Walks', ['bob', 'carol', 'mallory'])
   await untilOfOneMind(place, devices, key)
@@ -54,7 +54,7 @@ function lyingTo(names: readonly string[]) {
 const unreachable = new ClientError('unreachable', 'The sequencer is away.')
 
 t.test('the only member who received a commit submits it to the sequencer and forwards it', async (t) => {
-  const place = world(61)
+  const place = createWorld(61)
   const { alice, bob, carol, mallory, key } = await four(place)
   await openedWith(mallory, lyingTo(['bob']))
   await mallory.messenger.remove(key, 'carol')
@@ -71,9 +71,9 @@ t.test('the only member who received a commit submits it to the sequencer and fo
 })
 
 t.test('a member who applied a commit that lost its slot rolls back and loses no message', async (t) => {
-  const place = world(62)
+  const place = createWorld(62)
   const { alice, bob, carol, mallory, key } = await four(place)
-  const dave = await one(place, 'dave')
+  const dave = await openUser(place, 'dave')
   const bringBack = await cutFromSequencer(bob)
   await openedWith(mallory, lyingTo(['bob']))
   await mallory.messenger.remove(key, 'carol')
@@ -114,11 +114,11 @@ async function cutFromSequencer(device: Device): Promise<() => void> {
   }
 }
 
-for (const changes of [2, unprovenMax, unprovenMax + 1]) {
+for (const changes of [2, unprovenCommitsMax, unprovenCommitsMax + 1]) {
   t.test(`a member who missed ${changes} changes keeps reading while the sequencer is down`, async (t) => {
-    const place = world(66)
+    const place = createWorld(66)
     const { alice, bob, carol, mallory, key } = await four(place)
-    const dave = await one(place, 'dave')
+    const dave = await openUser(place, 'dave')
     await carol.messenger.close()
     for (let i = 0; i < changes; i++) {
       if (i % 2 === 0) await bob.messenger.invite(key, ['dave'])
@@ -129,7 +129,7 @@ for (const changes of [2, unprovenMax, unprovenMax + 1]) {
     await place.clock.pass(60_000)
     const bringBack = await cutFromSequencer(carol)
     await place.clock.pass(hourMs)
-    t.strictSame(await carol.texts(key), changes <= unprovenMax ? ['Hello all'] : [])
+    t.strictSame(await carol.texts(key), changes <= unprovenCommitsMax ? ['Hello all'] : [])
     await carol.messenger.close()
     await carol.open()
     bringBack()
@@ -141,10 +141,10 @@ for (const changes of [2, unprovenMax, unprovenMax + 1]) {
 }
 
 t.test('rolls back a commit without a slot, also when it followed another unconfirmed one', async (t) => {
-  const place = world(67)
+  const place = createWorld(67)
   const { alice, bob, carol, mallory, key } = await four(place)
-  const dave = await one(place, 'dave')
-  const erin = await one(place, 'erin')
+  const dave = await openUser(place, 'dave')
+  const erin = await openUser(place, 'erin')
   const bringBack = await cutFromSequencer(bob)
   await alice.messenger.invite(key, ['dave'])
   await untilOfOneMind(place, [alice, bob, carol, dave, mallory], key)
@@ -163,9 +163,9 @@ t.test('rolls back a commit without a slot, also when it followed another unconf
 })
 
 t.test('a commit without a slot removes no member', async (t) => {
-  const place = world(63)
+  const place = createWorld(63)
   const { alice, bob, carol, mallory, key } = await four(place)
-  const dave = await one(place, 'dave')
+  const dave = await openUser(place, 'dave')
   // Another commit takes the slot before bob and mallory learn of it.
   for (const name of ['bob', 'mallory']) place.office.swallowed.add(name)
   await alice.messenger.invite(key, ['dave'])
@@ -182,10 +182,10 @@ t.test('a commit without a slot removes no member', async (t) => {
 })
 
 t.test('if the sequencer gives one slot to two members, one rolls back and retries', async (t) => {
-  const place = world(64)
+  const place = createWorld(64)
   const { alice, bob, carol, mallory, key } = await four(place)
-  const dave = await one(place, 'dave')
-  const erin = await one(place, 'erin')
+  const dave = await openUser(place, 'dave')
+  const erin = await openUser(place, 'erin')
   let lies = 1
   await openedWith(carol, (mail) => ({
     async postInOrder(...parameters) {
@@ -214,10 +214,10 @@ t.test('if the sequencer gives one slot to two members, one rolls back and retri
 })
 
 t.test('fetching after an absence applies every missed change in order', async (t) => {
-  const place = world(65)
+  const place = createWorld(65)
   const { alice, bob, carol, mallory, key } = await four(place)
-  const dave = await one(place, 'dave')
-  const erin = await one(place, 'erin')
+  const dave = await openUser(place, 'dave')
+  const erin = await openUser(place, 'erin')
   await carol.messenger.close()
   await bob.messenger.invite(key, ['dave'])
   await place.clock.until(() => seen(alice, key) === 'bob,carol,dave,mallory', 'dave in')

@@ -3,7 +3,7 @@
  * recipient.
  */
 import t from 'tap'
-import { Device, one, person, register, type World, world } from './people.js'
+import { Device, openUser, openDevices, register, type World, createWorld } from './people.js'
 
 const minuteMs = 60_000
 
@@ -16,9 +16,9 @@ async function acquainted(seed: number): Promise<{
   /** Returns the number of envelopes sent to alice since the setup. */
   readonly copies: () => number
 }> {
-  const place = world(seed)
-  const bob = await one(place, 'bob')
-  const [laptop, phone] = await person(place, 'alice', 2)
+  const place = createWorld(seed)
+  const bob = await openUser(place, 'bob')
+  const [laptop, phone] = await openDevices(place, 'alice', 2)
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   await laptop.messenger.send('bob', 'hello')
   await place.clock.until(async () => (await phone.texts('@bob')).length === 1, 'hello')

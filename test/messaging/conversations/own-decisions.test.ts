@@ -3,7 +3,7 @@ import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/runtime/limits.js'
 import { defaultTimings } from '../../../client/messaging/runtime/timings.js'
 import { matches } from '../../support/matches.js'
-import { Device, one, person, register, type World, world } from './people.js'
+import { Device, openUser, openDevices, register, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 
@@ -16,9 +16,9 @@ interface Place {
 
 /** Sets up a message request from eve to bob, who has two devices, with nothing left in flight. */
 async function asked(seed: number): Promise<Place> {
-  const place = world(seed)
-  const [phone, tablet] = await person(place, 'bob', 2)
-  const eve = await one(place, 'eve')
+  const place = createWorld(seed)
+  const [phone, tablet] = await openDevices(place, 'bob', 2)
+  const eve = await openUser(place, 'eve')
   if (phone === undefined || tablet === undefined) throw new Error('No devices.')
   await eve.messenger.send('bob', 'one')
   await place.clock.pass(2 * hourMs)
@@ -86,7 +86,7 @@ t.test('the latest of a block and an unblock wins, whichever arrives last', asyn
   await place.clock.pass(1_000)
   await phone.messenger.unblock('eve')
   await place.clock.pass(hourMs)
-  place.office.turnAround('bob', tablet.signer.publicKey)
+  place.office.reverseQueue('bob', tablet.signer.publicKey)
   await tablet.open()
   await place.clock.pass(hourMs)
   matches(t, tablet.messenger.contacts(), [{ name: 'eve', isBlocked: false }])
@@ -135,7 +135,7 @@ t.test(
   'a device that is added later also shows requests, and hides blocked senders',
   async (t) => {
     const { place, phone, tablet, eve } = await asked(216)
-    const mallory = await one(place, 'mallory')
+    const mallory = await openUser(place, 'mallory')
     await mallory.messenger.send('bob', 'buy this')
     await place.clock.pass(hourMs)
     matches(t, await phone.messenger.block('mallory'), { name: 'mallory', isBlocked: true })

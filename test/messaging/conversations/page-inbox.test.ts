@@ -2,18 +2,18 @@
 import t from 'tap'
 import 'fake-indexeddb/auto'
 import { openPageDatabase } from '../../../client/library/page/database.js'
-import { pageMessages } from '../../../client/library/page/messages.js'
-import { pageVault } from '../../../client/library/page/sealing.js'
-import { one, world } from './people.js'
+import { createPageMessageStore } from '../../../client/library/page/messages.js'
+import { createPageVault } from '../../../client/library/page/sealing.js'
+import { openUser, createWorld } from './people.js'
 
 t.test('a page processes about 600 envelopes and still receives the next one', async (t) => {
-  const place = world(600)
+  const place = createWorld(600)
   const database = await openPageDatabase(indexedDB, t.name)
   t.teardown(() => database.close())
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await bob.messenger.close()
-  bob.memory = pageMessages(database, pageVault(new Uint8Array(32).fill(7)), 'bob')
+  bob.memory = createPageMessageStore(database, createPageVault(new Uint8Array(32).fill(7)), 'bob')
   const heard = new Set<string>()
   bob.options = {
     onEvent: (event) => {

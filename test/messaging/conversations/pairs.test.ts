@@ -1,12 +1,12 @@
 /** Tests direct conversations: each message arrives once, and its delivery state is accurate. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { one, person, world } from './people.js'
+import { openUser, openDevices, createWorld } from './people.js'
 
 t.test('a message arrives, and its receipt comes back', async (t) => {
-  const place = world(1)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(1)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const sent = await alice.messenger.send('bob', 'Good morning!')
   t.equal(sent.state, 'waiting')
   await place.clock.until(async () => {
@@ -28,9 +28,9 @@ t.test('a message arrives, and its receipt comes back', async (t) => {
 })
 
 t.test('a message that is sent again with the same id appears once', async (t) => {
-  const place = world(3)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(3)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const [id, other] = ['a1'.repeat(16), 'b2'.repeat(16)]
   const first = await alice.messenger.send('bob', 'nine', { id })
   matches(t, first, { id, text: 'nine' })
@@ -56,10 +56,10 @@ t.test('a message that is sent again with the same id appears once', async (t) =
 
 t.test('two devices of a name recreate a conversation concurrently, and both keep receiving', async (t) => {
   for (const seed of [180, 183]) {
-    const place = world(seed)
-    const [phone, tablet] = await person(place, 'alice', 2)
+    const place = createWorld(seed)
+    const [phone, tablet] = await openDevices(place, 'alice', 2)
     if (phone === undefined || tablet === undefined) throw new Error('Two devices are missing.')
-    const erin = await one(place, 'erin')
+    const erin = await openUser(place, 'erin')
     await phone.messenger.send('erin', 'Hello')
     await place.clock.pass(60_000)
     await erin.messenger.send('alice', 'Hello yourself')

@@ -1,6 +1,6 @@
 /** Fixture of simulated users. Each of their devices has a messenger that can be killed at any step and reopened. */
 
-import { hpkeOpener } from '../../../client/core/hpke.js'
+import { createHpkeOpener } from '../../../client/core/hpke.js'
 import type { Clock } from '../../../client/core/ports.js'
 import type { MessengerEvent } from '../../../client/messaging/events.js'
 import {
@@ -8,8 +8,8 @@ import {
   type MessengerOptions,
   openMessenger,
 } from '../../../client/messaging/messenger.js'
-import type { MessageMemory } from '../../../client/messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
+import type { MessageStore } from '../../../client/messaging/store/message-store.js'
+import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
 import {
   p256PrivateKey,
@@ -28,22 +28,22 @@ export interface World {
   readonly source: ReturnType<typeof seededRandom>
 }
 
-export function world(seed: number): World {
+export function createWorld(seed: number): World {
   const clock = virtualClock()
   const source = seededRandom(seed)
   return { clock, source, random: source.bytes, office: new PostOffice(clock, seed + 1) }
 }
 
 /** A planned crash at the store commit number `afterCommits`: just after it if `isDurable`, otherwise just before. */
-export type Cut = { readonly afterCommits: number; readonly isDurable: boolean }
+export type CrashPoint = { readonly afterCommits: number; readonly isDurable: boolean }
 
 export class Device {
   readonly signer: ReturnType<typeof p256Signer>
   readonly address: string
   readonly events: MessengerEvent[] = []
-  memory: MessageMemory = forgetfulMessageMemory()
+  memory: MessageStore = createInMemoryMessageStore()
   commits = 0
-  cut: Cut | undefined
+  cut: CrashPoint | undefined
   options: Partial<MessengerOptions> = {}
   /** The function that opens the messenger. Replace it to run a released version. */
   program: typeof openMessenger = openMessenger
@@ -86,7 +86,7 @@ export class Device {
       signatures: portableSignatures,
       random,
       mail,
-      device: { signer: this.signer, opener: hpkeOpener(this.#privateKey) },
+      device: { signer: this.signer, opener: createHpkeOpener(this.#privateKey) },
       openMailbox: (options) => {
         office.direct.set(this.address, async (arrived) => {
           if (life.isAlive) await options.take(arrived)
@@ -118,7 +118,7 @@ export class Device {
     )
   }
 
-  #mortal(life: { isAlive: boolean }): MessageMemory {
+  #mortal(life: { isAlive: boolean }): MessageStore {
     const expectLife = () => {
       if (!life.isAlive) throw new Error('The process has ended.')
     }
@@ -151,7 +151,7 @@ function mortalClock(clock: Clock, life: { isAlive: boolean }): Clock {
 }
 
 /** Registers a name with the given number of devices, and opens them all. */
-export async function person(world: World, name: string, devices = 1): Promise<Device[]> {
+export async function openDevices(world: World, name: string, devices = 1): Promise<Device[]> {
   const all = Array.from({ length: devices }, () => new Device(world, name))
   register(world, name, all, 1)
   for (const device of all) await device.open()
@@ -175,16 +175,16 @@ export function register(
   })
 }
 
-export async function one(world: World, name: string): Promise<Device> {
-  const [device] = await person(world, name)
+export async function openUser(world: World, name: string): Promise<Device> {
+  const [device] = await openDevices(world, name)
   if (device === undefined) throw new Error('No device.')
   return device
 }
 
 /** Sends `text` to a conversation. If the device crashes, reopens it and sends again unless the message was saved. */
-export async function sayUntilSaid(device: Device, to: string, text: string): Promise<void> {
+export async function sendDespiteCrashes(device: Device, to: string, text: string): Promise<void> {
   for (;;) {
-    if (!device.isAlive) await reopened(device)
+    if (!device.isAlive) await reopenUntilAlive(device)
     try {
       if ((await device.texts(to)).includes(text)) return
       if (to.startsWith('@')) await device.messenger.send(to.slice(1), text)
@@ -195,7 +195,7 @@ export async function sayUntilSaid(device: Device, to: string, text: string): Pr
   }
 }
 
-export async function reopened(device: Device): Promise<void> {
+export async function reopenUntilAlive(device: Device): Promise<void> {
   while (!device.isAlive) await device.open().catch(() => undefined)
 }
 

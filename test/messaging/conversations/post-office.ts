@@ -3,25 +3,25 @@
  * delays, duplicates and reorders. It implements the interface in `mail.ts` as documented there.
  */
 import { ClientError } from '../../../client/core/errors.js'
-import { RememberedNames } from '../../../client/messaging/mail/addressees.js'
-import { LeftWords } from '../../../client/messaging/mail/left-words.js'
+import { LookupCache } from '../../../client/messaging/mail/addressees.js'
+import { PublishedContactTokens } from '../../../client/messaging/mail/left-words.js'
 import type {
-  Addressee,
+  RecipientInfo,
   HomeState,
-  Letter,
+  OutgoingEnvelope,
   Mail,
   Mailbox,
   MailboxOptions,
-  Received,
-  TakeEnvelope,
+  ReceivedEnvelope,
+  EnvelopeHandler,
 } from '../../../client/messaging/mail/mail.js'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import {
-  type ContactWord,
-  type ContactWordsAnswer,
+  type ContactToken,
+  type ContactTokensAnswer,
   contactMessageId,
-  newestWords,
+  selectValidTokens,
 } from '../../../proto/requests/contact-words.js'
 import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { VirtualClock } from './virtual-clock.js'
@@ -39,7 +39,7 @@ export interface Faults {
 export const noFaults: Faults = { loss: 0, repeat: 0, reorder: 0, delayMsMax: 0 }
 
 interface Stored {
-  readonly letter: Letter
+  readonly letter: OutgoingEnvelope
   readonly storedAtMs: number
   /** The devices that have not fetched the envelope yet. */
   readonly waitingFor: Set<string>
@@ -54,7 +54,7 @@ interface Published {
 }
 
 interface Line {
-  readonly take: TakeEnvelope
+  readonly take: EnvelopeHandler
   isOpen: boolean
   /** Wakes the delivery loop when an envelope is waiting. */
   wake: () => void
@@ -72,10 +72,10 @@ const packagesFull = 3
 export class PostOffice {
   faults: Faults = noFaults
   /** The envelopes that home nodes have stored, in order. */
-  readonly accepted: Letter[] = []
+  readonly accepted: OutgoingEnvelope[] = []
   /** How often clients have fetched their mailboxes. */
   fetches = 0
-  readonly direct = new Map<string, TakeEnvelope>()
+  readonly direct = new Map<string, EnvelopeHandler>()
   /** Names whose envelopes wait at a relay, which answers `queued`. */
   readonly relayed = new Set<string>()
   /** Names whose envelopes are lost although their home node reports them as stored. */
@@ -95,17 +95,17 @@ export class PostOffice {
   /** How far the nodes' clock is ahead when key packages are published. */
   publishingAheadMs = 0
   /** The contact tokens of each name. */
-  readonly words = new Map<string, readonly ContactWord[]>()
+  readonly words = new Map<string, readonly ContactToken[]>()
   /** Names that are flooded with envelopes that match their contact token. */
   readonly flooded = new Set<string>()
-  readonly #names = new Map<string, Addressee>()
+  readonly #names = new Map<string, RecipientInfo>()
   readonly #lookups = new Map<string, number>()
   readonly #packages = new Map<string, Published[]>()
   readonly #lastResorts = new Map<string, Uint8Array>()
   readonly #stored = new Map<string, Stored>()
   readonly #queues = new Map<string, string[]>()
   readonly #places = new Map<string, string>()
-  readonly #relays = new Map<string, Letter>()
+  readonly #relays = new Map<string, OutgoingEnvelope>()
   readonly #lines = new Map<string, Line>()
   readonly #random: () => number
   readonly #homesWatched = new Set<() => void>()
@@ -132,7 +132,7 @@ export class PostOffice {
     for (const listener of this.#homesWatched) listener()
   }
 
-  register(addressee: Addressee): void {
+  register(addressee: RecipientInfo): void {
     this.#names.set(addressee.name, addressee)
     for (const [queue, keys] of this.#queues) {
       const [name, device = ''] = queue.split('/')
@@ -150,7 +150,7 @@ export class PostOffice {
     this.#names.delete(name)
   }
 
-  registered(name: string): Addressee {
+  registered(name: string): RecipientInfo {
     const addressee = this.#names.get(name)
     if (addressee === undefined)
       throw new ClientError('unknown-name', `'${name}' is not registered.`)
@@ -177,14 +177,14 @@ export class PostOffice {
       await this.#travel(isAlive)
       return result
     }
-    const remembered = new RememberedNames(this.clock)
+    const remembered = new LookupCache(this.clock)
     return {
       address,
       addressee: (name) => {
         this.#lookups.set(name, this.lookups(name) + 1)
         return asked(() => this.#names.get(name)).then((addressee) => {
           if (addressee !== undefined) return remembered.keep(addressee)
-          remembered.keepUnheld(name)
+          remembered.keepUnregistered(name)
           return this.registered(name)
         })
       },
@@ -232,7 +232,7 @@ export class PostOffice {
     const { name, device, take, keyPackages } = options
     const key = queueOf(name, device.publicKey)
     await this.#supply(key, keyPackages)
-    const left = new LeftWords(options.words, new Uint8Array(32), 0)
+    const left = new PublishedContactTokens(options.words, new Uint8Array(32), 0)
     await left.leave(0, (given) => this.#leaveWords(name, given))
     const line: Line = { take, isOpen: true, wake: () => undefined, onRead: options.onRead }
     this.#lines.set(key, line)
@@ -275,14 +275,14 @@ export class PostOffice {
     }
   }
 
-  async #leaveWords(name: string, given: readonly ContactWord[]): Promise<ContactWordsAnswer> {
-    const words = newestWords([...(this.words.get(name) ?? []), ...given])
+  async #leaveWords(name: string, given: readonly ContactToken[]): Promise<ContactTokensAnswer> {
+    const words = selectValidTokens([...(this.words.get(name) ?? []), ...given])
     this.words.set(name, words)
     return { kind: 'contact-words', words, isFlooded: this.flooded.has(name) }
   }
 
   /** Returns whether the recipient's home node recognises the envelope as coming from a contact. */
-  isByContact({ recipient, messageId, receiptHash }: Letter): boolean {
+  isByContact({ recipient, messageId, receiptHash }: OutgoingEnvelope): boolean {
     return (this.words.get(recipient) ?? []).some(({ word }) =>
       equalBytes(contactMessageId(word, recipient, receiptHash), messageId),
     )
@@ -316,7 +316,7 @@ export class PostOffice {
   }
 
   /** Reverses the order of the envelopes that wait for a device. */
-  turnAround(name: string, device: Uint8Array): void {
+  reverseQueue(name: string, device: Uint8Array): void {
     this.#queues.get(queueOf(name, device))?.reverse()
   }
 
@@ -360,7 +360,7 @@ export class PostOffice {
     throw new ClientError('timeout', 'No answer came in time.', { node: 'silent' })
   }
 
-  #post(letter: Letter) {
+  #post(letter: OutgoingEnvelope) {
     const addressee = this.registered(letter.recipient)
     const [node] = addressee.homeNodes
     if (node === undefined) throw new ClientError('no-mailbox', 'The name lists no home node.')
@@ -373,7 +373,7 @@ export class PostOffice {
     return { outcome: 'stored', node, untilMs } as const
   }
 
-  #store(letter: Letter): void {
+  #store(letter: OutgoingEnvelope): void {
     const key = letterKey(letter)
     if (this.#known(key) !== undefined) return
     const isFetched = this.dropped.has(letter.recipient)
@@ -407,7 +407,7 @@ export class PostOffice {
    * Claims a commit slot. Each node remembers the slots that it has assigned, even when it is no longer a home node of
    * the name.
    */
-  #postInOrder(letter: Letter, { group, epoch }: CommitOrder, node: Uint8Array) {
+  #postInOrder(letter: OutgoingEnvelope, { group, epoch }: CommitOrder, node: Uint8Array) {
     const place = `${bytesToHex(node)}/${bytesToHex(group)}/${epoch}`
     const winner = this.#winnerOf(place)
     const key = letterKey(letter)
@@ -425,7 +425,7 @@ export class PostOffice {
    * Returns the envelope that won a commit slot, as long as the slot is remembered.
    * @throws ClientError `refused` if the slot is taken but its envelope is gone.
    */
-  #winnerOf(place: string): Letter | undefined {
+  #winnerOf(place: string): OutgoingEnvelope | undefined {
     const key = this.#places.get(place)
     const stored = key === undefined ? undefined : this.#stored.get(key)
     if (key === undefined || stored === undefined) return undefined
@@ -461,7 +461,7 @@ export class PostOffice {
         continue
       }
       const { messageId, envelope } = stored.letter
-      const received: Received = { messageId, envelope, storedAtMs: stored.storedAtMs }
+      const received: ReceivedEnvelope = { messageId, envelope, storedAtMs: stored.storedAtMs }
       try {
         if (this.#random() < this.faults.repeat) await line.take(received)
         await line.take(received)
@@ -483,6 +483,6 @@ function queueOf(name: string, device: Uint8Array): string {
   return `${name}/${bytesToHex(device)}`
 }
 
-function letterKey({ recipient, messageId }: Pick<Letter, 'recipient' | 'messageId'>): string {
+function letterKey({ recipient, messageId }: Pick<OutgoingEnvelope, 'recipient' | 'messageId'>): string {
   return `${recipient}/${bytesToHex(messageId)}`
 }

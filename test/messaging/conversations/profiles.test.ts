@@ -1,15 +1,15 @@
 /** Tests that a display name and a picture reach only the contacts that the user writes to. */
 import t from 'tap'
-import { barePicture } from '../../../client/messaging/content/profile-picture.js'
+import { stripProfilePicture } from '../../../client/messaging/content/profile-picture.js'
 import { matches } from '../../support/matches.js'
 import { smallJpeg } from '../../support/small-jpeg.js'
-import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
-import { Device, one, person, register, type World, world } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
+import { Device, openUser, openDevices, register, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-const earlier = await earlierMessenger()
-const picture = barePicture(smallJpeg()) ?? new Uint8Array()
+const earlier = await loadReleasedMessenger()
+const picture = stripProfilePicture(smallJpeg()) ?? new Uint8Array()
 
 const shown = (device: Device) => device.messenger.profiles().map(({ picture: _, ...one }) => one)
 
@@ -22,9 +22,9 @@ async function closeAll(...devices: readonly Device[]): Promise<void> {
 }
 
 t.test('a profile is sent with the next message, once per change', async (t) => {
-  const place = world(401)
+  const place = createWorld(401)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
   await bob.messenger.acceptRequest('@alice')
@@ -68,12 +68,12 @@ t.test('a profile is sent with the next message, once per change', async (t) => 
 })
 
 t.test('no profile goes to an unanswered stranger or to a group', async (t) => {
-  const place = world(402)
+  const place = createWorld(402)
   const { clock } = place
   const [alice, eve, carol] = [
-    await one(place, 'alice'),
-    await one(place, 'eve'),
-    await one(place, 'carol'),
+    await openUser(place, 'alice'),
+    await openUser(place, 'eve'),
+    await openUser(place, 'carol'),
   ]
   await alice.messenger.setProfile({ displayName: 'Alice Bell', picture })
   await eve.messenger.setProfile({ displayName: 'Eva Stone' })
@@ -99,10 +99,10 @@ t.test('no profile goes to an unanswered stranger or to a group', async (t) => {
 t.test(
   'concurrent changes on two devices converge, and an offline device catches up',
   async (t) => {
-    const place = world(403)
+    const place = createWorld(403)
     const { clock, office } = place
-    const bob = await one(place, 'bob')
-    const [laptop, phone] = await person(place, 'alice', 2)
+    const bob = await openUser(place, 'bob')
+    const [laptop, phone] = await openDevices(place, 'alice', 2)
     if (laptop === undefined || phone === undefined) throw new Error('No devices.')
     await laptop.messenger.send('bob', 'Tea?')
     await clock.pass(2 * hourMs)
@@ -125,7 +125,7 @@ t.test(
     await phone.messenger.close()
     await laptop.messenger.setProfile({ displayName: 'Alice B.' })
     await clock.pass(16 * dayMs)
-    office.turnAround('alice', phone.signer.publicKey)
+    office.reverseQueue('alice', phone.signer.publicKey)
     await phone.open()
     await phone.messenger.attend()
     await clock.pass(dayMs)
@@ -148,9 +148,9 @@ t.test(
 )
 
 t.test('blocking a contact deletes its profile, and unblocking fetches it again', async (t) => {
-  const place = world(404)
+  const place = createWorld(404)
   const { clock } = place
-  const [alice, eve] = [await one(place, 'alice'), await one(place, 'eve')]
+  const [alice, eve] = [await openUser(place, 'alice'), await openUser(place, 'eve')]
   await eve.messenger.setProfile({ displayName: 'Eva Stone', picture })
   await eve.messenger.send('alice', 'Hello?')
   await clock.pass(hourMs)
@@ -172,9 +172,9 @@ t.test('blocking a contact deletes its profile, and unblocking fetches it again'
 })
 
 t.test('a blocked contact gets no new name or picture, even on request', async (t) => {
-  const place = world(408)
+  const place = createWorld(408)
   const { clock } = place
-  const [alice, eve] = [await one(place, 'alice'), await one(place, 'eve')]
+  const [alice, eve] = [await openUser(place, 'alice'), await openUser(place, 'eve')]
   await alice.messenger.setProfile({ displayName: 'Alice Bell' })
   await eve.messenger.send('alice', 'Hello?')
   await clock.pass(hourMs)
@@ -196,12 +196,12 @@ t.test('a blocked contact gets no new name or picture, even on request', async (
 })
 
 t.test('a display name cannot impersonate another contact', async (t) => {
-  const place = world(405)
+  const place = createWorld(405)
   const { clock } = place
   const [alice, bob, eve] = [
-    await one(place, 'alice'),
-    await one(place, 'bob'),
-    await one(place, 'eve'),
+    await openUser(place, 'alice'),
+    await openUser(place, 'bob'),
+    await openUser(place, 'eve'),
   ]
   await bob.messenger.setProfile({ displayName: 'Robert Miller' })
   for (const [device, text] of [
@@ -229,9 +229,9 @@ t.test('a display name cannot impersonate another contact', async (t) => {
 })
 
 t.test("a new holder of a name does not inherit the former holder's profile", async (t) => {
-  const place = world(407)
+  const place = createWorld(407)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await bob.messenger.setProfile({ displayName: 'Robert Miller', picture })
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
@@ -249,10 +249,10 @@ t.test("a new holder of a name does not inherit the former holder's profile", as
 })
 
 t.test('an older client gets no profile', async (t) => {
-  const place = world(406)
+  const place = createWorld(406)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const [carol] = await earlierPerson(place, 'carol', earlier)
+  const alice = await openUser(place, 'alice')
+  const [carol] = await openReleasedDevices(place, 'carol', earlier)
   if (carol === undefined) throw new Error('No device.')
   await alice.messenger.setProfile({ displayName: 'Alice Bell', picture })
   await alice.messenger.send('carol', 'Tea?')

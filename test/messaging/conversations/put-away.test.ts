@@ -1,16 +1,16 @@
 /** Tests archived and deleted conversations. A new message brings them back, but deleted messages stay deleted. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { type Device, one, person, type World, world } from './people.js'
+import { type Device, openUser, openDevices, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
 /** Sets up a conversation in which bob, who has two devices, and carol have both written. */
 async function friends(seed: number) {
-  const place = world(seed)
-  const [phone, laptop] = await person(place, 'bob', 2)
-  const carol = await one(place, 'carol')
+  const place = createWorld(seed)
+  const [phone, laptop] = await openDevices(place, 'bob', 2)
+  const carol = await openUser(place, 'carol')
   if (phone === undefined || laptop === undefined) throw new Error('No devices.')
   await phone.messenger.send('carol', 'a secret')
   await place.clock.pass(hourMs)

@@ -9,11 +9,11 @@ import type { Message } from '../../../client/messaging/events.js'
 import {
   counted,
   type Device,
-  person,
-  reopened,
-  sayUntilSaid,
+  openDevices,
+  reopenUntilAlive,
+  sendDespiteCrashes,
   type World,
-  world,
+  createWorld,
 } from './people.js'
 
 const names = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank']
@@ -30,7 +30,7 @@ class Town {
 
   async settle(): Promise<void> {
     for (const [i, name] of names.entries()) {
-      this.devices.push(...(await person(this.place, name, i < 2 ? 2 : 1)))
+      this.devices.push(...(await openDevices(this.place, name, i < 2 ? 2 : 1)))
     }
   }
 
@@ -58,9 +58,9 @@ class Town {
     const text = `${device.name} ${++this.#texts}`
     const group = this.pick(this.groups)
     const isIn = await this.isIn(device, group)
-    if (isIn && this.draw(2) === 0) await sayUntilSaid(device, group, text)
+    if (isIn && this.draw(2) === 0) await sendDespiteCrashes(device, group, text)
     else
-      await sayUntilSaid(device, `@${this.pick(names.filter((one) => one !== device.name))}`, text)
+      await sendDespiteCrashes(device, `@${this.pick(names.filter((one) => one !== device.name))}`, text)
     if (this.draw(3) === 0) {
       const victim = this.pick(this.devices)
       victim.cut = {
@@ -73,7 +73,7 @@ class Town {
   /** Has a random device react to a recent message, or edit or delete it if it is its own. */
   async amend(): Promise<void> {
     const device = this.pick(this.devices)
-    if (!device.isAlive) await reopened(device)
+    if (!device.isAlive) await reopenUntilAlive(device)
     const open = device.messenger.conversations().filter(({ standing }) => standing === 'open')
     if (open.length === 0) return
     const last = await device.messenger.history(this.pick(open).key, { limit: 5 })
@@ -140,14 +140,14 @@ class Town {
   }
 
   async isIn(device: Device, group: string): Promise<boolean> {
-    if (!device.isAlive) await reopened(device)
+    if (!device.isAlive) await reopenUntilAlive(device)
     const standing = device.messenger.conversation(group)?.standing
     if (standing === 'request') await device.messenger.acceptRequest(group).catch(() => undefined)
     return standing === 'open' || standing === 'request'
   }
 
   async revive(): Promise<void> {
-    for (const device of this.devices) if (!device.isAlive) await reopened(device)
+    for (const device of this.devices) if (!device.isAlive) await reopenUntilAlive(device)
   }
 
   async messages(device: Device): Promise<Message[]> {
@@ -201,7 +201,7 @@ class Town {
 
 for (const seed of [11]) {
   t.test(`seed ${seed}: every message arrives exactly once, states are accurate, and groups agree`, async (t) => {
-    const place = world(seed)
+    const place = createWorld(seed)
     const town = new Town(place)
     await town.settle()
     const beginning = town.begin()
@@ -227,7 +227,7 @@ for (const seed of [11]) {
     for (const group of town.groups) {
       for (const device of town.devices) {
         if (await town.isIn(device, group))
-          await sayUntilSaid(device, group, `last of ${device.address} in ${group}`)
+          await sendDespiteCrashes(device, group, `last of ${device.address} in ${group}`)
       }
     }
     // Copies for the sender's own devices arrive after a node has reported delivery to all others, so wait for both.

@@ -1,11 +1,11 @@
 /** Tests how clients learn which devices support reactions, edits and files when the group's leaves do not show it. */
 import t from 'tap'
 import { hasKey } from '../../../client/messaging/groups/group-states.js'
-import { earlierMessenger, earlierPerson, update } from './earlier-messenger.js'
-import { Device, one, register, world } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './earlier-messenger.js'
+import { Device, openUser, register, createWorld } from './people.js'
 
 const hourMs = 3_600_000
-const earlier = await earlierMessenger()
+const earlier = await loadReleasedMessenger()
 
 async function knows(device: Device, other: Device): Promise<boolean> {
   const contacts = await device.memory.all('contacts')
@@ -14,10 +14,10 @@ async function knows(device: Device, other: Device): Promise<boolean> {
 }
 
 t.test('a receipt signals support, and a removed device is forgotten', async (t) => {
-  const place = world(301)
+  const place = createWorld(301)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const [bob] = await earlierPerson(place, 'bob', earlier)
+  const alice = await openUser(place, 'alice')
+  const [bob] = await openReleasedDevices(place, 'bob', earlier)
   if (bob === undefined) throw new Error('No device.')
   await alice.messenger.send('bob', 'one')
   await clock.pass(2 * hourMs)
@@ -25,7 +25,7 @@ t.test('a receipt signals support, and a removed device is forgotten', async (t)
   t.notOk(await knows(alice, bob), 'his program says nothing of it')
   // Silence the sequencer, so that no leaf can be updated.
   office.silent.add('alice')
-  await update(bob)
+  await upgradeClient(bob)
   await alice.messenger.send('bob', 'two')
   await clock.pass(2 * hourMs)
   t.ok(await knows(alice, bob))
@@ -42,17 +42,17 @@ t.test('a receipt signals support, and a removed device is forgotten', async (t)
 })
 
 t.test('devices of one name signal support to each other, but only occasionally', async (t) => {
-  const place = world(302)
+  const place = createWorld(302)
   const { clock, office } = place
-  const [laptop, phone] = await earlierPerson(place, 'alice', earlier, 2)
-  const bob = await one(place, 'bob')
+  const [laptop, phone] = await openReleasedDevices(place, 'alice', earlier, 2)
+  const bob = await openUser(place, 'bob')
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   await bob.messenger.send('alice', 'one')
   await clock.pass(2 * hourMs)
   t.strictSame(await phone.texts('@bob'), ['one'])
   // Silence the sequencer, so that no leaf can be updated.
   office.silent.add('bob')
-  for (const each of [phone, laptop]) await update(each)
+  for (const each of [phone, laptop]) await upgradeClient(each)
   const toAlice = () => office.accepted.filter(({ recipient }) => recipient === 'alice').length
   const before = toAlice()
   for (const text of ['two', 'three']) {

@@ -4,11 +4,11 @@
  */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
-import { type Device, one, person, world } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
+import { type Device, openUser, openDevices, createWorld } from './people.js'
 
 const hourMs = 3_600_000
-const earlier = await earlierMessenger()
+const earlier = await loadReleasedMessenger()
 
 async function textOf(device: Device, conversation: string, text: string) {
   const all = await device.messenger.history(conversation, { limit: 200 })
@@ -23,10 +23,10 @@ async function reactionsTo(device: Device, conversation: string, text: string) {
 }
 
 t.test('a reaction reaches all devices, and can be changed and withdrawn', async (t) => {
-  const place = world(311)
+  const place = createWorld(311)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const [laptop, phone] = await person(place, 'bob', 2)
+  const alice = await openUser(place, 'alice')
+  const [laptop, phone] = await openDevices(place, 'bob', 2)
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
@@ -75,12 +75,12 @@ t.test('a reaction reaches all devices, and can be changed and withdrawn', async
 t.test(
   'a reaction is resent until it is confirmed, and may arrive before its message',
   async (t) => {
-    const place = world(312)
+    const place = createWorld(312)
     const { clock, office } = place
     const [alice, bob, carol] = [
-      await one(place, 'alice'),
-      await one(place, 'bob'),
-      await one(place, 'carol'),
+      await openUser(place, 'alice'),
+      await openUser(place, 'bob'),
+      await openUser(place, 'carol'),
     ]
     const group = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
     await clock.pass(hourMs)
@@ -93,7 +93,7 @@ t.test(
     await clock.pass(2 * hourMs)
     t.strictSame(await reactionsTo(alice, group, 'Tea?'), [])
     office.dropped.delete('alice')
-    office.turnAround('carol', carol.signer.publicKey)
+    office.reverseQueue('carol', carol.signer.publicKey)
     await carol.open()
     await clock.pass(72 * hourMs)
     for (const device of [alice, bob, carol]) {
@@ -106,9 +106,9 @@ t.test(
 )
 
 t.test('a reaction and a deletion wait until a new key is accepted', async (t) => {
-  const place = world(314)
+  const place = createWorld(314)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
   await bob.messenger.acceptRequest('@alice')
@@ -132,10 +132,10 @@ t.test('a reaction and a deletion wait until a new key is accepted', async (t) =
 })
 
 t.test('an older client gets no reactions', async (t) => {
-  const place = world(313)
+  const place = createWorld(313)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
-  const [carol] = await earlierPerson(place, 'carol', earlier)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const [carol] = await openReleasedDevices(place, 'carol', earlier)
   if (carol === undefined) throw new Error('No device.')
   const group = await alice.messenger.createGroup('Tea', ['bob', 'carol'])
   await clock.pass(hourMs)

@@ -1,8 +1,8 @@
 /** Tests that a disappearing message that was read on one device also disappears from the reader's other devices. */
 import t from 'tap'
 import { readIdOf } from '../../../client/messaging/conversations/read-receipts.js'
-import { earlierMessenger } from './earlier-messenger.js'
-import { Device, one, register, type World, world } from './people.js'
+import { loadReleasedMessenger } from './earlier-messenger.js'
+import { Device, openUser, register, type World, createWorld } from './people.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -10,8 +10,8 @@ const dayMs = 24 * hourMs
 
 /** Sets up a chat between bob and alice, who has two devices, in which messages disappear after a day. */
 async function friends(seed: number, laptopProgram?: Device['program']) {
-  const place = world(seed)
-  const bob = await one(place, 'bob')
+  const place = createWorld(seed)
+  const bob = await openUser(place, 'bob')
   const [phone, laptop] = [new Device(place, 'alice'), new Device(place, 'alice')]
   register(place, 'alice', [phone, laptop], 1)
   if (laptopProgram !== undefined) laptop.program = laptopProgram
@@ -75,7 +75,7 @@ for (const order of ['after', 'before'] as const) {
     await clock.pass(hourMs)
     await read(phone, '@bob', /code/)
     await clock.pass(2 * dayMs)
-    if (order === 'before') place.office.turnAround('alice', laptop.signer.publicKey)
+    if (order === 'before') place.office.reverseQueue('alice', laptop.signer.publicKey)
     await laptop.open()
     await clock.pass(minuteMs)
     t.strictSame(await laptop.texts('@bob'), ['one', 'unread'])
@@ -99,7 +99,7 @@ t.test('a receipt from the sender starts no timer', async (t) => {
 })
 
 t.test('an older client on the other device accepts the receipt', async (t) => {
-  const { place, clock, bob, phone, laptop } = await friends(444, await earlierMessenger())
+  const { place, clock, bob, phone, laptop } = await friends(444, await loadReleasedMessenger())
   await bob.messenger.send('alice', 'code')
   await clock.pass(hourMs)
   await read(phone, '@bob', /code/)

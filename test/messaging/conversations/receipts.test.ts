@@ -7,8 +7,8 @@ import { randomDelayMs } from '../../../client/messaging/runtime/timings.js'
 import type { Delivery } from '../../../client/messaging/store/message-store.js'
 import { seededRandom } from '../../../client/mixnet/seeded-random.js'
 import { matches } from '../../support/matches.js'
-import { type Device, one, world } from './people.js'
-import { closeAll, three } from './three-members.js'
+import { type Device, openUser, createWorld } from './people.js'
+import { closeAll, createGroupOfThree } from './three-members.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -29,10 +29,10 @@ t.test('delays are random and have the configured mean', async (t) => {
 })
 
 t.test('the home node reports a fetched message at once, and the receipt follows later', async (t) => {
-  const place = world(41)
+  const place = createWorld(41)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const lettersTo = (name: string) =>
     office.accepted.filter(({ recipient }) => recipient === name).length
   await alice.messenger.send('bob', 'Are you there?')
@@ -48,9 +48,9 @@ t.test('the home node reports a fetched message at once, and the receipt follows
 })
 
 t.test('sends receipts immediately if the delay is set to zero', async (t) => {
-  const place = world(42)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(42)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await bob.messenger.close()
   bob.options = { pace: { receiptDelayMs: 0 } }
   await bob.open()
@@ -65,9 +65,9 @@ t.test('sends receipts immediately if the delay is set to zero', async (t) => {
 })
 
 t.test('viewing a conversation queries the state of its messages', async (t) => {
-  const place = world(43)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(43)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await bob.messenger.close()
   await alice.messenger.send('bob', 'When you come back')
   await place.clock.pass(5 * minuteMs)
@@ -83,8 +83,8 @@ t.test('viewing a conversation queries the state of its messages', async (t) => 
 })
 
 t.test("a member's receipt saves only keys and states, not the whole group", async (t) => {
-  const place = world(73)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(73)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   // The first leaf updates save the whole group, so let them finish first.
   await place.clock.pass(hourMs)
   const sayAndHear = async (text: string) => {

@@ -1,12 +1,12 @@
 /** Tests that a name that has replaced all its devices and its key returns to its groups, unless it was removed. */
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
-import type { Addressee } from '../../../client/messaging/mail/mail.js'
-import { isForLater } from '../../../client/messaging/send/unreachable-names.js'
+import type { RecipientInfo } from '../../../client/messaging/mail/mail.js'
+import { shouldWaitForUser } from '../../../client/messaging/send/unreachable-names.js'
 import type { DeliveryState } from '../../../client/messaging/store/message-store.js'
-import { earlierMessenger, earlierPerson } from './earlier-messenger.js'
-import { Device, one, register, type World, world } from './people.js'
-import { closeAll, notesOf, three } from './three-members.js'
+import { loadReleasedMessenger, openReleasedDevices } from './earlier-messenger.js'
+import { Device, openUser, register, type World, createWorld } from './people.js'
+import { closeAll, notesOf, createGroupOfThree } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
@@ -22,8 +22,8 @@ async function recover(t: Test, place: World, lost: Device): Promise<Device> {
 
 /** Returns a group of three in which all members have received a message from carol. */
 async function walks(t: Test, seed: number) {
-  const place = world(seed)
-  const { alice, bob, carol, key } = await three(place)
+  const place = createWorld(seed)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
   t.teardown(() => closeAll([alice, bob]))
   await carol.messenger.sendGroup(key, 'Hello')
   await place.clock.pass(hourMs)
@@ -139,7 +139,7 @@ t.test('a member cannot disguise a removal as the loss of a device', async (t) =
 t.test('a new holder of a retired name does not inherit its groups', async (t) => {
   const { place, clock, alice, carol, key } = await walks(t, 5017)
   const fresh = await recover(t, place, carol)
-  const registration = { action: 'claim' } as NonNullable<Addressee['registration']>
+  const registration = { action: 'claim' } as NonNullable<RecipientInfo['registration']>
   place.office.register({ ...place.office.registered('carol'), registration })
   await clock.pass(dayMs)
   await alice.messenger.accept('carol')
@@ -148,11 +148,11 @@ t.test('a new holder of a retired name does not inherit its groups', async (t) =
 })
 
 t.test('an older client follows a marked commit, and is not blamed for its own', async (t) => {
-  const place = world(5018)
-  const alice = await one(place, 'alice')
-  const [bob] = await earlierPerson(place, 'bob', await earlierMessenger())
+  const place = createWorld(5018)
+  const alice = await openUser(place, 'alice')
+  const [bob] = await openReleasedDevices(place, 'bob', await loadReleasedMessenger())
   if (bob === undefined) throw new Error('Bob has no device.')
-  const [carol, dave] = [await one(place, 'carol'), await one(place, 'dave')]
+  const [carol, dave] = [await openUser(place, 'carol'), await openUser(place, 'dave')]
   t.teardown(() => closeAll([alice, bob]))
   const key = await alice.messenger.createGroup('Walks', ['bob', 'carol', 'dave'])
   await place.clock.pass(hourMs)
@@ -186,7 +186,7 @@ t.test('the replaced device does not say that a member removed its name', async 
   await alice.messenger.checkContact('carol')
   await clock.pass(hourMs)
   await carol.open()
-  const dave = await one(place, 'dave')
+  const dave = await openUser(place, 'dave')
   t.teardown(() => closeAll([carol, dave]))
   // Its mailbox is gone, so it sees the commit only when it asks the sequencer.
   await carol.messenger.invite(key, ['dave'])
@@ -197,7 +197,7 @@ t.test('the replaced device does not say that a member removed its name', async 
 t.test('a message that is sent again waits until this device accepts the new key', async (t) => {
   const error = new ClientError('key-changed', 'The key has changed.')
   const waits = (state: DeliveryState) =>
-    isForLater(error, { recipient: 'carol' }, { deliveries: { carol: { state } } })
+    shouldWaitForUser(error, { recipient: 'carol' }, { deliveries: { carol: { state } } })
   t.strictSame((['waiting', 'stored', 'delivered'] as const).map(waits), [false, true, true])
 })
 

@@ -1,16 +1,16 @@
 /** Tests removing a device from its name before the recipients have read its messages. */
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { Device, one, person, register, world } from './people.js'
+import { Device, openUser, openDevices, register, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 
 /** Sets up bob and alice, who has a laptop and a phone. The returned `removePhone` leaves her with the laptop alone. */
 async function phoneGone(seed: number) {
-  const place = world(seed)
+  const place = createWorld(seed)
   const { clock } = place
-  const [laptop, phone] = await person(place, 'alice', 2)
-  const bob = await one(place, 'bob')
+  const [laptop, phone] = await openDevices(place, 'alice', 2)
+  const bob = await openUser(place, 'bob')
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   return {
     place,
@@ -74,9 +74,9 @@ t.test('messages that the recipients already have are not shown twice', async (t
 })
 
 t.test('a device that is removed before it has joined a conversation is not added', async (t) => {
-  const place = world(5013)
+  const place = createWorld(5013)
   const { clock } = place
-  const [laptop, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [laptop, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await laptop.messenger.send('bob', 'Hello')
   await clock.pass(hourMs)
   // The phone never logs in, so it has no key packages.

@@ -5,9 +5,9 @@
 import t from 'tap'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
 import { encodeRejoinRequest } from '../../../client/messaging/content/rejoin-request.js'
-import { seal } from '../../../client/messaging/envelope/envelope.js'
+import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { Device, federationId, one, person, register, type World, world } from './people.js'
+import { Device, federationId, openUser, openDevices, register, type World, createWorld } from './people.js'
 
 const dayMs = 86_400_000
 
@@ -19,10 +19,10 @@ function expectDevices(all: readonly Device[]): [Device, Device] {
 
 t.test('receives messages from a device that a contact added during the absence', async (t) => {
   const days = 18
-  const place = world(418)
+  const place = createWorld(418)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await alice.messenger.send('bob', 'Bye')
   await clock.pass(dayMs)
   await alice.messenger.close()
@@ -52,11 +52,11 @@ t.test('receives messages from a device that a contact added during the absence'
 
 t.test("the user's own tablet resyncs after half a year offline", async (t) => {
   const days = 180
-  const place = world(680)
+  const place = createWorld(680)
   const { clock } = place
-  const [phone, tablet] = expectDevices(await person(place, 'alice', 2))
-  const bob = await one(place, 'bob')
-  const dave = await one(place, 'dave')
+  const [phone, tablet] = expectDevices(await openDevices(place, 'alice', 2))
+  const bob = await openUser(place, 'bob')
+  const dave = await openUser(place, 'dave')
   await phone.messenger.send('bob', 'Hello')
   const group = await phone.messenger.createGroup('Walks', ['bob'])
   await clock.pass(dayMs)
@@ -90,10 +90,10 @@ for (const isListed of [true, false]) {
   t.test(
     `a direct conversation survives when its sequencer is gone, ${isListed ? 'and still' : 'no longer'} listed`,
     async (t) => {
-      const place = world(440)
+      const place = createWorld(440)
       const { clock, office } = place
-      const alice = await one(place, 'alice')
-      const bob = await one(place, 'bob')
+      const alice = await openUser(place, 'alice')
+      const bob = await openUser(place, 'bob')
       await alice.messenger.send('bob', 'Hello')
       await clock.pass(dayMs)
       await bob.messenger.send('alice', 'Hello yourself')
@@ -118,10 +118,10 @@ for (const isListed of [true, false]) {
 }
 
 t.test('a user who was offline for weeks learns that a member has left', async (t) => {
-  const place = world(421)
+  const place = createWorld(421)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const group = await alice.messenger.createGroup('Walks', ['bob'])
   await clock.pass(3_600_000)
   await bob.messenger.acceptRequest(group)
@@ -140,10 +140,10 @@ t.test('a user who was offline for weeks learns that a member has left', async (
 })
 
 t.test('a clock that is wrong for an hour does not trigger a resync', async (t) => {
-  const place = world(420)
+  const place = createWorld(420)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await alice.messenger.send('bob', 'Hello')
   await clock.pass(dayMs)
   for (const shiftMs of [60 * dayMs, -60 * dayMs]) {
@@ -163,10 +163,10 @@ t.test('a clock that is wrong for an hour does not trigger a resync', async (t) 
 })
 
 t.test('a node with a wrong clock does not trigger a resync', async (t) => {
-  const place = world(421)
+  const place = createWorld(421)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await alice.messenger.send('bob', 'Hello')
   await clock.pass(dayMs)
   const letters = office.accepted.length
@@ -179,10 +179,10 @@ t.test('a node with a wrong clock does not trigger a resync', async (t) => {
 })
 
 t.test('both sides of a direct conversation return, and confirm that they missed nothing', async (t) => {
-  const place = world(422)
+  const place = createWorld(422)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await alice.messenger.send('bob', 'Hello')
   await clock.pass(dayMs)
   for (const each of [alice, bob]) await each.messenger.close()
@@ -197,11 +197,11 @@ t.test('both sides of a direct conversation return, and confirm that they missed
 })
 
 t.test('resyncs with a group that gained and lost a device during the absence', async (t) => {
-  const place = world(423)
+  const place = createWorld(423)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const [phone, tablet] = expectDevices(await person(place, 'dave', 2))
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const [phone, tablet] = expectDevices(await openDevices(place, 'dave', 2))
   const group = await alice.messenger.createGroup('Walks', ['bob'])
   await clock.pass(dayMs)
   await bob.messenger.acceptRequest(group)
@@ -227,10 +227,10 @@ t.test('resyncs with a group that gained and lost a device during the absence', 
 })
 
 t.test('joins a group whose creator lost a device during the absence', async (t) => {
-  const place = world(426)
+  const place = createWorld(426)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const [phone, tablet] = expectDevices(await person(place, 'dave', 2))
+  const alice = await openUser(place, 'alice')
+  const [phone, tablet] = expectDevices(await openDevices(place, 'dave', 2))
   await alice.messenger.send('dave', 'Hello')
   await clock.pass(dayMs)
   await alice.messenger.close()
@@ -254,11 +254,11 @@ t.test('joins a group whose creator lost a device during the absence', async (t)
 })
 
 t.test('a user learns that he was removed from a group while he was offline for weeks', async (t) => {
-  const place = world(425)
+  const place = createWorld(425)
   const { clock } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const carol = await one(place, 'carol')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const carol = await openUser(place, 'carol')
   const group = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
   await clock.pass(dayMs)
   for (const each of [bob, carol]) await each.messenger.acceptRequest(group)
@@ -279,15 +279,15 @@ t.test('a user learns that he was removed from a group while he was offline for 
 for (const areMovesForgotten of [false, true]) {
   const nodes = areMovesForgotten ? 'of 2cf1d87' : 'of today'
   t.test(`a group keeps working when its creator changes home nodes, with nodes ${nodes}`, async (t) => {
-    const place = world(424)
+    const place = createWorld(424)
     const { clock, office } = place
     office.areMovesForgotten = areMovesForgotten
     const [alice, bob, carol, dave, erin] = [
-      await one(place, 'alice'),
-      await one(place, 'bob'),
-      await one(place, 'carol'),
-      await one(place, 'dave'),
-      await one(place, 'erin'),
+      await openUser(place, 'alice'),
+      await openUser(place, 'bob'),
+      await openUser(place, 'carol'),
+      await openUser(place, 'dave'),
+      await openUser(place, 'erin'),
     ]
     const group = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
     await clock.pass(dayMs)
@@ -340,18 +340,18 @@ async function ask(
     ...claim,
   })
   const sealing = { federationId, name: to.name, deviceKeys: [to.signer.publicKey], random }
-  const envelope = await seal({ ...sealing, inner: encodeInner(message, 'rejoin') })
+  const envelope = await sealEnvelope({ ...sealing, inner: encodeInner(message, 'rejoin') })
   const mail = office.mail(by.address, () => true)
   const letter = { recipient: to.name, messageId: random(16), receiptHash: random(32), envelope }
   await mail.post(letter, { clock: office.clock, atMs: Number.POSITIVE_INFINITY } as never)
 }
 
 t.test('a rejoin request admits no non-member, and cannot be replayed', async (t) => {
-  const place = world(430)
+  const place = createWorld(430)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const eve = await one(place, 'eve')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const eve = await openUser(place, 'eve')
   const group = await alice.messenger.createGroup('Walks', ['bob', 'eve'])
   await clock.pass(dayMs)
   await alice.messenger.remove(group, 'eve')

@@ -1,11 +1,11 @@
 /** Tests that the delivery state of each message is accurate, and gives a reason if the message cannot be sent. */
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
-import { placeOf } from '../../../client/messaging/conversations/history.js'
+import { historyPositionOf } from '../../../client/messaging/conversations/history.js'
 import { NothingSavedError } from '../../../client/messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
+import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import { matches } from '../../support/matches.js'
-import { Device, one, person, register, world } from './people.js'
+import { Device, openUser, openDevices, register, createWorld } from './people.js'
 import { noFaults } from './post-office.js'
 
 async function last(device: Device, conversation: string) {
@@ -20,8 +20,8 @@ async function last(device: Device, conversation: string) {
 }
 
 t.test('a message that cannot be sent fails with a reason, and can be retried', async (t) => {
-  const place = world(31)
-  const alice = await one(place, 'alice')
+  const place = createWorld(31)
+  const alice = await openUser(place, 'alice')
   const { clock } = place
   const failed = async (name: string) => {
     await alice.messenger.send(name, 'Hello')
@@ -32,7 +32,7 @@ t.test('a message that cannot be sent fails with a reason, and can be retried', 
   t.strictSame(alice.messenger.contacts(), [], 'nothing half done')
   t.equal(alice.messenger.conversation('@nobody')?.ownDevices, 0)
 
-  const nobody = await one(place, 'nobody')
+  const nobody = await openUser(place, 'nobody')
   const { message } = await last(alice, '@nobody')
   await alice.messenger.retry(message?.key ?? '')
   await clock.until(async () => (await last(alice, '@nobody')).state === 'delivered', 'second try')
@@ -54,9 +54,9 @@ const unready = [
 
 for (const { what, listed, reason } of unready) {
   t.test(`${what}: the message waits with a reason, and is sent once that changes`, async (t) => {
-    const place = world(52)
+    const place = createWorld(52)
     const { clock, office } = place
-    const alice = await one(place, 'alice')
+    const alice = await openUser(place, 'alice')
     const bob = new Device(place, 'bob')
     register(place, 'bob', [bob], 1)
     const found = office.registered('bob')
@@ -81,9 +81,9 @@ for (const { what, listed, reason } of unready) {
 }
 
 t.test('some events trigger an early retry for a recipient who was not ready', async (t) => {
-  const place = world(53)
+  const place = createWorld(53)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
+  const alice = await openUser(place, 'alice')
   const soonMs = 60_000
   const waiting = async (name: string) => {
     const device = new Device(place, name)
@@ -133,8 +133,8 @@ t.test('some events trigger an early retry for a recipient who was not ready', a
 })
 
 t.test('rejects invalid texts and names immediately', async (t) => {
-  const place = world(32)
-  const alice = await one(place, 'alice')
+  const place = createWorld(32)
+  const alice = await openUser(place, 'alice')
   await t.rejects(alice.messenger.send('Not a name', 'x'), { code: 'invalid-name' })
   await t.rejects(alice.messenger.send('bob', ''), { code: 'invalid-input' })
   await t.rejects(alice.messenger.send('bob', 'x'.repeat(16_001)), { code: 'invalid-input' })
@@ -146,9 +146,9 @@ t.test('rejects invalid texts and names immediately', async (t) => {
 })
 
 t.test('messages written offline survive a restart and are sent in order', async (t) => {
-  const place = world(33)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(33)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   place.office.isDown = true
   for (const text of ['one', 'two', 'three']) await alice.messenger.send('bob', text)
   await place.clock.pass(3_600_000)
@@ -169,10 +169,10 @@ t.test('messages written offline survive a restart and are sent in order', async
 })
 
 t.test('after half an hour offline, queued messages are sent without waiting for their next retry', async (t) => {
-  const place = world(38)
+  const place = createWorld(38)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   const halfHour = 1_800_000
   const soonMs = 60_000
   const arrives = (what: string) =>
@@ -212,9 +212,9 @@ t.test('after half an hour offline, queued messages are sent without waiting for
 })
 
 t.test('sending a message retries an unreachable home node early', async (t) => {
-  const place = world(40)
-  const alice = await one(place, 'alice')
-  await one(place, 'bob')
+  const place = createWorld(40)
+  const alice = await openUser(place, 'alice')
+  await openUser(place, 'bob')
   place.office.isDown = true
   const asked = place.office.fetches
   await alice.messenger.send('bob', 'one')
@@ -231,9 +231,9 @@ t.test('sending a message retries an unreachable home node early', async (t) => 
 })
 
 t.test('reports queued, stored and expired as the nodes do', async (t) => {
-  const place = world(34)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(34)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await alice.messenger.send('bob', 'first')
   await place.clock.until(async () => (await last(alice, '@bob')).state === 'delivered', 'first')
   place.office.relayed.add('bob')
@@ -257,9 +257,9 @@ t.test('reports queued, stored and expired as the nodes do', async (t) => {
 })
 
 t.test('receipts are batched, and are never acknowledged themselves', async (t) => {
-  const place = world(35)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(35)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   for (let i = 0; i < 10; i++) await alice.messenger.send('bob', `text ${i}`)
   await place.clock.until(async () => (await last(alice, '@bob')).state === 'delivered', 'all')
   await place.clock.pass(86_400_000)
@@ -272,9 +272,9 @@ t.test('receipts are batched, and are never acknowledged themselves', async (t) 
 })
 
 t.test('if both sides start a conversation at once, both messages arrive and they settle on one group', async (t) => {
-  const place = world(36)
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
+  const place = createWorld(36)
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
   await Promise.all([alice.messenger.send('bob', 'a1'), bob.messenger.send('alice', 'b1')])
   await place.clock.until(async () => (await alice.texts('@bob')).length === 2, 'both at alice')
   await place.clock.until(async () => (await bob.texts('@alice')).length === 2, 'both at bob')
@@ -301,14 +301,14 @@ for (const seed of [37, 100, 101, 104]) {
   t.test(
     `a user who has lost all state starts a new conversation, and gets replies there (seed ${seed})`,
     async (t) => {
-      const place = world(seed)
-      const alice = await one(place, 'alice')
-      const bob = await one(place, 'bob')
+      const place = createWorld(seed)
+      const alice = await openUser(place, 'alice')
+      const bob = await openUser(place, 'bob')
       await alice.messenger.send('bob', 'a1')
       await bob.messenger.send('alice', 'b1')
       await place.clock.until(async () => (await alice.texts('@bob')).length === 2, 'b1')
       await bob.messenger.close()
-      bob.memory = forgetfulMessageMemory()
+      bob.memory = createInMemoryMessageStore()
       place.office.loseKeyPackages('bob')
       await bob.open()
       await bob.messenger.send('alice', 'I lost my phone')
@@ -338,15 +338,15 @@ t.test('a wrong sender clock cannot move a message far in the history', async (t
     [nowMs - 2 * day, nowMs - 2 * day],
     [0, nowMs - 30 * day],
   ] as const) {
-    t.equal(placeOf(sentAtMs, nowMs, 7), shownAtMs * 1_000 + 7)
+    t.equal(historyPositionOf(sentAtMs, nowMs, 7), shownAtMs * 1_000 + 7)
   }
-  t.ok(placeOf(5, 5, 3) < placeOf(5, 5, 4), 'one millisecond in the order of coming')
+  t.ok(historyPositionOf(5, 5, 3) < historyPositionOf(5, 5, 4), 'one millisecond in the order of coming')
 })
 
 t.test('a failing store stops the messenger with an error', async (t) => {
-  const place = world(39)
-  const alice = await one(place, 'alice')
-  await one(place, 'bob')
+  const place = createWorld(39)
+  const alice = await openUser(place, 'alice')
+  await openUser(place, 'bob')
   alice.memory = { ...alice.memory, commit: async () => Promise.reject(new Error('disk full')) }
   await t.rejects(alice.messenger.send('bob', 'x'), { code: 'memory' })
   const error = await alice.messenger.send('bob', 'y').catch((e: unknown) => e)
@@ -355,8 +355,8 @@ t.test('a failing store stops the messenger with an error', async (t) => {
 })
 
 t.test('a full store receives all messages once it has space again', async (t) => {
-  const place = world(40)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(40)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await place.clock.until(async () => (await bob.texts('@alice')).length === 1, 'one')
   const { commit } = alice.memory
@@ -375,9 +375,9 @@ t.test('a full store receives all messages once it has space again', async (t) =
 })
 
 t.test("the sender's other devices see a message and its delivery state", async (t) => {
-  const place = world(51)
-  const [laptop, phone] = await person(place, 'alice', 2)
-  const bob = await one(place, 'bob')
+  const place = createWorld(51)
+  const [laptop, phone] = await openDevices(place, 'alice', 2)
+  const bob = await openUser(place, 'bob')
   if (laptop === undefined || phone === undefined) throw new Error('No devices.')
   await laptop.messenger.send('bob', 'from the laptop')
   await place.clock.until(async () => (await last(laptop, '@bob')).state === 'delivered', 'laptop')

@@ -2,12 +2,12 @@
 import t from 'tap'
 import {
   requestCharactersMax,
-  requestsOfInviterMax,
-  requestTextsMax,
+  requestsPerInviterMax,
+  requestMessagesMax,
 } from '../../../client/messaging/runtime/limits.js'
 import type { Delivery } from '../../../client/messaging/store/message-store.js'
 import { matches } from '../../support/matches.js'
-import { type Device, one, type World, world } from './people.js'
+import { type Device, openUser, type World, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 
@@ -34,10 +34,10 @@ async function said(place: World, from: Device, to: Device, text: string): Promi
 t.test(
   "withholds a stranger's messages beyond the size limit until the request is accepted",
   async (t) => {
-    const place = world(164)
+    const place = createWorld(164)
     const { clock } = place
-    const bob = await one(place, 'bob')
-    const bot = await one(place, 'bot')
+    const bob = await openUser(place, 'bob')
+    const bot = await openUser(place, 'bot')
     const long = 'x'.repeat(requestCharactersMax / 20)
     for (let i = 0; i < 21; i++)
       await bot.messenger.send('bob', `${i} ${long}`.slice(0, long.length))
@@ -60,15 +60,15 @@ t.test(
 )
 
 t.test('withholds the first message beyond the count limit', async (t) => {
-  const place = world(165)
-  const bob = await one(place, 'bob')
-  const bot = await one(place, 'bot')
+  const place = createWorld(165)
+  const bob = await openUser(place, 'bob')
+  const bot = await openUser(place, 'bot')
   await said(place, bot, bob, 'first')
   await bob.messenger.close()
   // Pretend that the request is one message below the limit.
   const [row] = await bob.memory.all('conversations')
   if (row === undefined) throw new Error('No conversation.')
-  const put = { ...row, requestTexts: requestTextsMax - 1 }
+  const put = { ...row, requestTexts: requestMessagesMax - 1 }
   await bob.memory.commit([{ table: 'conversations', put }])
   await bob.open()
   for (const text of ['last', 'one more']) await bot.messenger.send('bob', text)
@@ -83,9 +83,9 @@ t.test('withholds the first message beyond the count limit', async (t) => {
 })
 
 t.test('a dismissed stranger who writes again is a new request, and can be answered', async (t) => {
-  const place = world(166)
-  const bob = await one(place, 'bob')
-  const carol = await one(place, 'carol')
+  const place = createWorld(166)
+  const bob = await openUser(place, 'bob')
+  const carol = await openUser(place, 'carol')
   await said(place, carol, bob, 'hello')
   await bob.messenger.dismissRequest('@carol')
   t.strictSame(bob.messenger.conversations(), [])
@@ -109,9 +109,9 @@ t.test('a dismissed stranger who writes again is a new request, and can be answe
 
 for (const answer of ['deleted', 'blocked for a while'] as const) {
   t.test(`a request that was ${answer} does not reappear when its message is resent`, async (t) => {
-    const place = world(171)
-    const bob = await one(place, 'bob')
-    const carol = await one(place, 'carol')
+    const place = createWorld(171)
+    const bob = await openUser(place, 'bob')
+    const carol = await openUser(place, 'carol')
     await said(place, carol, bob, 'hello')
     // Carol never gets the receipt.
     place.office.dropped.add('carol')
@@ -131,10 +131,10 @@ for (const answer of ['deleted', 'blocked for a while'] as const) {
 }
 
 t.test('a blocked sender is hidden, and learns no more than any stranger', async (t) => {
-  const place = world(167)
+  const place = createWorld(167)
   const { clock } = place
-  const bob = await one(place, 'bob')
-  const eve = await one(place, 'eve')
+  const bob = await openUser(place, 'bob')
+  const eve = await openUser(place, 'eve')
   await t.rejects(bob.messenger.block('eve'), { code: 'unknown-name' })
   await said(place, eve, bob, 'buy this')
   await bob.messenger.block('eve')
@@ -158,9 +158,9 @@ t.test('a blocked sender is hidden, and learns no more than any stranger', async
 })
 
 t.test('blocking a contact keeps earlier messages and hides new ones', async (t) => {
-  const place = world(168)
-  const bob = await one(place, 'bob')
-  const eve = await one(place, 'eve')
+  const place = createWorld(168)
+  const bob = await openUser(place, 'bob')
+  const eve = await openUser(place, 'eve')
   await said(place, eve, bob, 'one')
   await said(place, bob, eve, 'two')
   await bob.messenger.block('eve')
@@ -175,18 +175,18 @@ t.test('blocking a contact keeps earlier messages and hides new ones', async (t)
 })
 
 t.test('many invitations from one stranger leave room for other requests', async (t) => {
-  const place = world(169)
+  const place = createWorld(169)
   const { clock } = place
-  const bob = await one(place, 'bob')
-  const crowd = await one(place, 'crowd')
-  const count = requestsOfInviterMax + 3
+  const bob = await openUser(place, 'bob')
+  const crowd = await openUser(place, 'crowd')
+  const count = requestsPerInviterMax + 3
   for (let i = 0; i < count; i++) await crowd.messenger.createGroup(`No. ${i}`, ['bob'])
   await clock.pass(2 * hourMs)
-  t.equal(bob.messenger.conversations().length, requestsOfInviterMax)
+  t.equal(bob.messenger.conversations().length, requestsPerInviterMax)
   const joined = crowd.messenger.conversations().filter(({ members }) => members.includes('bob'))
-  t.equal(joined.length, requestsOfInviterMax, 'the others show that bob is not there')
+  t.equal(joined.length, requestsPerInviterMax, 'the others show that bob is not there')
 
-  const friend = await one(place, 'friend')
+  const friend = await openUser(place, 'friend')
   await said(place, friend, bob, 'it is me')
   await clock.pass(hourMs)
   t.equal(await stateOf(friend, 'bob', 'it is me'), 'delivered')

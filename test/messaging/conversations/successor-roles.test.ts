@@ -1,15 +1,15 @@
 /** Tests a change of roles that waits for an unresponsive sequencer. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
-import { one, world } from './people.js'
+import { openUser, createWorld } from './people.js'
 
 const hourMs = 3_600_000
 
 t.test('a waiting change of roles is made in the successor', async (t) => {
-  const place = world(5151)
+  const place = createWorld(5151)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
-  const carol = await one(place, 'carol')
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const carol = await openUser(place, 'carol')
   closeAtEnd(t, alice, bob, carol)
   const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'], { hasAdmins: true })
   await alice.messenger.changeRoles(key, { promote: ['bob'] })

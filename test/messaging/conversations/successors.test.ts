@@ -3,16 +3,16 @@ import t, { type Test } from 'tap'
 import { sequencerGoneReason } from '../../../client/messaging/groups/commits/successors.js'
 import { replacedIdOf } from '../../../client/messaging/groups/missed-successors.js'
 import { takeOver } from './hostile.js'
-import { Device, one, register, world } from './people.js'
-import { closeAll, notesOf, three } from './three-members.js'
+import { Device, openUser, register, createWorld } from './people.js'
+import { closeAll, notesOf, createGroupOfThree } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
 /** Returns a group that alice created with bob and carol. Dave is not in it. */
 async function walks(t: Test, seed: number) {
-  const place = world(seed)
-  const { alice, bob, carol, key } = await three(place)
-  const dave = await one(place, 'dave')
+  const place = createWorld(seed)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
   t.teardown(() => closeAll([alice, bob, carol, dave].filter(({ isAlive }) => isAlive)))
   for (const each of [alice, bob, carol]) await each.messenger.sendGroup(key, 'Hello')
   await place.clock.pass(hourMs)
@@ -197,8 +197,8 @@ for (const outage of ['retired', 'silent'] as const) {
 }
 
 t.test('a member who is no admin cannot name a successor in its answer', async (t) => {
-  const place = world(5042)
-  const { alice, bob, carol } = await three(place)
+  const place = createWorld(5042)
+  const { alice, bob, carol } = await createGroupOfThree(place)
   const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
   const other = await carol.messenger.createGroup('Club', ['bob'])
   await place.clock.pass(hourMs)

@@ -1,15 +1,15 @@
 /** Fixture of a group of three, with which many tests begin. */
 import type { Messenger } from '../../../client/messaging/messenger.js'
-import { type Device, one, type World } from './people.js'
+import { type Device, openUser, type World } from './people.js'
 
 export const joined = (messenger: Messenger, key: string, members: readonly string[]) => () =>
   messenger.conversation(key)?.members.join() === members.join()
 
 /** Creates a group of alice, bob and carol, and waits until all have joined and accepted it. */
-export async function three(place: World) {
-  const alice = await one(place, 'alice')
-  const bob = await one(place, 'bob')
-  const carol = await one(place, 'carol')
+export async function createGroupOfThree(place: World) {
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const carol = await openUser(place, 'carol')
   const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
   await place.clock.until(joined(carol.messenger, key, ['alice', 'bob']), 'carol in')
   await place.clock.until(joined(bob.messenger, key, ['alice', 'carol']), 'bob in')

@@ -5,18 +5,18 @@
 import t from 'tap'
 import { deadlineIn } from '../../../client/core/waiting.js'
 import { encodeInner } from '../../../client/messaging/content/envelope-content.js'
-import { seal } from '../../../client/messaging/envelope/envelope.js'
+import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { openEngine } from '../../../client/messaging/mls/engine.js'
 import { decodeGroup, encodeGroup } from '../../../client/messaging/mls/group.js'
 import { encrypt } from '../../../client/messaging/mls/messages.js'
-import { lettersOfGroupMax } from '../../../client/messaging/runtime/limits.js'
-import { textKey } from '../../../client/messaging/runtime/messenger-parts.js'
+import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
+import { messageKeyOf } from '../../../client/messaging/runtime/messenger-parts.js'
 import type { Delivery } from '../../../client/messaging/store/message-store.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import * as wire from '../../../proto/wire.js'
 import { matches } from '../../support/matches.js'
-import { Device, federationId, one, register, world } from './people.js'
-import { three } from './three-members.js'
+import { Device, federationId, openUser, register, createWorld } from './people.js'
+import { createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -31,9 +31,9 @@ async function closeAll(...devices: readonly Device[]): Promise<void> {
 }
 
 t.test('resends a message that a device fetched and lost', async (t) => {
-  const place = world(171)
+  const place = createWorld(171)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await clock.pass(hourMs)
   await bob.messenger.send('alice', 'two')
@@ -52,9 +52,9 @@ t.test('resends a message that a device fetched and lost', async (t) => {
 })
 
 t.test('repeats a lost Welcome, followed by all messages in order', async (t) => {
-  const place = world(172)
+  const place = createWorld(172)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   office.dropped.add('bob')
   await alice.messenger.send('bob', 'one')
   await clock.pass(hourMs)
@@ -69,8 +69,8 @@ t.test('repeats a lost Welcome, followed by all messages in order', async (t) =>
 })
 
 t.test('a message that is never confirmed does not count as delivered, whatever the home node reports', async (t) => {
-  const place = world(173)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(173)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   place.office.dropped.add('bob')
   await alice.messenger.send('bob', 'one')
   await place.clock.pass(dayMs)
@@ -93,10 +93,10 @@ t.test('a message that is never confirmed does not count as delivered, whatever 
 t.test(
   'a message that is fetched twice but not confirmed no longer counts as delivered',
   async (t) => {
-    const place = world(179)
+    const place = createWorld(179)
     const { clock, office } = place
-    const { alice, bob, carol, key } = await three(place)
-    const dave = await one(place, 'dave')
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    const dave = await openUser(place, 'dave')
     // Let bob's first leaf update finish. Otherwise the sequencer would answer it with the commit that he is meant to
     // miss.
     await clock.pass(hourMs)
@@ -125,9 +125,9 @@ t.test(
 )
 
 t.test('a fetched and lost message does not stay delivered when its recipient goes offline', async (t) => {
-  const place = world(181)
+  const place = createWorld(181)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await clock.pass(hourMs)
   office.dropped.add('bob')
@@ -143,8 +143,8 @@ t.test('a fetched and lost message does not stay delivered when its recipient go
 })
 
 t.test('does not give up on a message that no node knows while a mailbox may still hold it', async (t) => {
-  const place = world(180)
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const place = createWorld(180)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   place.office.swallowed.add('bob')
   await alice.messenger.send('bob', 'one')
   await place.clock.pass(13 * dayMs)
@@ -156,9 +156,9 @@ t.test('does not give up on a message that no node knows while a mailbox may sti
 })
 
 t.test('the sender learns that the recipient cannot show a message', async (t) => {
-  const place = world(178)
+  const place = createWorld(178)
   const { clock, office, random } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await clock.pass(hourMs)
   await alice.messenger.close()
@@ -174,7 +174,7 @@ t.test('the sender learns that the recipient cannot show a message', async (t) =
   const text = { id, text: 'bell\u0007', sentAtMs: clock.nowMs() }
   const content = wire.Content.encode({ text }).finish()
   const { group, message } = await encrypt(engine, decodeGroup(engine, state), content)
-  const key = textKey('@bob', 'alice', id)
+  const key = messageKeyOf('@bob', 'alice', id)
   const put = { ...row, key, id, text: 'bell', deliveries: { bob: { state: 'sent' } } } as const
   await alice.memory.commit([
     { table: 'states', put: { key: said.key, state: encodeGroup(group) } },
@@ -182,7 +182,7 @@ t.test('the sender learns that the recipient cannot show a message', async (t) =
   ])
   const inner = encodeInner(message)
   const sealing = { federationId, name: 'bob', deviceKeys: [bob.signer.publicKey], random }
-  const envelope = await seal({ ...sealing, inner })
+  const envelope = await sealEnvelope({ ...sealing, inner })
   const letter = { recipient: 'bob', messageId: random(16), receiptHash: random(32), envelope }
   await office.mail('anybody', () => true).post(letter, deadlineIn(clock, 1_000))
   await alice.open()
@@ -196,12 +196,12 @@ t.test('the sender learns that the recipient cannot show a message', async (t) =
 t.test(
   'delivered messages do not count as expired after an absence longer than nodes remember',
   async (t) => {
-    const place = world(174)
+    const place = createWorld(174)
     const { clock } = place
     const [alice, bob, carol] = [
-      await one(place, 'alice'),
-      await one(place, 'bob'),
-      await one(place, 'carol'),
+      await openUser(place, 'alice'),
+      await openUser(place, 'bob'),
+      await openUser(place, 'carol'),
     ]
     await alice.messenger.send('bob', 'old times')
     const group = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
@@ -226,9 +226,9 @@ t.test(
 )
 
 t.test('a message that waited for a replaced device reaches the new one', async (t) => {
-  const place = world(177)
+  const place = createWorld(177)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await clock.pass(hourMs)
   await bob.messenger.close()
@@ -244,9 +244,9 @@ t.test('a message that waited for a replaced device reaches the new one', async 
 })
 
 t.test('a clock that is 60 days ahead for an hour loses no message', async (t) => {
-  const place = world(175)
+  const place = createWorld(175)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'one')
   await clock.pass(hourMs)
   await bob.messenger.close()
@@ -274,17 +274,17 @@ t.test('a clock that is 60 days ahead for an hour loses no message', async (t) =
 })
 
 t.test('messages queued offline for a large group do not delay other conversations', async (t) => {
-  const place = world(176)
+  const place = createWorld(176)
   const { clock, office } = place
-  const alice = await one(place, 'alice')
-  const friend = await one(place, 'friend')
+  const alice = await openUser(place, 'alice')
+  const friend = await openUser(place, 'friend')
   const names = Array.from({ length: 6 }, (_, i) => `member-${i}`)
   const members: Device[] = []
-  for (const name of names) members.push(await one(place, name))
+  for (const name of names) members.push(await openUser(place, name))
   const group = await alice.messenger.createGroup('All', names)
   await clock.pass(hourMs)
   office.isDown = true
-  const count = lettersOfGroupMax / 6 + 5
+  const count = envelopesPerGroupMax / 6 + 5
   for (let i = 0; i < count; i++) await alice.messenger.sendGroup(group, `${i}`)
   t.ok((await alice.memory.all('drafts')).length > 1, 'the last ones are not encrypted yet')
   await alice.messenger.send('friend', 'hi')

@@ -1,14 +1,14 @@
 /** Tests that deleting a conversation cancels its unsent messages. */
 import t from 'tap'
-import { one, world } from './people.js'
+import { openUser, createWorld } from './people.js'
 import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
 
 t.test('a first message that is deleted while offline is never sent', async (t) => {
-  const place = world(921)
+  const place = createWorld(921)
   const { clock, office } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   t.teardown(() => closeAll([alice, bob]))
   office.isDown = true
   await alice.messenger.send('bob', 'Written in anger')

@@ -1,7 +1,7 @@
 /** Tests that changes from a contact are ignored while it is blocked, or while its new key is not accepted. */
 import t, { type Test } from 'tap'
 import { matches } from '../../support/matches.js'
-import { one, register, world } from './people.js'
+import { openUser, register, createWorld } from './people.js'
 import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
@@ -9,9 +9,9 @@ const dayMs = 24 * hourMs
 
 /** Sets up a conversation in which alice and bob have each written once. */
 async function contacts(t: Test, seed: number) {
-  const place = world(seed)
+  const place = createWorld(seed)
   const { clock } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   t.teardown(() => closeAll([alice, bob]))
   await alice.messenger.send('bob', 'Will you pay?')
   await clock.pass(hourMs)

@@ -1,15 +1,15 @@
 /** Tests file transfers when the disk fails. */
 import t from 'tap'
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
-import type { MessageMemory } from '../../../client/messaging/store/message-store.js'
-import { one, world } from '../conversations/people.js'
+import type { MessageStore } from '../../../client/messaging/store/message-store.js'
+import { openUser, createWorld } from '../conversations/people.js'
 
 t.test('a file that cannot be removed or saved does not crash the program', async (t) => {
-  const place = world(431)
+  const place = createWorld(431)
   const { clock, random } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   let isBroken = false
-  const memory: MessageMemory = {
+  const memory: MessageStore = {
     ...alice.memory,
     async commit(changes) {
       if (isBroken) throw new Error('The disk does not answer.')

@@ -1,13 +1,13 @@
 /** Tests that the limit on stored files evicts cached ones, and never the only copy of an unsent one. */
 import t from 'tap'
-import { KeptFiles, keptBytesMax } from '../../../client/messaging/files/kept-files.js'
-import { sealedPieceBytes } from '../../../client/messaging/files/sealed-pieces.js'
-import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
+import { LocalFiles, cacheBytesMax } from '../../../client/messaging/files/kept-files.js'
+import { encryptedChunkBytes } from '../../../client/messaging/files/sealed-pieces.js'
+import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 
 t.test('the oldest cached file is evicted, and an older unsent one stays', async (t) => {
-  const files = await KeptFiles.open(forgetfulMessageMemory())
+  const files = await LocalFiles.open(createInMemoryMessageStore())
   // Two files of this size fit. Only their declared size counts, so the test stores no content.
-  const pieces = Math.floor(keptBytesMax / sealedPieceBytes / 2)
+  const pieces = Math.floor(cacheBytesMax / encryptedChunkBytes / 2)
   const keys = () => files.list().map(({ key }) => key)
   await files.put({ key: 'unsent', pieces, keptAtMs: 1, isLeaving: true })
   await files.put({ key: 'newer', pieces, keptAtMs: 3, isLeaving: false })

@@ -1,17 +1,17 @@
 /** Tests the helpers of file transfers: type detection, the choice of node, time estimates, and the order of chunks. */
 import t from 'tap'
-import { roomOwner } from '../../../client/messaging/files/file-homes.js'
-import { inOrder } from '../../../client/messaging/files/in-order.js'
-import { KeptFiles, textsFirst } from '../../../client/messaging/files/kept-files.js'
+import { quotaOwnerOf } from '../../../client/messaging/files/file-homes.js'
+import { runInOrder } from '../../../client/messaging/files/in-order.js'
+import { LocalFiles, withCacheEviction } from '../../../client/messaging/files/kept-files.js'
 import { mediaTypeOf } from '../../../client/messaging/files/media-type.js'
-import { placesFree } from '../../../client/messaging/files/places-free.js'
-import { remainingMs } from '../../../client/messaging/files/progress.js'
+import { createSemaphore } from '../../../client/messaging/files/places-free.js'
+import { estimateRemainingMs } from '../../../client/messaging/files/progress.js'
 import {
-  type Change,
-  type MessageMemory,
+  type RowChange,
+  type MessageStore,
   NothingSavedError,
 } from '../../../client/messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
+import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 
 t.test('detects the media type from the content', async (t) => {
   const types: readonly (readonly [string, string])[] = [
@@ -38,23 +38,23 @@ t.test('detects the media type from the content', async (t) => {
 
 t.test('sender and recipients agree on whose node stores a file', async (t) => {
   const said = (conversation: string, sender: string) => ({ conversation, sender })
-  t.equal(roomOwner(said('@bob', 'alice'), undefined, 'alice'), 'bob')
-  t.equal(roomOwner(said('@alice', 'alice'), undefined, 'bob'), 'bob')
+  t.equal(quotaOwnerOf(said('@bob', 'alice'), undefined, 'alice'), 'bob')
+  t.equal(quotaOwnerOf(said('@alice', 'alice'), undefined, 'bob'), 'bob')
   const seenBy = (name: string, creator: string) => ({
     creator,
     members: ['alice', 'bob', 'carol'].filter((one) => one !== name),
   })
   for (const name of ['alice', 'bob', 'carol']) {
-    t.equal(roomOwner(said('0a', 'bob'), seenBy(name, 'carol'), name), 'carol')
-    t.equal(roomOwner(said('0a', 'bob'), seenBy(name, 'dave'), name), 'bob', 'dave has left')
+    t.equal(quotaOwnerOf(said('0a', 'bob'), seenBy(name, 'carol'), name), 'carol')
+    t.equal(quotaOwnerOf(said('0a', 'bob'), seenBy(name, 'dave'), name), 'bob', 'dave has left')
   }
 })
 
 t.test('estimates the remaining time', async (t) => {
   const departure = { atMs: 1_000, doneBytes: 100 }
-  t.equal(remainingMs(departure, 3_000, { doneBytes: 300, bytes: 1_000 }), 7_000)
-  t.equal(remainingMs(departure, 1_500, { doneBytes: 300, bytes: 1_000 }), undefined)
-  t.equal(remainingMs(departure, 9_000, { doneBytes: 100, bytes: 1_000 }), undefined)
+  t.equal(estimateRemainingMs(departure, 3_000, { doneBytes: 300, bytes: 1_000 }), 7_000)
+  t.equal(estimateRemainingMs(departure, 1_500, { doneBytes: 300, bytes: 1_000 }), undefined)
+  t.equal(estimateRemainingMs(departure, 9_000, { doneBytes: 100, bytes: 1_000 }), undefined)
 })
 
 t.test('fetches chunks concurrently, yields them in order, and starts none after the end', async (t) => {
@@ -63,7 +63,7 @@ t.test('fetches chunks concurrently, yields them in order, and starts none after
     new Promise<number>((resolve) => {
       waiting.set(number, resolve)
     })
-  const results = inOrder(10, { atOnce: 2, ahead: 3 }, work)
+  const results = runInOrder(10, { atOnce: 2, ahead: 3 }, work)
   const first = results.next()
   t.strictSame([...waiting.keys()], [0, 1])
   waiting.get(1)?.(1)
@@ -83,7 +83,7 @@ t.test('fetches chunks concurrently, yields them in order, and starts none after
 })
 
 t.test('an aborted waiter passes its semaphore permit to the next one', async (t) => {
-  const take = placesFree(1)
+  const take = createSemaphore(1)
   const ending = new AbortController()
   const { signal } = new AbortController()
   const giveBack = await take(signal)
@@ -105,28 +105,28 @@ t.test('an aborted waiter passes its semaphore permit to the next one', async (t
 })
 
 t.test('evicts cached files to make room for messages and unsent files', async (t) => {
-  const large = forgetfulMessageMemory()
+  const large = createInMemoryMessageStore()
   const roomMax = 6
-  const disk: MessageMemory = {
+  const disk: MessageStore = {
     ...large,
-    async commit(changes: readonly Change[]) {
+    async commit(changes: readonly RowChange[]) {
       const rows = (await large.all('pieces')).length + (await large.all('history')).length
       const added = changes.filter((change) => 'put' in change && change.table !== 'files').length
       if (added > 0 && rows + added > roomMax) throw new NothingSavedError('full')
       await large.commit(changes)
     },
   }
-  const kept = await KeptFiles.open(disk)
+  const kept = await LocalFiles.open(disk)
   const row = (key: string, isLeaving: boolean) => ({ key, pieces: 3, keptAtMs: 1, isLeaving })
   const piece = () => new Uint8Array(1)
-  await kept.addWhole(row('shown', false), piece)
-  await kept.addWhole(row('leaving', true), piece)
-  const text = { table: 'history', put: { key: 'text' } } as unknown as Change
+  await kept.addCompleteFile(row('shown', false), piece)
+  await kept.addCompleteFile(row('leaving', true), piece)
+  const text = { table: 'history', put: { key: 'text' } } as unknown as RowChange
   await t.rejects(disk.commit([text]), NothingSavedError)
-  await textsFirst(disk, () => kept.makeRoom()).commit([text])
+  await withCacheEviction(disk, () => kept.clearCache()).commit([text])
   t.strictSame([kept.get('shown'), (await large.all('pieces')).length], [undefined, 3])
-  const noRoom = textsFirst(disk, () => kept.makeRoom()).commit([text, text, text])
+  const noRoom = withCacheEviction(disk, () => kept.clearCache()).commit([text, text, text])
   await t.rejects(noRoom, NothingSavedError, 'what has to leave stays')
-  await t.rejects(kept.addWhole(row('more', true), piece), { code: 'memory' })
+  await t.rejects(kept.addCompleteFile(row('more', true), piece), { code: 'memory' })
   t.strictSame(kept.list(), [row('leaving', true)])
 })

@@ -3,22 +3,22 @@ import t from 'tap'
 import type { Context } from '../../../client/core/context.js'
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
 import {
-  type MessageMemory,
+  type MessageStore,
   NothingSavedError,
 } from '../../../client/messaging/store/message-store.js'
 import { closeAtEnd } from '../conversations/hostile.js'
-import { one, world } from '../conversations/people.js'
-import { clientOf, shelf } from './shelves.js'
+import { openUser, createWorld } from '../conversations/people.js'
+import { clientOf, createFakeBlobStore } from './shelves.js'
 
 /** Creates a message whose file is not uploaded yet, and returns a function that starts the uploads. */
 async function unsentFile(t: Parameters<typeof closeAtEnd>[0]) {
-  const place = world(432)
+  const place = createWorld(432)
   const { clock, random } = place
-  const [alice, bob] = [await one(place, 'alice'), await one(place, 'bob')]
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   const { messenger } = alice
-  const home = shelf()
+  const home = createFakeBlobStore()
   const disk = { isFull: false }
-  const memory: MessageMemory = {
+  const memory: MessageStore = {
     ...alice.memory,
     async commit(changes) {
       if (disk.isFull) throw new NothingSavedError('The disk is full.')
@@ -39,7 +39,7 @@ async function unsentFile(t: Parameters<typeof closeAtEnd>[0]) {
     const context = { openFresh: async () => clientOf(home) } as unknown as Context
     const files = await FileTransfers.open({ ...parts, context })
     t.teardown(() => files.close())
-    files.goOn()
+    files.resumeUploads()
     await clock.pass(1_000)
   }
   const stateOf = async () => (await messenger.message(key))?.upload?.state ?? 'sent'

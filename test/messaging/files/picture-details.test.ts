@@ -5,7 +5,7 @@ import { crc32 } from 'node:zlib'
 import jpeg from 'jpeg-js'
 import { PNG } from 'pngjs'
 import t from 'tap'
-import { withoutDetails } from '../../../client/messaging/files/picture-details/without-details.js'
+import { stripMetadata } from '../../../client/messaging/files/picture-details/without-details.js'
 import { containing, matches } from '../../support/matches.js'
 import { repositoryFile } from '../../support/vectors.js'
 
@@ -75,35 +75,35 @@ const turned = (turn: number) => `\x01\x12\0\x03\0\0\0\x01\0${String.fromCharCod
 t.test('a JPEG keeps its pixels, colour profile and orientation', async (t) => {
   const given = photo()
   const before = Buffer.from(given)
-  const plain = withoutDetails(given)
+  const plain = stripMetadata(given)
   t.ok(before.equals(given), 'what was given is as it was')
   t.notMatch(latin(plain), telling)
   matches(t, latin(plain), containing('ICC_PROFILE\0\x01\x01colours'))
   t.ok(latin(plain).includes(turned(6)))
   const seen = (file: Uint8Array) => Buffer.from(jpeg.decode(file, { useTArray: true }).data)
   t.ok(seen(plain).equals(seen(given)))
-  t.ok(Buffer.from(withoutDetails(plain)).equals(plain), 'once is enough')
-  t.notMatch(latin(withoutDetails(photo({ turn: 1 }))), 'Exif')
+  t.ok(Buffer.from(stripMetadata(plain)).equals(plain), 'once is enough')
+  t.notMatch(latin(stripMetadata(photo({ turn: 1 }))), 'Exif')
 })
 
 t.test('a PNG keeps its pixels, resolution and orientation', async (t) => {
-  const plain = withoutDetails(drawing())
+  const plain = stripMetadata(drawing())
   t.notMatch(latin(plain), telling)
   matches(t, latin(plain), containing('pHYs'))
   t.ok(latin(plain).includes(turned(8)))
   t.ok(PNG.sync.read(Buffer.from(plain)).data.equals(pixels), 'also its checksums are right')
-  t.ok(Buffer.from(withoutDetails(plain)).equals(plain))
+  t.ok(Buffer.from(stripMetadata(plain)).equals(plain))
 })
 
 t.test('strips WebP, AVIF and HEIC files written by real encoders', async (t) => {
   for (const type of ['webp', 'avif', 'heic']) {
     const given = sample(type)
     matches(t, latin(given), telling)
-    const plain = withoutDetails(given)
+    const plain = stripMetadata(given)
     t.notMatch(latin(plain), telling, type)
-    t.ok(Buffer.from(withoutDetails(plain)).equals(plain))
+    t.ok(Buffer.from(stripMetadata(plain)).equals(plain))
   }
-  const webp = Buffer.from(withoutDetails(sample('webp')))
+  const webp = Buffer.from(stripMetadata(sample('webp')))
   t.equal(webp.readUInt32LE(4), webp.length - 8)
   t.equal(webp[20], 0x08, 'it has Exif, and no XMP')
   t.ok(latin(webp).includes(turned(6)))
@@ -112,7 +112,7 @@ t.test('strips WebP, AVIF and HEIC files written by real encoders', async (t) =>
     ['avif', 0x268, 0x2b] as const,
     ['heic', 0x205, 0x1a] as const,
   ]) {
-    const [given, plain] = [sample(type), Buffer.from(withoutDetails(sample(type)))]
+    const [given, plain] = [sample(type), Buffer.from(stripMetadata(sample(type)))]
     t.equal(plain.length, given.length)
     t.ok(plain.subarray(from, from + length).equals(given.subarray(from, from + length)))
   }
@@ -120,13 +120,13 @@ t.test('strips WebP, AVIF and HEIC files written by real encoders', async (t) =>
 
 t.test('removes videos and pictures that a phone appends to a photo', async (t) => {
   const film = Buffer.from('\0\0\0\x18ftypmp42 by the lake'.padEnd(100_000), 'latin1')
-  const plain = Buffer.from(withoutDetails(photo()))
+  const plain = Buffer.from(stripMetadata(photo()))
   for (const behind of [film, photo(), Buffer.alloc(9), Buffer.from('by the lake')]) {
-    t.ok(plain.equals(withoutDetails(photo({ behind }))))
+    t.ok(plain.equals(stripMetadata(photo({ behind }))))
   }
   const archive = Buffer.from('PK\x03\x04 and so on')
-  t.throws(() => withoutDetails(photo({ behind: archive })), { code: 'invalid-input' })
-  t.throws(() => withoutDetails(photo({ behind: randomBytes(100_000) })), /another file/)
+  t.throws(() => stripMetadata(photo({ behind: archive })), { code: 'invalid-input' })
+  t.throws(() => stripMetadata(photo({ behind: randomBytes(100_000) })), /another file/)
 })
 
 t.test('damaged pictures are either stripped or rejected', async (t) => {
@@ -134,7 +134,7 @@ t.test('damaged pictures are either stripped or rejected', async (t) => {
   let refused = 0
   const look = (given: Buffer, what: string) => {
     try {
-      const plain = withoutDetails(given)
+      const plain = stripMetadata(given)
       // A location is only readable behind an EXIF or XMP header, so search for those headers.
       const isTelling = ['MM\0*\0\0\0\x08\0\x02', 'xap/1'].some((word) =>
         latin(plain).includes(word),
@@ -167,7 +167,7 @@ t.test('leaves a file unchanged that only begins like a picture', async (t) => {
     '',
   ]) {
     const file = Buffer.concat([Buffer.from(begin, 'latin1'), randomBytes(50_000)])
-    t.ok(file.equals(withoutDetails(file)), begin)
+    t.ok(file.equals(stripMetadata(file)), begin)
   }
-  t.equal(withoutDetails(new Uint8Array()).length, 0)
+  t.equal(stripMetadata(new Uint8Array()).length, 0)
 })

@@ -5,12 +5,12 @@ import type { Context } from '../../../client/core/context.js'
 import type { Message, MessengerEvent } from '../../../client/messaging/events.js'
 import { FileTransfers } from '../../../client/messaging/files/file-transfers.js'
 import type { HistoryRow, Standing } from '../../../client/messaging/store/message-store.js'
-import { forgetfulMessageMemory } from '../../../client/messaging/store/store-in-memory.js'
-import { clientOf, fileOf, jumpingClock, sealedPieces, shelf } from './shelves.js'
+import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
+import { clientOf, fileOf, jumpingClock, encryptedChunksOf, createFakeBlobStore } from './shelves.js'
 
 async function bob(standing: Standing) {
-  const memory = forgetfulMessageMemory()
-  const home = shelf()
+  const memory = createInMemoryMessageStore()
+  const home = createFakeBlobStore()
   const clock = jumpingClock()
   let tell = (_event: MessengerEvent) => {}
   const messenger = {
@@ -38,7 +38,7 @@ async function bob(standing: Standing) {
   async function comes(size: number, more: Partial<Message> = {}, type = 'image/jpeg') {
     const content = new Uint8Array(randomBytes(size))
     const file = { ...fileOf(content, home.key), type }
-    home.pieces.splice(0, Number.POSITIVE_INFINITY, ...sealedPieces(file, content))
+    home.pieces.splice(0, Number.POSITIVE_INFINITY, ...encryptedChunksOf(file, content))
     const key = `@alice/alice/${Buffer.from(file.id).toString('hex')}`
     const facts = {
       key,

@@ -3,16 +3,16 @@
  * order.
  */
 import { randomBytes } from 'node:crypto'
-import type { FreshClient } from '../../../client/core/context.js'
+import type { DedicatedLane } from '../../../client/core/context.js'
 import { ClientError } from '../../../client/core/errors.js'
 import type { Clock } from '../../../client/core/ports.js'
 import type { AttachedFile } from '../../../client/messaging/content/attached-file.js'
-import { countPieces, sealPiece } from '../../../client/messaging/files/sealed-pieces.js'
+import { countChunks, encryptChunk } from '../../../client/messaging/files/sealed-pieces.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { RefusalCode } from '../../../proto/errors.js'
 import type { FileRequestBody, FileResponseBody } from '../../../proto/requests/files.js'
 
-export interface Shelf {
+export interface FakeBlobStore {
   readonly key: Uint8Array
   readonly pieces: (Uint8Array | undefined)[]
   /** All requests that the node has received. */
@@ -25,7 +25,7 @@ export interface Shelf {
   onRequest: (body: FileRequestBody) => void
 }
 
-export function shelf(content: Partial<Shelf> = {}): Shelf {
+export function createFakeBlobStore(content: Partial<FakeBlobStore> = {}): FakeBlobStore {
   const kind = { isGone: false, hasShelf: true, refusal: undefined, lie: undefined }
   const own = { key: new Uint8Array(randomBytes(32)), pieces: [], heard: [] }
   return { ...kind, ...own, onRequest: () => {}, ...content }
@@ -57,7 +57,7 @@ export function jumpingClock(): Clock {
 }
 
 /** Returns a stub client of a federation of these nodes, with only the members that file transfers use. */
-export function clientOf(...shelves: readonly Shelf[]): FreshClient {
+export function clientOf(...shelves: readonly FakeBlobStore[]): DedicatedLane {
   const at = (address: string) => {
     const found = shelves.find(({ key }) => bytesToHex(key) === address)
     if (found === undefined || found.isGone) throw new ClientError('timeout', 'Nobody answers.')
@@ -83,10 +83,10 @@ export function clientOf(...shelves: readonly Shelf[]): FreshClient {
       return { requestId: new Uint8Array(16), body: answerOf(node, body, address) }
     },
   }
-  return { federation: federation as unknown as FreshClient['federation'], close: async () => {} }
+  return { federation: federation as unknown as DedicatedLane['federation'], close: async () => {} }
 }
 
-function answerOf(node: Shelf, body: FileRequestBody, address: string): FileResponseBody {
+function answerOf(node: FakeBlobStore, body: FileRequestBody, address: string): FileResponseBody {
   if (body.kind === 'shelf-state') {
     const isThere = Array.from(node.pieces, (piece) => piece !== undefined)
     const file = isThere.includes(true) ? { isThere, untilMs: 1 } : undefined
@@ -115,10 +115,10 @@ function answerOf(node: Shelf, body: FileRequestBody, address: string): FileResp
 
 export function fileOf(content: Uint8Array, node: Uint8Array): AttachedFile {
   const [id, key] = [new Uint8Array(randomBytes(32)), new Uint8Array(randomBytes(32))]
-  const pieces = countPieces(content.length)
+  const pieces = countChunks(content.length)
   return { id, key, node, pieces, size: content.length, type: 'image/jpeg', name: '' }
 }
 
-export function sealedPieces(file: AttachedFile, content: Uint8Array): Uint8Array[] {
-  return Array.from({ length: file.pieces }, (_, number) => sealPiece(file, number, content))
+export function encryptedChunksOf(file: AttachedFile, content: Uint8Array): Uint8Array[] {
+  return Array.from({ length: file.pieces }, (_, number) => encryptChunk(file, number, content))
 }

@@ -1,21 +1,21 @@
 /** Tests uploading and downloading chunks when nodes are down, are full, have no blob store, or lie. */
 import { randomBytes } from 'node:crypto'
 import t from 'tap'
-import { PieceTaker } from '../../../client/messaging/files/piece-taker.js'
+import { ChunkFetcher } from '../../../client/messaging/files/piece-taker.js'
 import {
-  countPieces,
-  openPiece,
-  pieceBytes,
-  sealPiece,
+  countChunks,
+  decryptChunk,
+  chunkBytes,
+  encryptChunk,
 } from '../../../client/messaging/files/sealed-pieces.js'
-import { isPassing } from '../../../client/messaging/files/shelf.js'
-import { upload } from '../../../client/messaging/files/upload.js'
-import { clientOf, fileOf, jumpingClock, type Shelf, sealedPieces, shelf } from './shelves.js'
+import { isTransientError } from '../../../client/messaging/files/shelf.js'
+import { uploadChunks } from '../../../client/messaging/files/upload.js'
+import { clientOf, fileOf, jumpingClock, type FakeBlobStore, encryptedChunksOf, createFakeBlobStore } from './shelves.js'
 
-const content = new Uint8Array(randomBytes(5 * pieceBytes - 7))
+const content = new Uint8Array(randomBytes(5 * chunkBytes - 7))
 
-function taking(file: ReturnType<typeof fileOf>, ...shelves: readonly Shelf[]) {
-  return new PieceTaker({
+function taking(file: ReturnType<typeof fileOf>, ...shelves: readonly FakeBlobStore[]) {
+  return new ChunkFetcher({
     clock: jumpingClock(),
     signal: new AbortController().signal,
     file,
@@ -26,19 +26,19 @@ function taking(file: ReturnType<typeof fileOf>, ...shelves: readonly Shelf[]) {
   })
 }
 
-async function taken(taker: PieceTaker, count: number): Promise<Buffer> {
+async function taken(taker: ChunkFetcher, count: number): Promise<Buffer> {
   const parts: Uint8Array[] = []
   for (let number = 0; number < count; number++) parts.push((await taker.take(number)).content)
   return Buffer.concat(parts)
 }
 
-async function sending(content: Uint8Array, ...shelves: readonly Shelf[]) {
+async function sending(content: Uint8Array, ...shelves: readonly FakeBlobStore[]) {
   const [first] = shelves
   const file = fileOf(content, first?.key ?? new Uint8Array(32))
-  const pieces = sealedPieces(file, content)
+  const pieces = encryptedChunksOf(file, content)
   const counts: number[] = []
   const run = () =>
-    upload(clientOf(...shelves), {
+    uploadChunks(clientOf(...shelves), {
       clock: jumpingClock(),
       signal: undefined,
       name: 'bob',
@@ -53,21 +53,21 @@ async function sending(content: Uint8Array, ...shelves: readonly Shelf[]) {
 
 t.test('a chunk decrypts only with its own key, id and number, and hides the file size', async (t) => {
   const file = fileOf(content, new Uint8Array(32))
-  const sealed = sealPiece(file, 4, content)
-  t.equal(openPiece(file, 4, sealed)?.length, pieceBytes - 7)
-  t.equal(openPiece(file, 3, sealed), undefined)
-  t.equal(openPiece({ ...file, key: fileOf(content, file.node).key }, 4, sealed), undefined)
-  t.equal(openPiece({ ...file, id: fileOf(content, file.node).id }, 4, sealed), undefined)
+  const sealed = encryptChunk(file, 4, content)
+  t.equal(decryptChunk(file, 4, sealed)?.length, chunkBytes - 7)
+  t.equal(decryptChunk(file, 3, sealed), undefined)
+  t.equal(decryptChunk({ ...file, key: fileOf(content, file.node).key }, 4, sealed), undefined)
+  t.equal(decryptChunk({ ...file, id: fileOf(content, file.node).id }, 4, sealed), undefined)
   const changed = sealed.slice()
   changed[100] = (changed[100] ?? 0) ^ 1
-  t.equal(openPiece(file, 4, changed), undefined)
-  t.equal(openPiece(file, 4, sealed.subarray(1)), undefined)
-  t.equal(sealPiece(file, 0, new Uint8Array()).length, sealed.length)
-  t.strictSame([0, 1, pieceBytes, pieceBytes + 1].map(countPieces), [1, 1, 1, 2])
+  t.equal(decryptChunk(file, 4, changed), undefined)
+  t.equal(decryptChunk(file, 4, sealed.subarray(1)), undefined)
+  t.equal(encryptChunk(file, 0, new Uint8Array()).length, sealed.length)
+  t.strictSame([0, 1, chunkBytes, chunkBytes + 1].map(countChunks), [1, 1, 1, 2])
 })
 
 t.test('skips chunks that the node already has', async (t) => {
-  const home = shelf()
+  const home = createFakeBlobStore()
   const { pieces, counts, run } = await sending(content, home)
   home.pieces.push(pieces[0], undefined, pieces[2], undefined, undefined)
   await run()
@@ -83,7 +83,7 @@ t.test('uses the next home node if the first is down, is full or has no blob sto
     { refusal: 'mailbox-full' },
     { hasShelf: false },
   ] as const) {
-    const [away, home] = [shelf(first), shelf()]
+    const [away, home] = [createFakeBlobStore(first), createFakeBlobStore()]
     const { pieces, run } = await sending(content, away, home)
     await run()
     t.strictSame(home.pieces, pieces)
@@ -91,7 +91,7 @@ t.test('uses the next home node if the first is down, is full or has no blob sto
 })
 
 t.test('distinguishes temporary upload failures from permanent ones', async (t) => {
-  const failureOf = async (...shelves: readonly Shelf[]) => {
+  const failureOf = async (...shelves: readonly FakeBlobStore[]) => {
     const { run } = await sending(content, ...shelves)
     return run().then(
       () => t.fail('nobody can take it'),
@@ -99,24 +99,24 @@ t.test('distinguishes temporary upload failures from permanent ones', async (t) 
     )
   }
   const noShelf = { hasShelf: false }
-  t.notOk(isPassing(await failureOf(shelf(noShelf))))
-  t.notOk(isPassing(await failureOf(shelf({ refusal: 'mailbox-full' }), shelf(noShelf))))
-  t.ok(isPassing(await failureOf(shelf(noShelf), shelf({ isGone: true }))), 'it may come back')
-  t.notOk(isPassing(await failureOf(shelf({ refusal: 'malformed' }))))
+  t.notOk(isTransientError(await failureOf(createFakeBlobStore(noShelf))))
+  t.notOk(isTransientError(await failureOf(createFakeBlobStore({ refusal: 'mailbox-full' }), createFakeBlobStore(noShelf))))
+  t.ok(isTransientError(await failureOf(createFakeBlobStore(noShelf), createFakeBlobStore({ isGone: true }))), 'it may come back')
+  t.notOk(isTransientError(await failureOf(createFakeBlobStore({ refusal: 'malformed' }))))
 })
 
 t.test('switches to another node if one serves wrong chunks', async (t) => {
-  const honest = shelf()
-  const liar = shelf()
+  const honest = createFakeBlobStore()
+  const liar = createFakeBlobStore()
   const file = fileOf(content, liar.key)
-  const pieces = sealedPieces(file, content)
+  const pieces = encryptedChunksOf(file, content)
   honest.pieces.push(...pieces)
   liar.pieces.push(...pieces)
   const other = fileOf(content, liar.key)
-  const lies: Shelf['lie'][] = [
+  const lies: FakeBlobStore['lie'][] = [
     (number) => pieces[(number + 1) % pieces.length],
     () => new Uint8Array(randomBytes(pieces[0]?.length ?? 0)),
-    (number) => sealPiece(other, number, content),
+    (number) => encryptChunk(other, number, content),
   ]
   for (const lie of lies) {
     liar.lie = lie
@@ -130,10 +130,10 @@ t.test('switches to another node if one serves wrong chunks', async (t) => {
 })
 
 t.test('downloads a file while it is still being uploaded, also to another home node', async (t) => {
-  const home = shelf()
-  const gone = shelf({ isGone: true })
+  const home = createFakeBlobStore()
+  const gone = createFakeBlobStore({ isGone: true })
   const file = fileOf(content, gone.key)
-  const pieces = sealedPieces(file, content)
+  const pieces = encryptedChunksOf(file, content)
   let asked = 0
   home.onRequest = () => {
     asked += 1
@@ -143,13 +143,13 @@ t.test('downloads a file while it is still being uploaded, also to another home 
 })
 
 t.test('times out with a reason if chunks do not appear', async (t) => {
-  const home = shelf()
+  const home = createFakeBlobStore()
   const file = fileOf(content, home.key)
-  const pieces = sealedPieces(file, content)
+  const pieces = encryptedChunksOf(file, content)
   await t.rejects(taken(taking(file, home), 1), { code: 'timeout', message: /not available/ })
   home.pieces.push(pieces[0], undefined)
   const taker = taking(file, home)
-  t.equal((await taken(taker, 1)).length, pieceBytes)
+  t.equal((await taken(taker, 1)).length, chunkBytes)
   await t.rejects(taker.take(1), { code: 'timeout', message: /still uploading it/ })
   home.isGone = true
   await t.rejects(taken(taking(file, home), 1), { code: 'timeout' })

@@ -2,12 +2,12 @@
 import t from 'tap'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { WaitingMessage } from '../../../proto/requests/messages.js'
-import type { Twist } from '../../client/hand-made-node.js'
+import type { ResponseRewriter } from '../../client/hand-made-node.js'
 import { refusal } from '../mailbox-node.js'
-import { letter, postOffice } from '../post-office.js'
+import { testEnvelope, postOffice } from '../post-office.js'
 
 const message = (number: number, place = number): WaitingMessage => {
-  const { messageId, envelope } = letter('bob', number)
+  const { messageId, envelope } = testEnvelope('bob', number)
   return { place, messageId, envelope, storedAtMs: 1_795_228_800_000 }
 }
 
@@ -15,7 +15,7 @@ let invented = 0
 
 interface Lie {
   readonly about: string
-  readonly twist: Twist
+  readonly twist: ResponseRewriter
   /** The most requests that the lie may cause in ten minutes. */
   readonly requestsMax: number
 }
@@ -83,7 +83,7 @@ for (const { about, twist, requestsMax } of lies) {
     office.twist(2, twist)
     const box = await office.open(bob, 'bob', device)
     await office.clock.settle()
-    office.at(1).store({ kind: 'send', ...letter('bob', 200) })
+    office.at(1).store({ kind: 'send', ...testEnvelope('bob', 200) })
     const minutes = about.startsWith('invented') ? 0.2 : 10
     await office.clock.run(minutes * 60_000)
     t.ok(
@@ -106,7 +106,7 @@ t.test('a forged push does not hide the real envelope with the same id', async (
   await office.place.at(0).push({ kind: 'arrived', message: forged, waiting: 1 })
   await office.clock.settle()
   office.at(2).pushes = 'nothing'
-  office.at(2).store({ kind: 'send', ...letter('bob', 1) })
+  office.at(2).store({ kind: 'send', ...testEnvelope('bob', 1) })
   t.equal(await office.clock.outcome(box.mailbox.fetch(bob.within())), 1)
   t.strictSame(
     box.taken.map(({ envelope }) => envelope[0]),
@@ -124,9 +124,9 @@ t.test(
     const box = await office.open(bob, 'bob', device)
     await office.clock.settle()
     office.at(1).pushes = 'nothing'
-    office.at(1).store({ kind: 'send', ...letter('bob', 1) })
-    const { messageId, envelope } = letter('bob', 1)
-    const forged = { place: 1, messageId, envelope: letter('bob', 2).envelope, storedAtMs: 5 }
+    office.at(1).store({ kind: 'send', ...testEnvelope('bob', 1) })
+    const { messageId, envelope } = testEnvelope('bob', 1)
+    const forged = { place: 1, messageId, envelope: testEnvelope('bob', 2).envelope, storedAtMs: 5 }
     await office.place.at(2).push({ kind: 'arrived', message: forged, waiting: 0 })
     await office.clock.run(5_000)
     t.equal(office.at(1).waiting(device.publicKey).length, 0)

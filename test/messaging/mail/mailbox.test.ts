@@ -1,20 +1,20 @@
 /** Tests this device's mailbox from login to close, with nodes that restart and a network that loses packets. */
 import t from 'tap'
-import { fetchWaiting } from '../../../client/library/messenger/fetching.js'
+import { fetchAllWaiting } from '../../../client/library/messenger/fetching.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { filled } from '../../client/small-federation.js'
 import { matches } from '../../support/matches.js'
 import { refusal } from '../mailbox-node.js'
 import {
-  type Guest,
-  letter,
+  type TestClient,
+  testEnvelope,
   type OpenedMailbox,
   type PostOffice,
   postOffice,
 } from '../post-office.js'
 
 const send = (recipient: string, number: number, bytes?: number) =>
-  ({ kind: 'send', ...letter(recipient, number, bytes) }) as const
+  ({ kind: 'send', ...testEnvelope(recipient, number, bytes) }) as const
 
 const numbersOf = ({ taken }: OpenedMailbox) => taken.map(({ messageId }) => messageId[1])
 const statesOf = ({ mailbox }: OpenedMailbox) => mailbox.homes.map(({ state }) => state)
@@ -24,9 +24,9 @@ t.test('logs in at every home node and fetches waiting envelopes', async (t) => 
   const device = office.name('bob', [2, 1])
   const bob = await office.enter()
   const sender = await office.enter()
-  await office.clock.outcome(sender.mail.post(letter('bob', 1), sender.within()))
+  await office.clock.outcome(sender.mail.post(testEnvelope('bob', 1), sender.within()))
   office.twist(2, (said) => (said.kind === 'send' ? undefined : said))
-  await office.clock.outcome(sender.mail.post(letter('bob', 2), sender.within()))
+  await office.clock.outcome(sender.mail.post(testEnvelope('bob', 2), sender.within()))
   const box = await office.open(bob, 'bob', device)
   t.strictSame(statesOf(box), ['connecting', 'connecting'])
   await office.clock.settle()
@@ -113,7 +113,7 @@ t.test('handles an envelope once, even if both home nodes have it and it is push
   await office.clock.settle()
   for (const home of [1, 2]) office.at(home).store(send('bob', 1))
   await office.clock.settle()
-  const { messageId, envelope } = letter('bob', 1)
+  const { messageId, envelope } = testEnvelope('bob', 1)
   const message = { place: 1, messageId, envelope, storedAtMs: 5 }
   await office.place.at(2).push({ kind: 'arrived', message, waiting: 0 })
   await office.clock.run(1_000)
@@ -174,7 +174,7 @@ t.test('reads a mailbox of many pages', async (t) => {
   const device = office.name('bob', [2])
   const bob = await office.enter()
   const sender = await office.enter()
-  await office.clock.outcome(sender.mail.post(letter('bob', 1, 65_000), sender.within()))
+  await office.clock.outcome(sender.mail.post(testEnvelope('bob', 1, 65_000), sender.within()))
   for (let number = 2; number <= 1_200; number++) office.at(2).store(send('bob', number))
   const box = await office.open(bob, 'bob', device)
   await office.clock.run(10_000)
@@ -184,7 +184,7 @@ t.test('reads a mailbox of many pages', async (t) => {
 })
 
 /** Fetches until the mailbox is empty, as the library does when its user waits for all messages. */
-function fetchingAll(office: PostOffice, bob: Guest, { mailbox }: OpenedMailbox) {
+function fetchingAll(office: PostOffice, bob: TestClient, { mailbox }: OpenedMailbox) {
   const messenger = {
     fetch: () => mailbox.fetch(bob.within(600_000)),
     get homes() {
@@ -193,7 +193,7 @@ function fetchingAll(office: PostOffice, bob: Guest, { mailbox }: OpenedMailbox)
     onEvent: () => () => {},
   }
   const { signal } = new AbortController()
-  return office.clock.outcome(fetchWaiting(messenger, { signal, onProgress: () => {} }))
+  return office.clock.outcome(fetchAllWaiting(messenger, { signal, onProgress: () => {} }))
 }
 
 t.test('fetching everything continues beyond the limit of one fetch', async (t) => {
@@ -201,7 +201,7 @@ t.test('fetching everything continues beyond the limit of one fetch', async (t) 
   const device = office.name('bob', [2])
   const bob = await office.enter()
   const sender = await office.enter()
-  await office.clock.outcome(sender.mail.post(letter('bob', 1), sender.within()))
+  await office.clock.outcome(sender.mail.post(testEnvelope('bob', 1), sender.within()))
   for (let number = 2; number <= 3_900; number++) office.at(2).store(send('bob', number))
   const box = await office.open(bob, 'bob', device)
   t.equal(await fetchingAll(office, bob, box), 0)
@@ -214,7 +214,7 @@ t.test('fetching ends even if the mailbox fills faster than it is read', async (
   const device = office.name('bob', [2])
   const bob = await office.enter()
   const sender = await office.enter()
-  await office.clock.outcome(sender.mail.post(letter('bob', 1), sender.within()))
+  await office.clock.outcome(sender.mail.post(testEnvelope('bob', 1), sender.within()))
   let number = 1
   const more = () => office.at(2).store(send('bob', ++number))
   while (number < 2_500) more()
@@ -228,7 +228,7 @@ t.test('fetching ends even if the mailbox fills faster than it is read', async (
   t.ok(left >= 2_500, `${left} have come in the meantime`)
   const taken = new Set(box.taken.map(({ messageId }) => messageId.join()))
   for (let one = 1; one <= 2_500; one++) {
-    if (!taken.has(letter('bob', one).messageId.join())) t.fail(`${one} was there before`)
+    if (!taken.has(testEnvelope('bob', one).messageId.join())) t.fail(`${one} was there before`)
   }
   await box.mailbox.close()
 })
@@ -388,7 +388,7 @@ t.test('waits only once, for a few seconds, for a dead home node, and uses the o
   const only = office.name('carol', [2])
   const sender = await office.enter()
   await office.place.at(2).close()
-  const posted = await office.clock.outcome(sender.mail.post(letter('bob', 1), sender.within()))
+  const posted = await office.clock.outcome(sender.mail.post(testEnvelope('bob', 1), sender.within()))
   t.strictSame(posted.node, office.nodeKey(1))
   const bob = await office.enter()
   const soonMs = 10_000

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { connect, contextOf } from '../../../client/core/connect.js'
 import { type OpenCarrier, systemClock } from '../../../client/core/ports.js'
-import { forgetfulKeys, forgetfulMemory } from '../../../client/core/store-in-memory.js'
+import { createInMemoryKeys, createInMemoryStore } from '../../../client/core/store-in-memory.js'
 import { deadlineIn } from '../../../client/core/waiting.js'
 import { createMail } from '../../../client/messaging/mail/create-mail.js'
 import { openMailbox } from '../../../client/messaging/mail/mailbox.js'
@@ -19,11 +19,11 @@ import { defaultSettings } from '../../../node/settings.js'
 import { uint32Bytes } from '../../../proto/basics/bytes.js'
 import { loginKeys } from '../../../proto/names/registration.js'
 import { temporaryFolder } from '../../client/local-federation.js'
-import { hasty } from '../../client/rig.js'
+import { fastRetransmission } from '../../client/rig.js'
 import { filled } from '../../client/small-federation.js'
 import { matches } from '../../support/matches.js'
 import { until } from '../../support/until.js'
-import { letter, receiptKey } from '../post-office.js'
+import { testEnvelope, receiptKey } from '../post-office.js'
 
 interface Place {
   teardown(run: () => unknown): void
@@ -44,7 +44,7 @@ async function realPlace(t: Place, options: MemoryNetworkOptions = {}) {
   })
   t.teardown(() => node.close())
   const enter = async (isAlone = false) => {
-    const keys = forgetfulKeys()
+    const keys = createInMemoryKeys()
     const openCarrier: OpenCarrier = (events) => network.open(events)
     const client = await connect({
       invite: node.invite,
@@ -52,9 +52,9 @@ async function realPlace(t: Place, options: MemoryNetworkOptions = {}) {
       // With `isAlone` there are no separate transports, as with an external nym-client, which is a single permanent
       // client.
       ...(!isAlone && { openSeparateCarrier: openCarrier }),
-      patience: hasty,
+      patience: fastRetransmission,
       keys,
-      memory: forgetfulMemory(),
+      memory: createInMemoryStore(),
     })
     t.teardown(() => client.close())
     const context = contextOf(client)
@@ -106,7 +106,7 @@ t.test('delivers an envelope, and lets the sender query its state', async (t) =>
   const { bob, device, mailbox, taken, homeNodes } = await openBob(place)
   const { mail } = await place.enter()
   await until(() => mailbox.homes[0]?.state === 'live')
-  const sent = letter('bob', 1)
+  const sent = testEnvelope('bob', 1)
   matches(t, await mail.post(sent, within()), { outcome: 'stored', node: homeNodes[0] })
   await until(() => taken.length === 1)
   t.strictSame(taken, [1])
@@ -118,12 +118,12 @@ t.test('delivers an envelope, and lets the sender query its state', async (t) =>
   ])
   const order = { group: filled(3), epoch: 0 }
   const [home = filled(0)] = homeNodes
-  matches(t, await mail.postInOrder(letter('bob', 2), order, home, within()), { outcome: 'stored' })
-  matches(t, await mail.postInOrder(letter('bob', 3), order, home, within()), {
+  matches(t, await mail.postInOrder(testEnvelope('bob', 2), order, home, within()), { outcome: 'stored' })
+  matches(t, await mail.postInOrder(testEnvelope('bob', 3), order, home, within()), {
     outcome: 'conflict',
-    messageId: letter('bob', 2).messageId,
+    messageId: testEnvelope('bob', 2).messageId,
   })
-  await t.rejects(mail.post(letter('carol', 1), within()), { code: 'unknown-name' })
+  await t.rejects(mail.post(testEnvelope('carol', 1), within()), { code: 'unknown-name' })
   await mailbox.close()
   await bob.client.close()
 })
@@ -135,8 +135,8 @@ t.test('two names in one program each get their own envelopes', async (t) => {
   await until(() => [mailbox, zoe.mailbox].every(({ homes }) => homes[0]?.state === 'live'))
   const { mail } = await place.enter()
   for (const number of [1, 2, 3]) {
-    await mail.post(letter('bob', number), within())
-    await mail.post(letter('zoe', 10 + number), within())
+    await mail.post(testEnvelope('bob', number), within())
+    await mail.post(testEnvelope('zoe', 10 + number), within())
     await Promise.all([mailbox.fetch(within()), zoe.mailbox.fetch(within())])
   }
   await until(() => taken.length + zoe.taken.length >= 6)
@@ -167,7 +167,7 @@ for (const seed of [1, 2]) {
     const { mailbox, taken } = await openBob(place)
     const { mail } = await place.enter()
     const numbers = Array.from({ length: 60 }, (_, i) => i + 1)
-    await Promise.all(numbers.map((number) => mail.post(letter('bob', number), within())))
+    await Promise.all(numbers.map((number) => mail.post(testEnvelope('bob', number), within())))
     await until(() => taken.length >= 60)
     t.strictSame(
       taken.toSorted((a, b) => a - b),

@@ -4,13 +4,13 @@ import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-s
 import { filled } from '../../client/small-federation.js'
 import { matches } from '../../support/matches.js'
 import { refusal } from '../mailbox-node.js'
-import { letter, postOffice, receiptKey } from '../post-office.js'
+import { testEnvelope, postOffice, receiptKey } from '../post-office.js'
 
 t.test('stores an envelope at the first home node', async (t) => {
   const office = await postOffice(t)
   const bob = office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
-  const posted = await office.clock.outcome(mail.post(letter('bob', 1), within()))
+  const posted = await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
   matches(t, posted, { outcome: 'stored', node: office.nodeKey(2) })
   t.equal(office.at(2).waiting(bob.publicKey).length, 1)
   t.equal(office.at(1).waiting(bob.publicKey).length, 0)
@@ -21,17 +21,17 @@ t.test('skips an unresponsive home node, and does not wait for it with the next 
   office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
   office.twist(2, (said) => (said.kind === 'send' ? undefined : said))
-  const first = await office.clock.outcome(mail.post(letter('bob', 1), within()))
+  const first = await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
   matches(t, first, { outcome: 'stored', node: office.nodeKey(1) })
   const heard = office.requests(2, 'send')
   const before = office.clock.elapsedMs()
-  const second = await office.clock.outcome(mail.post(letter('bob', 2), within()))
+  const second = await office.clock.outcome(mail.post(testEnvelope('bob', 2), within()))
   matches(t, second, { outcome: 'stored', node: office.nodeKey(1) })
   t.equal(office.requests(2, 'send'), heard)
   t.ok(office.clock.elapsedMs() - before < 1_000)
   office.twist(2, undefined)
   await office.clock.run(61_000)
-  const third = await office.clock.outcome(mail.post(letter('bob', 3), within()))
+  const third = await office.clock.outcome(mail.post(testEnvelope('bob', 3), within()))
   matches(t, third, { node: office.nodeKey(2) }, 'it is asked again')
 })
 
@@ -40,7 +40,7 @@ t.test('uses a relay if no home node answers', async (t) => {
   office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
   for (const home of [1, 2]) office.twist(home, () => undefined)
-  const posted = await office.clock.outcome(mail.post(letter('bob', 1), within()))
+  const posted = await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
   t.equal(posted.outcome, 'queued')
   const relays = [0, 3].filter((member) => office.at(member).outbox.length > 0)
   t.equal(relays.length, 1)
@@ -58,11 +58,11 @@ t.test(
       for (const member of isOtherKnown ? [0, 1, 2, 3] : [1, 2, 3])
         office.twist(member, () => undefined)
       // The first envelope goes to the relay if that still answers. The relay then fails for good.
-      await office.clock.outcome(mail.post(letter('bob', 1), within())).catch(() => undefined)
+      await office.clock.outcome(mail.post(testEnvelope('bob', 1), within())).catch(() => undefined)
       office.twist(0, () => undefined)
       for (const home of [1, 2, 3]) office.twist(home, undefined)
       const before = office.clock.elapsedMs()
-      const posted = await office.clock.outcome(mail.post(letter('bob', 2), within()))
+      const posted = await office.clock.outcome(mail.post(testEnvelope('bob', 2), within()))
       matches(t, posted, { outcome: 'stored' })
       const tookMs = office.clock.elapsedMs() - before
       t.ok(tookMs < (isOtherKnown ? 5_000 : 45_000), `${tookMs} ms`)
@@ -80,7 +80,7 @@ t.test('treats `stored` from a node that is not a home node as `queued`', async 
       said.kind === 'send' ? { kind: 'send', outcome: 'stored', untilMs: 5 } : said,
     )
   }
-  matches(t, await office.clock.outcome(mail.post(letter('bob', 1), within())), {
+  matches(t, await office.clock.outcome(mail.post(testEnvelope('bob', 1), within())), {
     outcome: 'queued',
   })
 })
@@ -89,13 +89,13 @@ t.test('repeats the same bytes when responses are lost, so the envelope is store
   const office = await postOffice(t)
   const bob = office.name('bob', [2])
   const { mail, within } = await office.enter()
-  await office.clock.outcome(mail.post(letter('bob', 9), within()))
+  await office.clock.outcome(mail.post(testEnvelope('bob', 9), within()))
   office.place.at(2).ignoreNext(2)
-  await office.clock.outcome(mail.post(letter('bob', 1), within()))
+  await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
   const sent = office.place.at(2).heard.filter(({ body }) => body.kind === 'send')
   t.equal(sent.length, 4)
   t.equal(office.requests(2, 'send'), 2, 'one request, repeated')
-  await office.clock.outcome(mail.post(letter('bob', 1), within()))
+  await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
   t.equal(office.at(2).waiting(bob.publicKey).length, 2)
 })
 
@@ -104,11 +104,11 @@ t.test('tries the next home node if a mailbox is full, and fails if all are', as
   office.name('bob', [2, 1])
   const { mail, within } = await office.enter()
   office.at(2).full = true
-  const posted = await office.clock.outcome(mail.post(letter('bob', 1), within()))
+  const posted = await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
   matches(t, posted, { outcome: 'stored', node: office.nodeKey(1) }, 'the next home node has room')
   t.equal(office.requests(2, 'send'), 1, 'is not asked again')
   office.at(1).full = true
-  await t.rejects(office.clock.outcome(mail.post(letter('bob', 2), within())), {
+  await t.rejects(office.clock.outcome(mail.post(testEnvelope('bob', 2), within())), {
     name: 'ClientError',
     code: 'refused',
     details: { refusal: { code: 'mailbox-full' } },
@@ -128,7 +128,7 @@ t.test('waits for as long as a rate-limiting node asks', async (t) => {
     return limited
   })
   const before = office.clock.elapsedMs()
-  const posted = await office.clock.outcome(mail.post(letter('bob', 1), within()))
+  const posted = await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
   matches(t, posted, { outcome: 'stored', node: office.nodeKey(2) })
   t.ok(office.clock.elapsedMs() - before >= 4_000)
 })
@@ -137,14 +137,14 @@ t.test('rejects unknown names and names without a mailbox, and notices a new mai
   const office = await postOffice(t)
   const owner = office.name('bob', [])
   const { mail, within } = await office.enter()
-  await t.rejects(office.clock.outcome(mail.post(letter('alice', 1), within())), {
+  await t.rejects(office.clock.outcome(mail.post(testEnvelope('alice', 1), within())), {
     code: 'unknown-name',
   })
-  await t.rejects(office.clock.outcome(mail.post(letter('bob', 1), within())), {
+  await t.rejects(office.clock.outcome(mail.post(testEnvelope('bob', 1), within())), {
     code: 'no-mailbox',
   })
   office.name('bob', [3], { owner, isUpdate: true })
-  matches(t, await office.clock.outcome(mail.post(letter('bob', 1), within())), {
+  matches(t, await office.clock.outcome(mail.post(testEnvelope('bob', 1), within())), {
     outcome: 'stored',
     node: office.nodeKey(3),
   })
@@ -157,7 +157,7 @@ t.test('follows a change of home nodes since the name was looked up', async (t) 
   await office.clock.outcome(mail.addressee('bob', within()))
   office.name('bob', [3], { owner, isUpdate: true })
   office.twist(2, (said) => (said.kind === 'send' ? undefined : said))
-  matches(t, await office.clock.outcome(mail.post(letter('bob', 1), within())), {
+  matches(t, await office.clock.outcome(mail.post(testEnvelope('bob', 1), within())), {
     outcome: 'stored',
     node: office.nodeKey(3),
   })
@@ -189,7 +189,7 @@ t.test('finds a home node that has restarted at another address', async (t) => {
   const office = await postOffice(t)
   const bob = office.name('bob', [2])
   const { mail, within } = await office.enter()
-  await office.clock.outcome(mail.post(letter('bob', 1), within()))
+  await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
   const { place } = office
   await place.at(2).close()
   const moved = await place.another({
@@ -198,7 +198,7 @@ t.test('finds a home node that has restarted at another address', async (t) => {
   })
   moved.names.set('bob', place.federation.certify(requireName(place.at(2).names.get('bob'))))
   Object.assign(place.nodes, { 2: moved })
-  matches(t, await office.clock.outcome(mail.post(letter('bob', 2), within())), {
+  matches(t, await office.clock.outcome(mail.post(testEnvelope('bob', 2), within())), {
     outcome: 'stored',
     node: office.nodeKey(2),
   })
@@ -217,11 +217,11 @@ t.test('the first envelope wins a commit slot, and later ones get a conflict', a
   const place = { group: filled(9), epoch: 4 }
   const order = (number: number, node = 2) =>
     office.clock.outcome(
-      mail.postInOrder(letter('bob', number), place, office.nodeKey(node), within()),
+      mail.postInOrder(testEnvelope('bob', number), place, office.nodeKey(node), within()),
     )
   t.strictSame(await order(1), { outcome: 'stored' })
   t.strictSame(await order(1), { outcome: 'stored' }, 'said again')
-  const { messageId, envelope } = letter('bob', 1)
+  const { messageId, envelope } = testEnvelope('bob', 1)
   t.strictSame(await order(2), { outcome: 'conflict', messageId, envelope })
   await t.rejects(order(3, 3), { code: 'refused', details: { refusal: { code: 'not-home' } } })
   office.twist(1, (said) =>
@@ -237,13 +237,13 @@ t.test('reports the most advanced state that any node knows for an envelope', as
   const state = (number: number, takenBy?: number, key = receiptKey(number)) =>
     office.clock.outcome(
       mail.stateOf(
-        ...([letter('bob', number), key] as const),
+        ...([testEnvelope('bob', number), key] as const),
         takenBy === undefined ? undefined : office.nodeKey(takenBy),
         within(),
       ),
     )
   t.equal(await state(1), 'unknown')
-  await office.clock.outcome(mail.post(letter('bob', 1), within()))
+  await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
   t.equal(await state(1), 'stored')
   t.equal(await state(1, undefined, receiptKey(2)), 'unknown', 'for who has no key')
   const kept = [...office.at(2).sent.values()][0]
@@ -266,10 +266,10 @@ t.test(
     const office = await postOffice(t)
     office.name('bob', [2, 1])
     const { mail, within } = await office.enter()
-    await office.clock.outcome(mail.post(letter('bob', 1), within()))
+    await office.clock.outcome(mail.post(testEnvelope('bob', 1), within()))
     const state = () =>
       office.clock.outcome(
-        mail.stateOf(letter('bob', 1), receiptKey(1), office.nodeKey(2), within()),
+        mail.stateOf(testEnvelope('bob', 1), receiptKey(1), office.nodeKey(2), within()),
       )
     t.equal(await state(), 'stored')
     t.strictSame([office.requests(2, 'status'), office.requests(1, 'status')], [1, 0])
@@ -375,7 +375,7 @@ t.test("sends an envelope directly to a contact's address", async (t) => {
   const bob = await office.enter()
   const { taken } = await office.open(bob, 'bob', device)
   await office.clock.settle()
-  const sent = letter('bob', 1)
+  const sent = testEnvelope('bob', 1)
   await office.clock.outcome(alice.mail.sendDirect(bob.mail.address, sent))
   await office.clock.settle()
   const { messageId, envelope } = sent

@@ -16,7 +16,7 @@ interface AdaOptions extends TestNodeOptions {
 }
 
 /** Starts a node that is the home node of `ada`, who has two devices: a phone and a laptop. */
-export async function adaAtHome(t: CleanUp, options: AdaOptions = {}) {
+export async function startHomeNodeOfAda(t: CleanUp, options: AdaOptions = {}) {
   const clock = testClock()
   const mailboxes = { ...defaultMailboxSettings, ...options.mailboxes }
   const settings = { ...options.settings, mailboxes }

@@ -1,6 +1,6 @@
 /** A minimal client for the local mixnet that only sends requests and retries them. */
 import { randomBytes } from 'node:crypto'
-import type { Answerer } from '../../../client/mixnet/carrier.js'
+import type { ServerTransport } from '../../../client/mixnet/carrier.js'
 import { openCarrier } from '../../../client/mixnet/open-carrier.js'
 import {
   decodeResponse,
@@ -17,11 +17,11 @@ import type { CleanUp } from './directory.js'
 const silenceMs = 4_000
 
 export class MixnetCaller {
-  readonly #carrier: Answerer
+  readonly #carrier: ServerTransport
   #answers = 0
   readonly #waiting: Map<string, (body: ResponseBody) => void>
 
-  private constructor(carrier: Answerer, waiting: Map<string, (body: ResponseBody) => void>) {
+  private constructor(carrier: ServerTransport, waiting: Map<string, (body: ResponseBody) => void>) {
     this.#carrier = carrier
     this.#waiting = waiting
   }

@@ -31,10 +31,10 @@ import type { Signer } from '../../../proto/signatures/signatures.js'
 
 import { type CleanUp, temporaryDirectory } from './directory.js'
 
-export const silent = createLoggers('silent', { write: () => undefined })
+export const silentLoggers = createLoggers('silent', { write: () => undefined })
 
 /** Settings with rate limits so high that they never apply, for tests that are not about them. */
-export const unhurried: NodeSettings = {
+export const unthrottledSettings: NodeSettings = {
   ...defaultSettings,
   requestsPerMinute: 60_000_000,
   requestBurst: 1_000_000,
@@ -97,8 +97,8 @@ export function nodeOptions(dataDirectory: string, options: TestNodeOptions = {}
   const identity = options.identity ?? memoryIdentity()
   return {
     dataDirectory,
-    settings: { ...unhurried, ...options.settings },
-    loggers: options.loggers ?? silent,
+    settings: { ...unthrottledSettings, ...options.settings },
+    loggers: options.loggers ?? silentLoggers,
     http: options.http,
     nymApi: options.nymApi,
     push: options.push,

@@ -1,6 +1,6 @@
 /** A simulated nymCHAT client with its own transport, which sends frames and records the replies. */
 import { randomBytes } from 'node:crypto'
-import type { Answerer } from '../../../client/mixnet/carrier.js'
+import type { ServerTransport } from '../../../client/mixnet/carrier.js'
 import type { MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
 import { freshSecrets } from '../../../client/nymchat/client.js'
 import { openBody, sealBody } from '../../../proto/nymchat/encryption.js'
@@ -23,7 +23,7 @@ import type { Signer } from '../../../proto/signatures/signatures.js'
 import { until } from '../../support/until.js'
 import type { CleanUp } from './directory.js'
 
-export const drawSecrets = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
+export const randomSecrets = () => freshSecrets((length) => new Uint8Array(randomBytes(length)))
 
 export class NymchatUser {
   readonly name: string
@@ -32,7 +32,7 @@ export class NymchatUser {
   /** All replies since the client was last started, in order. */
   readonly heard: ReceivedReply[] = []
   readonly #network: MemoryNetwork
-  #carrier: Answerer | undefined
+  #carrier: ServerTransport | undefined
   /** The number of answers that `ask` has consumed. */
   #taken = 0
 
@@ -117,11 +117,11 @@ export class NymchatUser {
 
   /** Builds a `send` frame with an encrypted text. */
   sending(recipient: string, recipientKey: Uint8Array, text: string): string {
-    const body = sealBody({ kind: 'chat', text }, this.signer, recipientKey, drawSecrets())
-    return this.sendingBody(recipient, body)
+    const body = sealBody({ kind: 'chat', text }, this.signer, recipientKey, randomSecrets())
+    return this.buildSendFrameWithBody(recipient, body)
   }
 
-  sendingBody(recipient: string, body: JsonValue): string {
+  buildSendFrameWithBody(recipient: string, body: JsonValue): string {
     const content = contentText({ sender: this.name, recipient, body })
     return clientFrames.send(content, signText(this.signer, content))
   }

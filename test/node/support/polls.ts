@@ -6,7 +6,7 @@ import { nodeEd25519Signer } from '../../../node/keys/signatures.js'
 import { dayOf } from '../../../proto/basics/days.js'
 import { type Ballot, makeBallot, type Ticket, ticketMessage } from '../../../proto/polls/ballot.js'
 import { type Blinded, blind, unblind } from '../../../proto/polls/blind-signatures.js'
-import type { Draw, DrawNote } from '../../../proto/polls/drawing.js'
+import type { TicketRequest, TicketAck } from '../../../proto/polls/drawing.js'
 import {
   encodePollFile,
   encodePollHead,
@@ -16,7 +16,7 @@ import {
   pollSigningBytes,
   type SignedPollHead,
 } from '../../../proto/polls/poll-file.js'
-import { drawSigningBytes } from '../../../proto/requests/polls.js'
+import { ticketRequestSigningBytes } from '../../../proto/requests/polls.js'
 import type { ResponseBody } from '../../../proto/requests/requests.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import { type Caller, expectKind } from './node.js'
@@ -96,20 +96,20 @@ export class Voter {
   draw(caller: Caller, blinded = this.#blinded.point): Promise<ResponseBody> {
     const { device } = this.person
     const asked = { ...this.#drawOf(blinded), device: device.publicKey }
-    const signature = device.sign(drawSigningBytes(asked))
+    const signature = device.sign(ticketRequestSigningBytes(asked))
     return caller.ask({ kind: 'draw-ballot', ...asked, signature })
   }
 
-  #drawOf(blinded = this.#blinded.point): Draw {
+  #drawOf(blinded = this.#blinded.point): TicketRequest {
     const { name } = this.person
     return { pollId: this.#file.head.id, day: this.#day, name, blinded }
   }
 
-  async note(member: number, caller: Caller): Promise<DrawNote> {
+  async note(member: number, caller: Caller): Promise<TicketAck> {
     return { member, signature: expectKind(await this.draw(caller), 'draw-ballot').note }
   }
 
-  sign(caller: Caller, notes: readonly DrawNote[], absentMember?: number): Promise<ResponseBody> {
+  sign(caller: Caller, notes: readonly TicketAck[], absentMember?: number): Promise<ResponseBody> {
     const absent = absentMember === undefined ? {} : { absentMember }
     return caller.ask({ kind: 'sign-ticket', ...this.#drawOf(), notes, ...absent })
   }
@@ -120,7 +120,7 @@ export class Voter {
    */
   async ticket(callers: ReadonlyMap<number, Caller>): Promise<Ticket> {
     const answers: Uint8Array[] = []
-    const notes: DrawNote[] = []
+    const notes: TicketAck[] = []
     for (const [member, caller] of callers) notes.push(await this.note(member, caller))
     for (const caller of callers.values()) {
       answers.push(expectKind(await this.sign(caller, notes), 'sign-ticket').signed)

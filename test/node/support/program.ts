@@ -30,7 +30,7 @@ export async function runProgram(
 }
 
 /** Runs a command in this process, which saves most of a second. Intended for input that is refused immediately. */
-export async function runHere(
+export async function runInProcess(
   args: readonly string[],
   environment: Environment = {},
 ): Promise<programs.Ended> {

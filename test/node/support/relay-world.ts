@@ -10,7 +10,7 @@ import type { RegistrationContent } from '../../../proto/names/registration.js'
 import type { RelayedMessage, RelayOutcome } from '../../../proto/requests/relay.js'
 import type { Refusal } from '../../../proto/requests/responses.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
-import { type Chance, chanceOf } from '../../../tools/simulator/chance.js'
+import { type Chance, createRandomStream } from '../../../tools/simulator/chance.js'
 import { createVirtualTime } from '../../../tools/simulator/virtual-time.js'
 import {
   certify,
@@ -106,7 +106,7 @@ export interface World {
 export function openWorld(t: CleanUp, seed = 1, limits?: OutboxLimits): World {
   const path = join(temporaryDirectory(t), 'messages.sqlite')
   const time = createVirtualTime(Number.MAX_SAFE_INTEGER)
-  const chance = chanceOf(seed, 'relay')
+  const chance = createRandomStream(seed, 'relay')
   const nodes = new Map<NodeId, SimulatedNode>()
   const names = new Map<string, StoredCertificate>()
   let setMs = 0

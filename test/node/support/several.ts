@@ -1,20 +1,20 @@
 /** Helpers that run several nodes of one federation in this process, each with its own data directory. */
 import { join } from 'node:path'
 import { createMemoryNetwork, type MemoryNetwork } from '../../../client/mixnet/memory-carrier.js'
-import type { ServedPlace } from '../../../client/platform/files/ports.js'
+import type { ListenAddress } from '../../../client/platform/files/ports.js'
 import { type NodeOptions, type RunningNode, startNode } from '../../../node/compose.js'
-import type { HttpChoice } from '../../../node/http/choice.js'
+import type { HttpConfig } from '../../../node/http/choice.js'
 import { type Founded, foundFederation } from '../../../node/membership/found-federation.js'
-import { policyOf } from '../../../node/membership/new-data-directory.js'
+import { buildInitialPolicy } from '../../../node/membership/new-data-directory.js'
 import type { NodeSettings } from '../../../node/settings.js'
-import { createWire, type Wire } from '../../../tools/year/wire.js'
+import { createMemoryOverlay, type MemoryOverlay } from '../../../tools/year/wire.js'
 import { type CleanUp, temporaryDirectory } from './directory.js'
 import { memoryIdentity, nodeOptions } from './node.js'
 
-export const freePolicy = policyOf({ admissionBits: 0, quarantineMs: 0 })
+export const freePolicy = buildInitialPolicy({ admissionBits: 0, quarantineMs: 0 })
 
 /** Timings for a federation in one process, where no message is lost and little needs resending. */
-export const hasty: Partial<NodeSettings> = {
+export const inProcessTimings: Partial<NodeSettings> = {
   pendingMs: 60_000,
   deciding: {
     timeouts: { firstMs: 1_000, growthMs: 500 },
@@ -32,29 +32,29 @@ interface StartOptions {
   readonly until?: Promise<void>
   /** A separate mixnet for this node, so that it can fail without affecting the others. */
   readonly network?: MemoryNetwork
-  readonly http?: HttpChoice
-  readonly nymApi?: ServedPlace
+  readonly http?: HttpConfig
+  readonly nymApi?: ListenAddress
   readonly push?: NodeOptions['push']
   readonly settings?: Partial<NodeSettings>
 }
 
-export interface Several {
+export interface TestNodeCluster {
   readonly root: string
   readonly directories: readonly string[]
   readonly founded: Founded
-  readonly wire: Wire
+  readonly wire: MemoryOverlay
   /** The mixnet on which clients reach the nodes. */
   readonly network: MemoryNetwork
   start(directory: string, options?: StartOptions): Promise<RunningNode>
 }
 
 /** Founds a federation of n members. */
-export function foundSeveral(t: CleanUp, members: number, clock: () => number = Date.now): Several {
+export function foundTestNodeCluster(t: CleanUp, members: number, clock: () => number = Date.now): TestNodeCluster {
   const root = temporaryDirectory(t)
   const directories = Array.from({ length: members }, (_, i) => join(root, `n${i}`))
   const addresses = directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_001 + i}`])
   const founded = foundFederation({ directories, addresses, policy: freePolicy })
-  const wire = createWire()
+  const wire = createMemoryOverlay()
   const network = createMemoryNetwork()
   return {
     root,
@@ -63,7 +63,7 @@ export function foundSeveral(t: CleanUp, members: number, clock: () => number = 
     wire,
     network,
     async start(directory, chosen = {}) {
-      const settings = { ...hasty, ...chosen.settings }
+      const settings = { ...inProcessTimings, ...chosen.settings }
       const options = {
         network: chosen.network ?? network,
         identity: memoryIdentity(),

@@ -4,10 +4,10 @@
  */
 import type { Page } from 'playwright-core'
 import type { Test } from 'tap'
-import { keyOfWords } from '../../../client/library/devices/owner-words.js'
-import { forgetfulPlace } from '../../../client/library/homes/storage-location.js'
+import { parseRecoveryPhrase } from '../../../client/library/devices/owner-words.js'
+import { createInMemoryStorage } from '../../../client/library/homes/storage-location.js'
 import { matches } from '../../support/matches.js'
-import { openIn } from '../../support/own-place.js'
+import { openOnStorage } from '../../support/own-place.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 import type { Stage } from '../stage.js'
@@ -43,10 +43,10 @@ export async function interruptedRecovery(
     await dora.button('I have written them down')
     await dora.page.goto('about:blank')
 
-    const place = forgetfulPlace()
-    await place.keys.keep({ name: 'dora', purpose: 'owner' }, keyOfWords(words.join(' ')))
+    const place = createInMemoryStorage()
+    await place.keys.keep({ name: 'dora', purpose: 'owner' }, parseRecoveryPhrase(words.join(' ')))
     const { publicKey } = await place.keys.create({ name: 'dora', purpose: 'device' })
-    const other = await openIn(place, { invite, mixnet })
+    const other = await openOnStorage(place, { invite, mixnet })
     await other.client?.update('dora', { devices: [publicKey] })
     await other.client?.close()
 

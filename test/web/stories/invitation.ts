@@ -4,7 +4,7 @@ import type { Test } from 'tap'
 import { serveSite } from '../../../client/web/serve-site.js'
 import { readSite } from '../../../client/web/site-files.js'
 import { startLocalFederation } from '../../client/local-federation.js'
-import { runHere } from '../../node/support/program.js'
+import { runInProcess } from '../../node/support/program.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 
@@ -15,7 +15,7 @@ export async function printedInvitation(t: Test, browser: Browser): Promise<void
   const site = await serveSite(readSite({ invite: node.invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
   const run = async (...words: string[]) =>
-    (await runHere([...words, '--data', node.paths.directory])).stdout.trim()
+    (await runInProcess([...words, '--data', node.paths.directory])).stdout.trim()
   await run('propose', 'policy', '--names', 'invited')
   const link = await run('invitations', '1', '--page', site.url)
 
@@ -66,7 +66,7 @@ export async function invitationByMember(t: Test, browser: Browser): Promise<voi
   await ann.button('New chat')
   await ann.see(/^Send your link/)
 
-  await runHere(['propose', 'policy', '--names', 'invited', '--data', node.paths.directory])
+  await runInProcess(['propose', 'policy', '--names', 'invited', '--data', node.paths.directory])
   await ann.page.reload()
   await ann.button('New chat')
   await ann.see('You can invite friends when your name is 30 days old.')

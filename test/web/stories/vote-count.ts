@@ -2,7 +2,7 @@ import type { Test } from 'tap'
 import { openRookery } from '../../../client/library/index.js'
 import { serveSite } from '../../../client/web/serve-site.js'
 import { readSite } from '../../../client/web/site-files.js'
-import { provokeMixnetFault } from '../../../tools/cluster/mixnet-faults.js'
+import { injectMixnetFault } from '../../../tools/cluster/mixnet-faults.js'
 import { setClock } from '../../../tools/cluster/node-asks.js'
 import { ChatUser } from '../chat-user.js'
 import type { Stage } from '../stage.js'
@@ -32,7 +32,7 @@ export async function voteCount(t: Test, { cluster, invite, browser }: Stage): P
   await walt.see('Tap a choice to vote. No one will learn which.')
 
   // Stop the mixes from rotating their keys when the clock jumps, because the clients would keep using the old ones.
-  await provokeMixnetFault(cluster.mixnet.countersUrl, { fault: 'keep-epochs' })
+  await injectMixnetFault(cluster.mixnet.countersUrl, { fault: 'keep-epochs' })
   for (const { name } of cluster.nodes) await setClock(cluster.paths.node(name), 3 * dayMs)
   await walt.page.evaluate((aheadMs) => {
     const { now } = Date

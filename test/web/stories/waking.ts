@@ -12,20 +12,20 @@ import { readSite } from '../../../client/web/site-files.js'
 import { type RunningNode, startNode } from '../../../node/compose.js'
 import { createLoggers } from '../../../node/loggers.js'
 import { foundFederation } from '../../../node/membership/found-federation.js'
-import { defaultRingSettings } from '../../../node/push/settings.js'
+import { defaultPushSettings } from '../../../node/push/settings.js'
 import { defaultSettings } from '../../../node/settings.js'
 import { startLocalnet } from '../../../tools/localnet/index.js'
-import { createWire } from '../../../tools/year/wire.js'
+import { createMemoryOverlay } from '../../../tools/year/wire.js'
 import { temporaryFolder } from '../../client/local-federation.js'
-import { freePolicy, hasty } from '../../node/support/several.js'
+import { freePolicy, inProcessTimings } from '../../node/support/several.js'
 import { matches } from '../../support/matches.js'
-import { type PushServiceHere, pushServiceHere } from '../../support/push-service.js'
+import { type FakePushService, startFakePushService } from '../../support/push-service.js'
 import { until } from '../../support/until.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 
 /** Starts four nodes. Three are the home nodes of a name, and the fourth can be its push relay. */
-async function startFederation(t: Test, service: PushServiceHere) {
+async function startFederation(t: Test, service: FakePushService) {
   const folder = temporaryFolder('rookery-rings-')
   t.teardown(() => folder.remove())
   const mixnet = await startLocalnet({ dataDirectory: join(folder.path, 'mixnet') })
@@ -34,12 +34,12 @@ async function startFederation(t: Test, service: PushServiceHere) {
   const directories = [0, 1, 2, 3].map((i) => join(folder.path, `n${i}`))
   const addresses = directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_001 + i}`])
   foundFederation({ directories, addresses, policy: freePolicy })
-  const wire = createWire()
-  const rings = { ...defaultRingSettings, delayMsMin: 3_000, delayMsMax: 4_000 }
+  const wire = createMemoryOverlay()
+  const rings = { ...defaultPushSettings, delayMsMin: 3_000, delayMsMax: 4_000 }
   const start = (dataDirectory: string): Promise<RunningNode> =>
     startNode({
       dataDirectory,
-      settings: { ...defaultSettings, ...hasty, rings },
+      settings: { ...defaultSettings, ...inProcessTimings, rings },
       loggers: createLoggers('silent', { write: () => undefined }),
       clock: Date.now,
       openCarrier: (events, identity) => openCarrier({ kind: 'local', apiUrl }, events, identity),
@@ -119,7 +119,7 @@ async function notifications(): Promise<readonly string[]> {
 }
 
 export async function pushNotifications(t: Test, browser: Browser): Promise<void> {
-  const service = await pushServiceHere(t)
+  const service = await startFakePushService(t)
   const { nodes, invite, mixnet } = await startFederation(t, service)
   const site = await serveSite(readSite({ invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())

@@ -15,17 +15,17 @@ import { encodeRequest } from '../../../proto/requests/requests.js'
 import { importFrom } from '../../release/installed-release.js'
 import { nextRequestId } from '../in-process-node.js'
 import type { Row } from '../measure.js'
-import { type Comparison, compare, rowsOf, type Setting } from './comparison.js'
+import { type Comparison, compare, rowsOf, type BenchSetup } from './comparison.js'
 import type { ConversationFigures } from './conversation.js'
 import { gateways, type Network, type Version } from './network.js'
 
-const askers = 2
+const clientCount = 2
 const openRequestsEach = 48
 const warmUpMs = 4_000
 const sampleMs = 8_000
 
 export async function benchCapacity(
-  setting: Setting,
+  setting: BenchSetup,
   conversation: Comparison<ConversationFigures>,
 ): Promise<Row[]> {
   const figures = await compare(setting, async (network, version) => {
@@ -46,7 +46,7 @@ export async function benchCapacity(
   })
   const row = rowsOf(figures)
   return [
-    row(`Lookups at one node, ${askers * openRequestsEach} in flight`, 'perSecond', 'per s'),
+    row(`Lookups at one node, ${clientCount * openRequestsEach} in flight`, 'perSecond', 'per s'),
     row('  its processor time for an answer', 'answerMs', 'ms'),
     row('  derived: messages that one core carries', 'messages', 'per s'),
     row('  or online users who only ping and fetch', 'users', 'users'),
@@ -64,8 +64,8 @@ async function measureAnswers(network: Network, version: Version) {
   const node = await network.startNode(data, [], version)
   let answers = 0
   const carriers = await Promise.all(
-    Array.from({ length: askers }, () =>
-      keepAsking(network, String(node.ready.address), () => answers++),
+    Array.from({ length: clientCount }, () =>
+      startLookupLoop(network, String(node.ready.address), () => answers++),
     ),
   )
   await sleep(warmUpMs)
@@ -83,7 +83,7 @@ async function measureAnswers(network: Network, version: Version) {
 }
 
 /** Sends a further lookup for each answer, until the returned carrier is closed. */
-async function keepAsking({ apiUrl, gateway }: Network, address: string, onAnswer: () => void) {
+async function startLookupLoop({ apiUrl, gateway }: Network, address: string, onAnswer: () => void) {
   const ask = (replyBlocks: number): void => {
     const body = { kind: 'lookup', name: 'nobody', more: [] } as const
     carrier

@@ -2,13 +2,13 @@
 import { join } from 'node:path'
 import { openNewcomer } from '../../people/newcomer.js'
 import { quantile, type Row } from '../measure.js'
-import { compare, rowsOf, type Setting } from './comparison.js'
+import { compare, rowsOf, type BenchSetup } from './comparison.js'
 import { gateways, type Network, type Version } from './network.js'
 import { startUser } from './user.js'
 
 const runs = 3
 
-export async function benchCommand(setting: Setting): Promise<Row[]> {
+export async function benchCommand(setting: BenchSetup): Promise<Row[]> {
   const contact = await startUser(setting.network, setting.current, gateways.shared, 'save-data')
   await contact.close()
   const row = rowsOf(

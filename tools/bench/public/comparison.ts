@@ -1,7 +1,7 @@
 import { type Row, row } from '../measure.js'
 import type { Network, Version } from './network.js'
 
-export interface Setting {
+export interface BenchSetup {
   readonly network: Network
   readonly current: Version
   readonly release: Version
@@ -15,7 +15,7 @@ export interface Comparison<Figures> {
 
 /** Measures one version after the other, so that they do not compete for the processor. */
 export async function compare<Figures>(
-  { network, current, release }: Setting,
+  { network, current, release }: BenchSetup,
   measure: (network: Network, version: Version) => Promise<Figures>,
 ): Promise<Comparison<Figures>> {
   return { current: await measure(network, current), release: await measure(network, release) }

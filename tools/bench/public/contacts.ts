@@ -1,7 +1,7 @@
 /** Measures the memory of a client that has just sent a message to each of 30 contacts. */
 import { openRookery } from '../../../client/library/index.js'
 import { type Row, throughput, timed } from '../measure.js'
-import { compare, rowsOf, type Setting } from './comparison.js'
+import { compare, rowsOf, type BenchSetup } from './comparison.js'
 import { connectionsMin, gateways, type Network } from './network.js'
 import { startUser } from './user.js'
 
@@ -9,7 +9,7 @@ const contacts = 30
 const registeredAtOnce = 10
 const sendingMsMax = 60_000
 
-export async function benchContacts(setting: Setting): Promise<Row[]> {
+export async function benchContacts(setting: BenchSetup): Promise<Row[]> {
   const names = Array.from({ length: contacts }, setting.network.newName)
   await throughput(contacts, registeredAtOnce, (i) => register(setting.network, names[i] ?? ''))
   const figures = await compare(setting, async (network, version) => {

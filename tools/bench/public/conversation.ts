@@ -7,7 +7,7 @@ import { startUser, type User } from './user.js'
 
 const laterMessages = 3
 /** The time within which the recipient acknowledges a message and the sender queries its state. */
-const aftermathMs = 10_000
+const followUpMs = 10_000
 const pictureBytes = 300_000
 
 export type ConversationFigures = Awaited<ReturnType<typeof measureConversation>>
@@ -50,7 +50,7 @@ async function measureMessage(from: User, to: User) {
   }
   const before = await received()
   const { ms } = await timed(from.call('send', to.name))
-  await sleep(aftermathMs)
+  await sleep(followUpMs)
   const { answers, pushes } = await received()
   return { seconds: ms / 1_000, answers: answers - before.answers, pushes: pushes - before.pushes }
 }

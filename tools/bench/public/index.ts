@@ -32,7 +32,7 @@ export async function benchPublic({
   const network = await startNetwork(folder.path)
   const setting = { network, current, release }
   const startedMs = performance.now()
-  const begins = (part: Part): boolean => {
+  const shouldRun = (part: Part): boolean => {
     // The capacity is derived from the cost of a message, so it needs the conversation part too.
     const isRun = chosen.includes(part) || (part === 'conversation' && chosen.includes('capacity'))
     if (isRun)
@@ -42,16 +42,16 @@ export async function benchPublic({
     return isRun
   }
   try {
-    const traffic = begins('traffic') ? await benchTraffic(setting) : undefined
-    const conversation = begins('conversation')
+    const traffic = shouldRun('traffic') ? await benchTraffic(setting) : undefined
+    const conversation = shouldRun('conversation')
       ? await compare(setting, measureConversation)
       : undefined
     return [
       ...(conversation ? conversationRows(conversation) : []),
-      ...(begins('command') ? await benchCommand(setting) : []),
-      ...(begins('contacts') ? await benchContacts(setting) : []),
+      ...(shouldRun('command') ? await benchCommand(setting) : []),
+      ...(shouldRun('contacts') ? await benchContacts(setting) : []),
       ...((await traffic?.rows) ?? []),
-      ...(conversation && begins('capacity') ? await benchCapacity(setting, conversation) : []),
+      ...(conversation && shouldRun('capacity') ? await benchCapacity(setting, conversation) : []),
     ]
   } finally {
     await network.close()

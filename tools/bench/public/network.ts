@@ -5,7 +5,7 @@ import { foundFederation } from '../../../node/membership/found-federation.js'
 import { formatInvite, parseInvite } from '../../../proto/invites/invite.js'
 import { type ChildProgram, startProgram } from '../../cluster/child-program.js'
 import { freePorts } from '../../cluster/free-ports.js'
-import { askStatus, isWell } from '../../cluster/node-facts.js'
+import { fetchNodeStatus, isNodeHealthy } from '../../cluster/node-facts.js'
 import type { GatewayTraffic } from '../../localnet/gateway/traffic-meter.js'
 import type { LocalnetCounters } from '../../localnet/index.js'
 import { until } from '../cluster-processes.js'
@@ -56,9 +56,9 @@ export async function startNetwork(folder: string) {
   const nodes = await Promise.all(
     directories.map((data, i) => startNode(data, ['--listen', `${addresses[i]}`])),
   )
-  const statuses = () => Promise.all(directories.map(askStatus))
+  const statuses = () => Promise.all(directories.map(fetchNodeStatus))
   await until(
-    async () => (await statuses()).every((status) => isWell({ state: 'running', status })),
+    async () => (await statuses()).every((status) => isNodeHealthy({ state: 'running', status })),
     { everyMs: 250 },
   )
   const { federationId } = parseInvite(String(nodes[0]?.ready.invite))

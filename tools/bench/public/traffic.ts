@@ -2,16 +2,16 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { TrafficControl } from '../../../client/mixnet/traffic-modes.js'
 import type { Row } from '../measure.js'
-import { rowsOf, type Setting } from './comparison.js'
+import { rowsOf, type BenchSetup } from './comparison.js'
 import { gateways } from './network.js'
 import { startUser, type User } from './user.js'
 
 /** The workload of an active user, who sends five messages a minute. */
 const inUse = { messages: 3, everyMs: 12_000 }
 /** The sampling time for an idle client: one interval of the slowest periodic request, the fetch. */
-const untouchedMs = 120_000
+const idleSampleMs = 120_000
 /** The sampling time for the Maximum mode and for f24a687. They never slow down, so a short sample is enough. */
-const fullRateMs = 10_000
+const fullRateSampleMs = 10_000
 
 /**
  * Resolves when the modes that keep the processor busy have been measured. The other modes then stay idle for three
@@ -21,7 +21,7 @@ export async function benchTraffic({
   network,
   current,
   release,
-}: Setting): Promise<{ readonly rows: Promise<Row[]> }> {
+}: BenchSetup): Promise<{ readonly rows: Promise<Row[]> }> {
   const contact = await startUser(network, current, gateways.shared, 'save-data')
   await contact.close()
   const users = await Promise.all([
@@ -33,7 +33,7 @@ export async function benchTraffic({
   await Promise.all(users.map((user) => user.call('send', contact.name)))
   const idleAfterMs = new TrafficControl('balanced').pace?.idle?.afterMs ?? 0
   const measure = async (user: User, waitMs: number, sampleMs: number) => {
-    const used = await ratesDuring(user, () => write(user, contact.name))
+    const used = await ratesDuring(user, () => sendMessages(user, contact.name))
     await sleep(waitMs)
     const untouched = await ratesDuring(user, () => sleep(sampleMs))
     await user.close()
@@ -44,12 +44,12 @@ export async function benchTraffic({
     }
   }
   const slow = Promise.all([
-    measure(users[0], idleAfterMs, untouchedMs),
-    measure(users[1], idleAfterMs, untouchedMs),
+    measure(users[0], idleAfterMs, idleSampleMs),
+    measure(users[1], idleAfterMs, idleSampleMs),
   ])
   const [maximum, released] = await Promise.all([
-    measure(users[2], 0, fullRateMs),
-    measure(users[3], 0, fullRateMs),
+    measure(users[2], 0, fullRateSampleMs),
+    measure(users[3], 0, fullRateSampleMs),
   ])
   const rowsOfMode = (
     mode: string,
@@ -72,7 +72,7 @@ export async function benchTraffic({
   }
 }
 
-async function write(user: User, to: string): Promise<void> {
+async function sendMessages(user: User, to: string): Promise<void> {
   for (let i = 0; i < inUse.messages; i++)
     await Promise.all([user.call('send', to), sleep(inUse.everyMs)])
 }

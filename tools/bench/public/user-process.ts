@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import process from 'node:process'
 import type { Rookery } from '../../../client/library/index.js'
-import type { Asker, CarrierEvents } from '../../../client/mixnet/carrier.js'
+import type { ClientTransport, TransportEvents } from '../../../client/mixnet/carrier.js'
 import { TrafficControl, type TrafficMode } from '../../../client/mixnet/traffic-modes.js'
 import { decodeResponse } from '../../../proto/requests/requests.js'
 import { importFrom } from '../../release/installed-release.js'
@@ -77,7 +77,7 @@ async function receive(): Promise<void> {
 async function open(options: UserOptions): Promise<Rookery> {
   const [
     { openInPlace, readInvite },
-    { forgetfulPlace },
+    { createInMemoryStorage },
     { forCommand },
     { nativeCipher },
     carriers,
@@ -107,15 +107,15 @@ async function open(options: UserOptions): Promise<Rookery> {
   const mixnet = forCommand({ kind: 'nym', apiUrl, preferredGateway }, timeoutMs)
   const openSeparate = carriers.openSeparateCarrier(mixnet)
   const ways = {
-    openCarrier: async (events: CarrierEvents) =>
+    openCarrier: async (events: TransportEvents) =>
       countRequests(await carriers.openCarrier(mixnet, countAnswers(events), undefined, control)),
     openSeparateCarrier:
       openSeparate &&
-      (async (events: CarrierEvents, address: string) =>
+      (async (events: TransportEvents, address: string) =>
         countRequests(await openSeparate(countAnswers(events), address))),
   }
   const parts = {
-    place: forgetfulPlace(nativeCipher),
+    place: createInMemoryStorage(nativeCipher),
     ways,
     trafficControl: control,
     options: {},
@@ -124,7 +124,7 @@ async function open(options: UserOptions): Promise<Rookery> {
   return openInPlace({ ...parts, invite: readInvite(options.invite) })
 }
 
-function countRequests<Carrier extends Asker>(carrier: Carrier): Carrier {
+function countRequests<Carrier extends ClientTransport>(carrier: Carrier): Carrier {
   const send = carrier.send.bind(carrier)
   carrier.send = (...message) => {
     counts.requests += 1
@@ -134,7 +134,7 @@ function countRequests<Carrier extends Asker>(carrier: Carrier): Carrier {
 }
 
 /** Counts incoming answers and pushes. Answers to pings are left out, because they arrive whatever the user does. */
-function countAnswers(events: CarrierEvents): CarrierEvents {
+function countAnswers(events: TransportEvents): TransportEvents {
   return {
     ...events,
     onFrame(frame) {

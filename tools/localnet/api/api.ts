@@ -7,17 +7,17 @@ import {
   pageNumber,
 } from '../../../proto/nym-api/documents.js'
 import type { GuardLimits } from '../network/connection-guard.js'
-import { askNymApi } from './ask-nym-api.js'
+import { fetchFromNymApi } from './ask-nym-api.js'
 import {
   createDocumentServer,
   type DocumentServer,
-  readFields,
+  readJsonBody,
   sendJson,
 } from './document-server.js'
-import { type ReachedBy, reachedBy } from './reached-by.js'
+import { type AdvertisedAddress, resolveAdvertisedAddress } from './reached-by.js'
 
-export interface ApiParts {
-  view(reached: ReachedBy): NetworkView
+export interface ApiDeps {
+  view(reached: AdvertisedAddress): NetworkView
   /**
    * Base URLs of this network's nym-api, if another program provides it. Requests for its documents are then proxied
    * there.
@@ -38,7 +38,7 @@ export interface ApiParts {
    */
   isAway(): boolean
   /** Handles a request to /faults: injects the fault and sends the response. */
-  provoke(request: IncomingMessage, response: ServerResponse): void
+  handleFaultRequest(request: IncomingMessage, response: ServerResponse): void
   readonly limits: GuardLimits
 }
 
@@ -46,13 +46,13 @@ export interface ApiParts {
  * Creates the HTTP server that serves the nym-api documents under /api, the nodes' counters at /counters, and fault
  * injection at /faults.
  */
-export function createApi(parts: ApiParts): DocumentServer {
+export function createApi(deps: ApiDeps): DocumentServer {
   return createDocumentServer({
-    limits: parts.limits,
-    isAway: (path) => parts.isAway() && path.startsWith('/api'),
+    limits: deps.limits,
+    isAway: (path) => deps.isAway() && path.startsWith('/api'),
     answer(request, response, path) {
-      if (path === '/faults') parts.provoke(request, response)
-      else serve(request, response, path, parts).catch(() => request.socket.destroy())
+      if (path === '/faults') deps.handleFaultRequest(request, response)
+      else serve(request, response, path, deps).catch(() => request.socket.destroy())
     },
   })
 }
@@ -63,7 +63,7 @@ async function serve(
   request: IncomingMessage,
   response: ServerResponse,
   path: string,
-  { view, elsewhere, announced, delayMs, counters }: ApiParts,
+  { view, elsewhere, announced, delayMs, counters }: ApiDeps,
 ): Promise<void> {
   const document = documents.get(path)
   const isPost = request.method === 'POST' && document?.method === 'POST'
@@ -73,7 +73,7 @@ async function serve(
     response.writeHead(204, crossOriginHeaders).end()
     return
   }
-  const reached = reachedBy(request.headers.host, request.socket.localAddress)
+  const reached = resolveAdvertisedAddress(request.headers.host, request.socket.localAddress)
   const [, query = ''] = (request.url ?? '').split('?', 2)
   if (request.method !== (document?.method ?? 'GET')) {
     const message = `Only ${document?.method ?? 'GET'} is answered here.`
@@ -85,16 +85,16 @@ async function serve(
   } else if (document === undefined) {
     sendJson(response, 404, { message: 'There is no such document.' }, crossOriginHeaders)
   } else {
-    const body = isPost ? await readFields(request).catch(() => undefined) : undefined
+    const body = isPost ? await readJsonBody(request).catch(() => undefined) : undefined
     if (delayMs > 0) await sleep(delayMs)
     if (elsewhere !== undefined) {
-      const question = { path: `${document.path}?${query}`, method: document.method, body }
-      const { status, answer } = (await askNymApi(elsewhere, question, relayed)) ?? noAnswer
-      sendJson(response, status, movedTo(reached, announced, answer), crossOriginHeaders)
+      const upstreamRequest = { path: `${document.path}?${query}`, method: document.method, body }
+      const { status, answer } = (await fetchFromNymApi(elsewhere, upstreamRequest, readUpstreamResponse)) ?? badGatewayResponse
+      sendJson(response, status, rewriteNodeAddresses(reached, announced, answer), crossOriginHeaders)
       return
     }
-    const asked = { page: pageNumber(new URLSearchParams(query).get('page')), body }
-    sendJson(response, 200, document.answer(view(reached), asked), crossOriginHeaders)
+    const documentRequest = { page: pageNumber(new URLSearchParams(query).get('page')), body }
+    sendJson(response, 200, document.answer(view(reached), documentRequest), crossOriginHeaders)
   }
 }
 
@@ -102,8 +102,8 @@ async function serve(
  * Rewrites a proxied response so that nodes appear at the address by which the caller reached this server. The address
  * that a container announces may be unreachable from outside it. Nodes are identified by port, so any address works.
  */
-function movedTo(
-  { ip, hostname }: ReachedBy,
+function rewriteNodeAddresses(
+  { ip, hostname }: AdvertisedAddress,
   announced: string | undefined,
   answer: unknown,
 ): unknown {
@@ -115,11 +115,11 @@ function movedTo(
 }
 
 /** Reads the upstream response for proxying. Error responses are passed on too. */
-const relayed = async (response: Response) => ({
+const readUpstreamResponse = async (response: Response) => ({
   status: response.status,
   answer: (await response.json()) as unknown,
 })
-const noAnswer = {
+const badGatewayResponse = {
   status: 502,
   answer: { message: 'The nym-api of this mixnet does not answer.' },
 }

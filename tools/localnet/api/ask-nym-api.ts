@@ -1,7 +1,7 @@
-const answerMsMax = 5_000
+const requestTimeoutMs = 5_000
 
 /** An HTTP request to nym-api. */
-export interface Question {
+export interface NymApiRequest {
   /** The path, relative to the base URL. */
   readonly path: string
   readonly method?: string
@@ -13,17 +13,17 @@ export interface Question {
 /**
  * Tries each nym-api URL in order, and returns the first response that `read` accepts. Returns undefined if all fail.
  */
-export async function askNymApi<Answer>(
+export async function fetchFromNymApi<Answer>(
   apiUrls: readonly string[],
-  { path, method = 'GET', body, ending }: Question,
+  { path, method = 'GET', body, ending }: NymApiRequest,
   read: (response: Response) => Promise<Answer>,
 ): Promise<Answer | undefined> {
   for (const apiUrl of apiUrls) {
     try {
-      const tooLate = AbortSignal.timeout(answerMsMax)
+      const timeout = AbortSignal.timeout(requestTimeoutMs)
       const response = await fetch(`${apiUrl.replace(/\/*$/, '/')}${path}`, {
         method,
-        signal: ending ? AbortSignal.any([ending, tooLate]) : tooLate,
+        signal: ending ? AbortSignal.any([ending, timeout]) : timeout,
         ...(body !== undefined && { body: JSON.stringify(body) }),
       })
       return await read(response)

@@ -11,7 +11,7 @@ export interface DocumentServer {
   close(): Promise<void>
 }
 
-export interface DocumentServerParts {
+export interface DocumentServerDeps {
   readonly limits: GuardLimits
   /** Whether requests for this path have their connection closed without a response, as if the machine were down. */
   isAway(path: string): boolean
@@ -23,7 +23,7 @@ export function createDocumentServer({
   limits,
   isAway,
   answer,
-}: DocumentServerParts): DocumentServer {
+}: DocumentServerDeps): DocumentServer {
   const timeouts = { requestTimeout: 10_000, headersTimeout: 10_000, keepAliveTimeout: 5_000 }
   const server = createServer(
     { maxHeaderSize: 8_192, connectionsCheckingInterval: 2_000, ...timeouts },
@@ -74,7 +74,7 @@ const bodyBytesMax = 4_096
  * Reads the request body as a JSON object.
  * @throws RangeError if the body is longer than `bodyBytesMax` or is not a JSON object
  */
-export async function readFields(
+export async function readJsonBody(
   request: IncomingMessage,
 ): Promise<Readonly<Record<string, unknown>>> {
   const chunks: Buffer[] = []

@@ -1,16 +1,16 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { LocalnetFaults } from '../faults.js'
-import { readFields, sendJson } from './document-server.js'
+import { readJsonBody, sendJson } from './document-server.js'
 
 /** The operations on a running network that are available over HTTP. */
-export interface Controls {
+export interface NetworkControls {
   readonly faults: LocalnetFaults
   stopGateway(gateway: number): Promise<void>
   startGateway(gateway: number): Promise<void>
 }
 
 type Fields = Readonly<Record<string, unknown>>
-type Action = (faults: LocalnetFaults, fields: Fields, controls: Controls) => unknown
+type Action = (faults: LocalnetFaults, fields: Fields, controls: NetworkControls) => unknown
 
 /** The fault actions, keyed by their names on the command line. */
 const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(null), {
@@ -44,10 +44,10 @@ const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(nu
  * every POST. A page whose own host name was pointed at this server (DNS rebinding) is recognized by the dot in that
  * name.
  */
-export async function answerFaultRequest(
+export async function handleFaultRequest(
   request: IncomingMessage,
   response: ServerResponse,
-  controls: Controls,
+  controls: NetworkControls,
 ): Promise<void> {
   const { headers, method } = request
   const isJson = /^application\/json\b/.test(headers['content-type'] ?? '')
@@ -63,8 +63,8 @@ export async function answerFaultRequest(
     return
   }
   try {
-    const fields = await readFields(request)
-    const result = await act(fields, controls)
+    const fields = await readJsonBody(request)
+    const result = await runFaultAction(fields, controls)
     sendJson(response, 200, { ...fields, ...result })
   } catch (error) {
     const { name, message } = error as Error
@@ -77,7 +77,7 @@ export async function answerFaultRequest(
  * Runs the fault action that the request names, and returns extra fields for the response.
  * @throws RangeError for an unknown fault or invalid arguments; also any error of the action itself
  */
-async function act(fields: Fields, controls: Controls): Promise<object> {
+async function runFaultAction(fields: Fields, controls: NetworkControls): Promise<object> {
   const action = actions[String(fields.fault)]
   if (action === undefined) {
     throw new RangeError(`fault must be one of ${Object.keys(actions).join(', ')}`)

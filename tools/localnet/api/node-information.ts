@@ -7,7 +7,7 @@ import { signBytes } from '../protocol/signing-keys.js'
 import type { RunningNode } from '../running-node.js'
 import { createDocumentServer, type DocumentServer, sendJson } from './document-server.js'
 
-export interface NodeInformationParts {
+export interface NodeInformationDeps {
   /** Returns the node, or undefined while it is down and must not respond. */
   readonly node: () => RunningNode | undefined
   /** The address at which packets reach the node. */
@@ -18,7 +18,7 @@ export interface NodeInformationParts {
   readonly limits: GuardLimits
 }
 
-type Document = (node: RunningNode, parts: NodeInformationParts) => unknown
+type Document = (node: RunningNode, deps: NodeInformationDeps) => unknown
 
 const documents = new Map<string, Document>([
   ['/api/v1/health', () => ({ status: 'up', uptime: Math.floor(process.uptime()) })],
@@ -29,8 +29,8 @@ const documents = new Map<string, Document>([
   ['/api/v1/metrics/packets-stats', ({ counters }) => packetsStats(counters.snapshot())],
 ])
 
-export function createNodeInformation(parts: NodeInformationParts): DocumentServer {
-  const { node, limits } = parts
+export function createNodeInformationServer(deps: NodeInformationDeps): DocumentServer {
+  const { node, limits } = deps
   return createDocumentServer({
     limits,
     isAway: () => node() === undefined,
@@ -38,8 +38,8 @@ export function createNodeInformation(parts: NodeInformationParts): DocumentServ
       request.resume()
       const document = documents.get(path)
       const running = node()
-      const isHere = document !== undefined && running !== undefined
-      if (isHere) sendJson(response, 200, document(running, parts))
+      const isFound = document !== undefined && running !== undefined
+      if (isFound) sendJson(response, 200, document(running, deps))
       else sendJson(response, 404, { message: 'not here' })
     },
   })
@@ -51,7 +51,7 @@ export function createNodeInformation(parts: NodeInformationParts): DocumentServ
  */
 function hostInformation(
   { state: { signing }, keys }: RunningNode,
-  { host, hostname, epoch }: NodeInformationParts,
+  { host, hostname, epoch }: NodeInformationDeps,
 ) {
   const { rotationId, isLast } = epoch()
   const keyOf = (rotation: number) => ({
@@ -91,7 +91,7 @@ function auxiliaryDetails({ state: { mixPort } }: RunningNode) {
   }
 }
 
-function websocketsOf({ state }: RunningNode, { hostname }: NodeInformationParts) {
+function websocketsOf({ state }: RunningNode, { hostname }: NodeInformationDeps) {
   return {
     ws_port: state.gatewayPort,
     wss_port: hostname === undefined ? null : state.gatewayTlsPort,

@@ -1,7 +1,7 @@
 import { isIP, isIPv4, isIPv6 } from 'node:net'
 
 /** The address by which a client reached the API. The client can reach the gateways at the same address. */
-export interface ReachedBy {
+export interface AdvertisedAddress {
   /** The IP address that goes into packets, as a literal without brackets. */
   readonly ip: string
   /** The host name for the gateway's websocket URL, or null to use `ip`. */
@@ -22,10 +22,10 @@ const label = /^(?!-)[a-z0-9_-]{1,63}(?<!-)$/
  * @param localAddress The local address of the connection's socket.
  * @returns undefined if the header is missing, or is neither `name[:port]` nor `address[:port]`
  */
-export function reachedBy(
+export function resolveAdvertisedAddress(
   host: string | undefined,
   localAddress: string | undefined,
-): ReachedBy | undefined {
+): AdvertisedAddress | undefined {
   const name = hostWithoutPort(host ?? '')
   if (name === undefined) return undefined
   if (isIPv4(name)) return { ip: name, hostname: null }

@@ -1,15 +1,15 @@
 import {
   type AuthenticationRequest,
   isSealedWith,
-  isSigned,
+  hasValidSignature,
 } from '../protocol/authentication-request.js'
 import { authenticated, gatewayProtocol } from '../protocol/responses.js'
 import { nonceBytes } from '../protocol/sealed-frame.js'
 import type { Connection } from './connection.js'
-import type { SessionParts } from './gateway-parts.js'
+import type { SessionDeps } from './gateway-parts.js'
 import type { Registration } from './gateway-store.js'
 import { refusedAuthentication, storageFailed } from './refusal.js'
-import { pushWaiting } from './waiting-messages.js'
+import { pushQueuedMessages } from './waiting-messages.js'
 
 /** The maximum difference between the clocks of client and gateway. */
 const skewMsMax = 120_000
@@ -17,7 +17,7 @@ const skewMsMax = 120_000
 const protocolMin = 4
 
 /** The result of a successful login: the client's identity and key, and the response to send to it. */
-export interface Admission {
+export interface LoginResult {
   readonly id: string
   readonly key: Buffer
   readonly startedAtMs: number
@@ -32,18 +32,18 @@ export interface Admission {
 export async function authenticate(
   request: AuthenticationRequest,
   connection: Connection,
-  parts: SessionParts,
-): Promise<Admission> {
-  const { store, clients, bandwidth } = parts
+  deps: SessionDeps,
+): Promise<LoginResult> {
+  const { store, clients, bandwidth } = deps
   const { protocol, timestampSeconds } = request
   const startedAtMs = timestampSeconds * 1000
   const id = request.identity.toString('hex')
-  const { key } = verify(request, id, parts)
+  const { key } = verifyAuthentication(request, id, deps)
   await clients.replace(id, startedAtMs)
   await store.setAuthenticated(id, timestampSeconds).catch(() => {
     throw refusedAuthentication(storageFailed)
   })
-  await pushWaiting({ id, key, connection }, parts)
+  await pushQueuedMessages({ id, key, connection }, deps)
   return { id, key, startedAtMs, answer: authenticated(protocol, bandwidth.available(id)) }
 }
 
@@ -51,10 +51,10 @@ export async function authenticate(
  * Verifies an authentication request, and returns the client's registration.
  * @throws RefusedError
  */
-function verify(
+function verifyAuthentication(
   request: AuthenticationRequest,
   id: string,
-  { store, clock }: SessionParts,
+  { store, clock }: SessionDeps,
 ): Registration {
   const { protocol, timestampSeconds, nonce } = request
   if (protocol < protocolMin || protocol > gatewayProtocol) {
@@ -65,10 +65,10 @@ function verify(
   const nowMs = clock()
   if (Math.abs(timestampSeconds * 1000 - nowMs) > skewMsMax) {
     throw refusedAuthentication(
-      `the provided request timestamp is excessively skewed. got ${timeText(timestampSeconds * 1000)} whilst the server time is ${timeText(nowMs)}`,
+      `the provided request timestamp is excessively skewed. got ${formatGatewayTime(timestampSeconds * 1000)} whilst the server time is ${formatGatewayTime(nowMs)}`,
     )
   }
-  if (!isSigned(request)) throw refusedAuthentication('failed to verify request signature')
+  if (!hasValidSignature(request)) throw refusedAuthentication('failed to verify request signature')
   const registration = store.registration(id)
   if (registration === undefined) throw refusedAuthentication('the client is not registered')
   if (nonce.length !== nonceBytes) {
@@ -88,7 +88,7 @@ function verify(
 }
 
 /** Formats a time as real gateways do: `2026-12-18 9:05:00.25 +00:00:00`. */
-function timeText(ms: number): string {
+function formatGatewayTime(ms: number): string {
   // Clamp to the range of `Date`. Later times are centuries away, so their exact value does not matter.
   const date = new Date(Math.min(ms, 8.64e15))
   const [day = '', time = ''] = date.toISOString().slice(0, -1).split('T')

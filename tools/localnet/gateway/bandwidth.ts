@@ -22,7 +22,7 @@ export class BandwidthMeter {
 
   /** Returns the number of bytes that the client may still send. */
   available(client: string): number {
-    return this.#valid(client).bytes
+    return this.#unexpiredBandwidth(client).bytes
   }
 
   /**
@@ -31,7 +31,7 @@ export class BandwidthMeter {
    */
   claim(client: string): number | undefined {
     if (this.isCharging) return undefined
-    const bytes = this.#valid(client).bytes + claimedBytes
+    const bytes = this.#unexpiredBandwidth(client).bytes + claimedBytes
     this.#store.setBandwidth(client, { bytes, endsAtMs: this.#claimEndsAtMs() })
     return bytes
   }
@@ -41,7 +41,7 @@ export class BandwidthMeter {
    * @returns whether it had enough, and the remaining bytes
    */
   use(client: string, bytes: number): { readonly isEnough: boolean; readonly left: number } {
-    const { bytes: available, endsAtMs } = this.#valid(client)
+    const { bytes: available, endsAtMs } = this.#unexpiredBandwidth(client)
     if (available < bytes) return { isEnough: false, left: available }
     const left = available - bytes
     this.#store.setBandwidth(client, { bytes: left, endsAtMs })
@@ -53,7 +53,7 @@ export class BandwidthMeter {
     for (const client of this.#store.clients()) this.#store.setBandwidth(client, noBandwidth)
   }
 
-  #valid(client: string): Bandwidth {
+  #unexpiredBandwidth(client: string): Bandwidth {
     const bandwidth = this.#store.registration(client)?.bandwidth ?? noBandwidth
     return this.#clock() < bandwidth.endsAtMs ? bandwidth : noBandwidth
   }

@@ -2,7 +2,7 @@ import type { ClientRequest } from '../protocol/requests.js'
 import * as responses from '../protocol/responses.js'
 import { SealError, unseal } from '../protocol/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
-import type { SessionParts } from './gateway-parts.js'
+import type { SessionDeps } from './gateway-parts.js'
 
 /** A client's request cannot be granted. The message is the one that a real gateway sends. */
 export class WrongRequestError extends Error {
@@ -13,42 +13,42 @@ export class WrongRequestError extends Error {
  * Handles a text request of a logged-in client, and returns the response.
  * @throws WrongRequestError
  */
-export function answerRequest(
+export function handleClientRequest(
   client: ActiveClient,
   request: ClientRequest,
-  parts: SessionParts,
+  deps: SessionDeps,
 ): string {
   switch (request.type) {
     case 'supportedProtocol':
       return responses.supportedProtocol()
     case 'bandwidthClaim': {
-      const bytes = parts.bandwidth.claim(client.id)
+      const bytes = deps.bandwidth.claim(client.id)
       if (bytes !== undefined) return responses.bandwidth(bytes)
       throw new WrongRequestError(
         'This gateway is only accepting coconut credentials for bandwidth',
       )
     }
     case 'encrypted':
-      return answerSensitive(client, request.ciphertext, request.nonce, parts)
+      return handleEncryptedRequest(client, request.ciphertext, request.nonce, deps)
     case 'credential':
-      throw new WrongRequestError(credentialFault(client, request.ciphertext, request.nonce))
+      throw new WrongRequestError(credentialErrorMessage(client, request.ciphertext, request.nonce))
     case 'upgradeToken':
       // This gateway has no upgrade mode, so every token is invalid.
       throw new WrongRequestError(
         'provided upgrade mode JWT is invalid: failed to decode jwt metadata: Invalid input for the given encoding',
       )
     case 'oldCredential':
-      throw outOfContext('coconut credential are not longer supported')
+      throw outOfContextError('coconut credential are not longer supported')
     case 'oldAuthentication':
-      throw outOfContext(illegalMessage('Authenticate'))
+      throw outOfContextError(illegalMessage('Authenticate'))
     case 'registration':
-      throw outOfContext(illegalMessage('RegisterHandshakeInitRequest'))
+      throw outOfContextError(illegalMessage('RegisterHandshakeInitRequest'))
     case 'authentication':
       throw new WrongRequestError('received a text request of an unknown type')
   }
 }
 
-function outOfContext(reason: string): WrongRequestError {
+function outOfContextError(reason: string): WrongRequestError {
   return new WrongRequestError(
     `The received request is not valid in the current context: ${reason}`,
   )
@@ -59,7 +59,7 @@ function illegalMessage(type: string): string {
 }
 
 /** Returns the error message for a paid credential. This gateway cannot verify any, so it reports each as malformed. */
-function credentialFault({ key }: ActiveClient, ciphertext: Buffer, nonce: Buffer): string {
+function credentialErrorMessage({ key }: ActiveClient, ciphertext: Buffer, nonce: Buffer): string {
   const prefix = 'Provided binary request was malformed -'
   try {
     unseal(key, nonce, ciphertext)
@@ -73,13 +73,13 @@ function credentialFault({ key }: ActiveClient, ciphertext: Buffer, nonce: Buffe
 const sessionTypes = ['Vpn', 'Mixnet', 'Wasm', 'Native', 'Socks5', 'Unknown']
 
 /** Handles the requests ForgetMe and RememberMe, which are sent encrypted. */
-function answerSensitive(
+function handleEncryptedRequest(
   { id, key }: ActiveClient,
   ciphertext: Buffer,
   nonce: Buffer,
-  { store }: SessionParts,
+  { store }: SessionDeps,
 ): string {
-  const request = openSensitive(key, ciphertext, nonce)
+  const request = decryptRequest(key, ciphertext, nonce)
   const remembered = request?.RememberMe
   if (isRecord(remembered) && sessionTypes.includes(String(remembered.session_type))) {
     return responses.encryptedResponse(key, { RememberMeAck: {} })
@@ -96,7 +96,7 @@ function answerSensitive(
   return responses.encryptedResponse(key, { ForgetMeAck: {} })
 }
 
-function openSensitive(
+function decryptRequest(
   key: Buffer,
   ciphertext: Buffer,
   nonce: Buffer,

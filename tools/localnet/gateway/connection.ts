@@ -27,9 +27,9 @@ export type Frame =
  * - `underway`: too many of its packets are in transit.
  * - `unheard`: the gateway is not waiting for the next frame.
  */
-export type HoldReason = 'unread' | 'underway' | 'unheard'
+export type PauseReason = 'unread' | 'underway' | 'unheard'
 
-const hangUpMsMax = 2_000
+const closeTimeoutMs = 2_000
 
 /**
  * Wraps a client's websocket to behave like that of a real gateway: it reads frames one at a time, writes without
@@ -39,14 +39,14 @@ export class Connection {
   readonly #webSocket: WebSocket
   readonly #socket: Socket
   readonly #limits: ConnectionLimits
-  readonly #holds = new Set<HoldReason>()
-  #waiting: Frame[] = []
-  #take: ((frame: Frame) => void) | undefined
+  readonly #pauseReasons = new Set<PauseReason>()
+  #queuedFrames: Frame[] = []
+  #handler: ((frame: Frame) => void) | undefined
   #isListening = false
-  #isOver = false
-  #owedPong: Buffer | undefined
+  #isClosed = false
+  #pendingPong: Buffer | undefined
   #unwritten = { messages: 0, bytes: 0, sinceMs: 0 }
-  #asked: { readonly payload: Buffer; answer(isThere: boolean): void } | undefined
+  #pendingPing: { readonly payload: Buffer; answer(isAlive: boolean): void } | undefined
 
   /**
    * @param socket The TCP connection under the websocket.
@@ -61,68 +61,68 @@ export class Connection {
     const delayed = (call: () => void): unknown =>
       accessMs > 0 ? setTimeout(call, accessMs) : call()
     webSocket.on('message', (data: Buffer, isBinary: boolean) => {
-      delayed(() => this.#arrive({ type: isBinary ? 'binary' : 'text', data }))
+      delayed(() => this.#handleFrame({ type: isBinary ? 'binary' : 'text', data }))
     })
     webSocket.on('ping', (data: Buffer) => {
-      this.#owedPong = data
-      this.#arrive({ type: 'ping', data })
+      this.#pendingPong = data
+      this.#handleFrame({ type: 'ping', data })
       if (this.#isListening) this.#sendPong()
     })
     webSocket.on('pong', (data: Buffer) => {
-      if (this.#asked?.payload.equals(data)) this.#asked.answer(true)
-      else this.#arrive({ type: 'pong', data })
+      if (this.#pendingPing?.payload.equals(data)) this.#pendingPing.answer(true)
+      else this.#handleFrame({ type: 'pong', data })
     })
     webSocket.on('close', () => {
-      this.#asked?.answer(false)
+      this.#pendingPing?.answer(false)
       delayed(() => {
-        this.#isOver = true
-        this.#take?.({ type: 'end' })
+        this.#isClosed = true
+        this.#handler?.({ type: 'end' })
       })
     })
   }
 
   isOpen(): boolean {
-    return !this.#isOver && this.#webSocket.readyState === this.#webSocket.OPEN
+    return !this.#isClosed && this.#webSocket.readyState === this.#webSocket.OPEN
   }
 
   /** Resolves with the next frame in order of arrival, or with `silence` after `withinMs`. */
   next(withinMs: number): Promise<Frame> {
     this.#sendPong()
-    const waiting = this.#waiting.shift()
+    const waiting = this.#queuedFrames.shift()
     if (waiting !== undefined) return Promise.resolve(waiting)
-    if (this.#isOver) return Promise.resolve({ type: 'end' })
+    if (this.#isClosed) return Promise.resolve({ type: 'end' })
     this.release('unheard')
     return new Promise((resolve) => {
-      const take = (frame: Frame): void => {
+      const handler = (frame: Frame): void => {
         clearTimeout(timer)
-        this.#take = undefined
+        this.#handler = undefined
         resolve(frame)
       }
-      const timer = afterReading(withinMs, () => {
-        if (this.#take === take) take({ type: 'silence' })
+      const timer = setTimeoutAfterIo(withinMs, () => {
+        if (this.#handler === handler) handler({ type: 'silence' })
       })
-      this.#take = take
+      this.#handler = handler
     })
   }
 
   /** Passes each frame to `handler` as soon as it arrives, starting with those that are queued. */
-  listen(take: (frame: Frame) => void): void {
+  listen(handler: (frame: Frame) => void): void {
     this.#isListening = true
     this.#sendPong()
-    this.#take = take
-    for (const frame of this.#waiting.splice(0)) this.#take(frame)
-    if (this.#isOver) this.#take({ type: 'end' })
+    this.#handler = handler
+    for (const frame of this.#queuedFrames.splice(0)) this.#handler(frame)
+    if (this.#isClosed) this.#handler({ type: 'end' })
     this.release('unheard')
   }
 
   say(text: string): void {
     this.#webSocket.send(text, this.#onWritten)
-    this.#holdUnread()
+    this.#pauseIfBackedUp()
     this.#sendPong()
   }
 
   /** Whether the client has read enough of its pushed messages to be sent another. */
-  hasRoom(): boolean {
+  canAcceptMessage(): boolean {
     const { messages, bytes } = this.#unwritten
     const { unconfirmedMessagesMax, unconfirmedBytesMax } = this.#limits
     return messages < unconfirmedMessagesMax && bytes < unconfirmedBytesMax
@@ -157,20 +157,20 @@ export class Connection {
    * pending.
    */
   async answersPing(): Promise<boolean> {
-    if (this.#asked !== undefined) return true
+    if (this.#pendingPing !== undefined) return true
     if (!this.isOpen()) return false
     const payload = randomBytes(8)
-    const isThere = await new Promise<boolean>((resolve) => {
-      const timer = afterReading(this.#limits.pongMsMax, () => resolve(false))
+    const isAlive = await new Promise<boolean>((resolve) => {
+      const timer = setTimeoutAfterIo(this.#limits.pongMsMax, () => resolve(false))
       const answer = (value: boolean): void => {
         clearTimeout(timer)
         resolve(value)
       }
-      this.#asked = { payload, answer }
+      this.#pendingPing = { payload, answer }
       this.#webSocket.ping(payload, undefined, this.#onWritten)
     })
-    this.#asked = undefined
-    return isThere
+    this.#pendingPing = undefined
+    return isAlive
   }
 
   /** Whether pushed messages are pending and the socket has accepted none for longer than `confirmMsMax`. */
@@ -179,23 +179,23 @@ export class Connection {
     return messages > 0 && performance.now() - sinceMs > this.#limits.confirmMsMax
   }
 
-  hold(reason: HoldReason): void {
-    this.#holds.add(reason)
+  hold(reason: PauseReason): void {
+    this.#pauseReasons.add(reason)
     if (!this.#webSocket.isPaused) this.#webSocket.pause()
   }
 
-  release(reason: HoldReason): void {
-    if (this.#holds.delete(reason) && this.#holds.size === 0) this.#webSocket.resume()
+  release(reason: PauseReason): void {
+    if (this.#pauseReasons.delete(reason) && this.#pauseReasons.size === 0) this.#webSocket.resume()
   }
 
   /** Closes the connection after flushing pending writes. From then on, the handler receives only the `end` frame. */
-  hangUp(): void {
-    const take = this.#take
-    this.#take = (frame) => {
-      if (frame.type === 'end') take?.(frame)
+  closeGracefully(): void {
+    const handler = this.#handler
+    this.#handler = (frame) => {
+      if (frame.type === 'end') handler?.(frame)
     }
     this.#socket.destroySoon()
-    setTimeout(() => this.cut(), hangUpMsMax).unref()
+    setTimeout(() => this.cut(), closeTimeoutMs).unref()
   }
 
   /** Closes the connection immediately. */
@@ -203,25 +203,25 @@ export class Connection {
     this.#socket.destroy()
   }
 
-  #arrive(frame: Frame): void {
-    if (this.#take !== undefined) {
-      this.#take(frame)
+  #handleFrame(frame: Frame): void {
+    if (this.#handler !== undefined) {
+      this.#handler(frame)
       return
     }
-    this.#waiting.push(frame)
+    this.#queuedFrames.push(frame)
     // Pause reading, so that a client that sends faster than its frames are handled cannot fill our memory.
     this.hold('unheard')
   }
 
   /** Sends the pending pong, if any. Real gateways send it after their own response to the ping. */
   #sendPong(): void {
-    if (this.#owedPong === undefined) return
-    this.#webSocket.pong(this.#owedPong, undefined, this.#onWritten)
-    this.#owedPong = undefined
-    this.#holdUnread()
+    if (this.#pendingPong === undefined) return
+    this.#webSocket.pong(this.#pendingPong, undefined, this.#onWritten)
+    this.#pendingPong = undefined
+    this.#pauseIfBackedUp()
   }
 
-  #holdUnread(): void {
+  #pauseIfBackedUp(): void {
     if (this.#webSocket.bufferedAmount > this.#limits.bufferedBytesMax) this.hold('unread')
   }
 
@@ -235,6 +235,6 @@ export class Connection {
  * Like `setTimeout`, but first lets the event loop read the data that has arrived. Otherwise a busy process could time
  * out on a frame that came in time.
  */
-function afterReading(ms: number, callback: () => void): NodeJS.Timeout {
+function setTimeoutAfterIo(ms: number, callback: () => void): NodeJS.Timeout {
   return setTimeout(() => setImmediate(callback), ms)
 }

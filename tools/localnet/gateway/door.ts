@@ -6,16 +6,16 @@ import { type GuardLimits, guardConnections } from '../network/connection-guard.
 import type { NodeCounters } from '../network/counters.js'
 import { listen } from '../network/listen.js'
 
-export interface DoorLimits extends GuardLimits {
+export interface GatewayServerLimits extends GuardLimits {
   /** The maximum size of a websocket frame. The frame of the largest packet has 33,182 bytes. */
   readonly frameBytesMax: number
 }
 
-export interface DoorOptions {
+export interface GatewayServerOptions {
   readonly host: string
   /** The TLS context for wss. Undefined if only ws is offered. */
   readonly tls: SecureContext | undefined
-  readonly limits: DoorLimits
+  readonly limits: GatewayServerLimits
   readonly counters: NodeCounters
   /** The simulated time that it takes to open a websocket. */
   readonly openingMs: number
@@ -27,15 +27,15 @@ export interface DoorOptions {
 }
 
 /** The ports on which a gateway listens. 0 selects any free port. */
-export interface DoorPorts {
+export interface GatewayPorts {
   readonly ws: number
   /** The wss port, which is 0 if there is no TLS. */
   readonly wss: number
 }
 
 /** The websocket server at which clients connect to a gateway. */
-export interface Door {
-  readonly ports: DoorPorts
+export interface GatewayServer {
+  readonly ports: GatewayPorts
   /** Closes all connections, but keeps listening. */
   endConnections(): void
   /** Closes all connections and stops listening. */
@@ -46,7 +46,7 @@ export interface Door {
  * Starts a gateway's websocket server.
  * @throws ListenError, in which case nothing is left open
  */
-export async function openDoor(options: DoorOptions, ports: DoorPorts): Promise<Door> {
+export async function startGatewayServer(options: GatewayServerOptions, ports: GatewayPorts): Promise<GatewayServer> {
   const { host, tls, limits, counters, openingMs, onConnection } = options
   const server = createServer({ maxHeaderSize: 8_192 }, (_request, response) => {
     response.writeHead(426, { connection: 'close', upgrade: 'websocket' })
@@ -76,7 +76,7 @@ export async function openDoor(options: DoorOptions, ports: DoorPorts): Promise<
   webSockets.on('wsClientError', (_error, socket) => socket.destroy())
   server.on('clientError', (_error, socket) => socket.destroy())
 
-  const secure = tls === undefined ? undefined : secureEntrance(server, tls)
+  const secure = tls === undefined ? undefined : createTlsListener(server, tls)
   const ws = await listen(server, host, ports.ws, 'a gateway')
   const close = async (): Promise<void> => {
     const closed = [server, secure].map(
@@ -99,7 +99,7 @@ export async function openDoor(options: DoorOptions, ports: DoorPorts): Promise<
  * Creates a TLS listener that passes its connections to `server`, so that they get the same handling and limits as
  * plain ones.
  */
-function secureEntrance(server: Server, secureContext: SecureContext) {
+function createTlsListener(server: Server, secureContext: SecureContext) {
   return createTcpServer((socket) => {
     const secured = new TLSSocket(socket, { isServer: true, secureContext })
     secured.on('error', () => secured.destroy())

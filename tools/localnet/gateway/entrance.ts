@@ -1,9 +1,9 @@
 import { RequestError } from '../protocol/request-fields.js'
 import { type ClientRequest, parseClientRequest } from '../protocol/requests.js'
 import * as responses from '../protocol/responses.js'
-import { type Admission, authenticate } from './authentication.js'
+import { type LoginResult, authenticate } from './authentication.js'
 import type { Connection, Frame } from './connection.js'
-import type { SessionParts } from './gateway-parts.js'
+import type { SessionDeps } from './gateway-parts.js'
 import { RefusedError } from './refusal.js'
 import { register } from './registration.js'
 
@@ -14,31 +14,31 @@ import { register } from './registration.js'
  * `failuresMax` errors. As at real gateways, the error for a refused authentication or registration is sent twice.
  * @returns undefined if the connection must be closed
  */
-export async function admit(
+export async function handleLogin(
   connection: Connection,
-  parts: SessionParts,
-): Promise<Admission | undefined> {
-  const { counters, limits } = parts
+  deps: SessionDeps,
+): Promise<LoginResult | undefined> {
+  const { counters, limits } = deps
   let failures = 0
   while (failures < limits.failuresMax) {
     const frame = await connection.next(limits.strangerMsMax)
     if (frame.type === 'end') return undefined
-    let times = 1
+    let errorCopies = 1
     try {
-      const request = initialRequest(frame)
+      const request = parseInitialRequest(frame)
       if (request.type === 'supportedProtocol') {
         connection.say(responses.supportedProtocol())
         continue
       }
-      times = 2
+      errorCopies = 2
       if (request.type === 'registration') {
-        return await register(request.protocol, request.data, connection, parts)
+        return await register(request.protocol, request.data, connection, deps)
       }
-      return await authenticate(request.request, connection, parts)
+      return await authenticate(request.request, connection, deps)
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error
       counters.dropped(error.reason)
-      for (let i = 0; i < times; i++) connection.say(responses.error(error.message))
+      for (let i = 0; i < errorCopies; i++) connection.say(responses.error(error.message))
       failures++
     }
   }
@@ -54,7 +54,7 @@ type InitialRequest = Extract<
  * Parses a frame that arrives before login.
  * @throws RefusedError unless it is one of the allowed requests
  */
-function initialRequest(frame: Frame): InitialRequest {
+function parseInitialRequest(frame: Frame): InitialRequest {
   if (frame.type === 'silence') {
     throw new RefusedError('timed out while waiting for initial data', 'handshake-timeout')
   }
@@ -70,7 +70,7 @@ function initialRequest(frame: Frame): InitialRequest {
       'bad-frame',
     )
   }
-  const request = parse(frame.data.toString('utf8'))
+  const request = tryParseRequest(frame.data.toString('utf8'))
   switch (request?.type) {
     case 'supportedProtocol':
     case 'registration':
@@ -89,7 +89,7 @@ function initialRequest(frame: Frame): InitialRequest {
   }
 }
 
-function parse(text: string): ClientRequest | undefined {
+function tryParseRequest(text: string): ClientRequest | undefined {
   try {
     return parseClientRequest(text)
   } catch (error) {

@@ -24,7 +24,7 @@ export interface SessionLimits extends ConnectionLimits {
 }
 
 /** The parts of a gateway that a client session depends on. */
-export interface SessionParts {
+export interface SessionDeps {
   readonly identity: SigningKeyPair
   readonly store: GatewayStore
   readonly clients: ActiveClients

@@ -1,6 +1,6 @@
 import type { SecureContext } from 'node:tls'
 import type { Clock, NodeCounters } from '../network/counters.js'
-import type { Router, Transit } from '../network/router.js'
+import type { Router, PacketInTransit } from '../network/router.js'
 import { openingRoundTrips } from '../profiles.js'
 import { splitFinalMessage } from '../protocol/final-message.js'
 import { NodeAddressError } from '../protocol/node-address.js'
@@ -11,14 +11,14 @@ import { type FinalHop, recoverPlaintext } from '../sphinx/hop.js'
 import { ActiveClients } from './active-clients.js'
 import { BandwidthMeter } from './bandwidth.js'
 import { Connection } from './connection.js'
-import { type Door, type DoorLimits, type DoorPorts, openDoor } from './door.js'
-import type { SessionLimits, SessionParts } from './gateway-parts.js'
+import { type GatewayServer, type GatewayServerLimits, type GatewayPorts, startGatewayServer } from './door.js'
+import type { SessionLimits, SessionDeps } from './gateway-parts.js'
 import type { GatewayStore } from './gateway-store.js'
 import { publishGatewayEvent } from './gateway-view.js'
 import { serveSession } from './session.js'
 import { TrafficMeter } from './traffic-meter.js'
 
-export interface GatewayLimits extends SessionLimits, DoorLimits {}
+export interface GatewayLimits extends SessionLimits, GatewayServerLimits {}
 
 export interface GatewayOptions {
   readonly identity: SigningKeyPair
@@ -44,18 +44,18 @@ const housekeepingMs = 2_000
  */
 export class Gateway {
   readonly traffic = new TrafficMeter()
-  readonly #parts: SessionParts
+  readonly #deps: SessionDeps
   readonly #accessMs: number
   readonly #limits: GatewayLimits
   readonly #host: string
   readonly #tls: SecureContext | undefined
-  #door: Door | undefined
+  #server: GatewayServer | undefined
   #housekeeping: NodeJS.Timeout | undefined
 
   constructor({ host, tls, bandwidthMs, accessMs, ...parts }: GatewayOptions) {
     const { store, clock, limits } = parts
     const bandwidth = new BandwidthMeter(store, clock, bandwidthMs)
-    this.#parts = { ...parts, clients: new ActiveClients(), bandwidth }
+    this.#deps = { ...parts, clients: new ActiveClients(), bandwidth }
     this.#limits = limits
     this.#host = host
     this.#tls = tls
@@ -63,11 +63,11 @@ export class Gateway {
   }
 
   isRunning(): boolean {
-    return this.#door !== undefined
+    return this.#server !== undefined
   }
 
   connectedClients(): number {
-    return this.#parts.clients.size()
+    return this.#deps.clients.size()
   }
 
   /**
@@ -75,17 +75,17 @@ export class Gateway {
    * @returns the actual ports
    * @throws ListenError
    */
-  async start(ports: DoorPorts): Promise<DoorPorts> {
-    if (this.#door !== undefined) throw new Error('the gateway is running')
-    return this.#open(ports)
+  async start(ports: GatewayPorts): Promise<GatewayPorts> {
+    if (this.#server !== undefined) throw new Error('the gateway is running')
+    return this.#listen(ports)
   }
 
   /** Stops listening and closes all connections. Pushed messages that clients have not received yet are lost. */
   async stop(): Promise<void> {
-    const door = this.#door
-    this.#door = undefined
+    const server = this.#server
+    this.#server = undefined
     clearInterval(this.#housekeeping)
-    await door?.close()
+    await server?.close()
   }
 
   /**
@@ -93,36 +93,36 @@ export class Gateway {
    * @returns the actual ports
    * @throws ListenError
    */
-  async move(ports: DoorPorts): Promise<DoorPorts> {
-    const before = this.#door
-    const actual = await this.#open(ports)
+  async move(ports: GatewayPorts): Promise<GatewayPorts> {
+    const before = this.#server
+    const actual = await this.#listen(ports)
     await before?.close()
     return actual
   }
 
   /** Expires the bandwidth of all clients, as happens at midnight. */
   endBandwidth(): void {
-    this.#parts.bandwidth.endAll()
+    this.#deps.bandwidth.endAll()
   }
 
   charge(isOn: boolean): void {
-    this.#parts.bandwidth.isCharging = isOn
+    this.#deps.bandwidth.isCharging = isOn
   }
 
   /** Simulates the loss of the database: closes all connections, and deletes all clients and queued messages. */
   async forgetClients(): Promise<void> {
-    this.#door?.endConnections()
-    this.#parts.clients.clear()
-    await this.#parts.store.forgetAll()
+    this.#server?.endConnections()
+    this.#deps.clients.clear()
+    await this.#deps.store.forgetAll()
   }
 
   /**
    * Handles a packet's last hop. The ack is sent as soon as the message has been pushed to the client or queued
    * durably.
    */
-  deliver(final: FinalHop, transit: Transit): void {
-    const { clients, store, router, counters } = this.#parts
-    const parsed = openFinal(final, transit, counters)
+  deliver(final: FinalHop, transit: PacketInTransit): void {
+    const { clients, store, router, counters } = this.#deps
+    const parsed = parseFinalPayload(final, transit, counters)
     if (parsed === undefined) return
     const { message, ack } = parsed
     const acknowledge = (): void => {
@@ -136,7 +136,7 @@ export class Gateway {
       if (!store.enqueue(id, message, acknowledge)) counters.dropped('queue-full')
       return
     }
-    if (!client.connection.hasRoom()) {
+    if (!client.connection.canAcceptMessage()) {
       counters.dropped('queue-full')
       return
     }
@@ -145,10 +145,10 @@ export class Gateway {
     acknowledge()
   }
 
-  async #open(ports: DoorPorts): Promise<DoorPorts> {
-    const parts = this.#parts
-    const { counters, limits } = parts
-    const door = await openDoor(
+  async #listen(ports: GatewayPorts): Promise<GatewayPorts> {
+    const deps = this.#deps
+    const { counters, limits } = deps
+    const server = await startGatewayServer(
       {
         host: this.#host,
         tls: this.#tls,
@@ -159,20 +159,20 @@ export class Gateway {
           this.traffic.add(socket)
           webSocket.on('error', () => counters.dropped('bad-frame'))
           const connection = new Connection(webSocket, socket, limits, this.#accessMs)
-          void serveSession(connection, parts, onAdmitted)
+          void serveSession(connection, deps, onAdmitted)
         },
       },
       ports,
     )
-    this.#door = door
+    this.#server = server
     clearInterval(this.#housekeeping)
-    this.#housekeeping = setInterval(() => this.#keepHouse(), housekeepingMs)
+    this.#housekeeping = setInterval(() => this.#runHousekeeping(), housekeepingMs)
     this.#housekeeping.unref()
-    return door.ports
+    return server.ports
   }
 
-  #keepHouse(): void {
-    const { clients, store, counters } = this.#parts
+  #runHousekeeping(): void {
+    const { clients, store, counters } = this.#deps
     for (const { connection } of clients.all()) {
       if (!connection.isStuck()) continue
       counters.dropped('slow-client')
@@ -183,7 +183,7 @@ export class Gateway {
   }
 }
 
-function openFinal(final: FinalHop, transit: Transit, counters: NodeCounters) {
+function parseFinalPayload(final: FinalHop, transit: PacketInTransit, counters: NodeCounters) {
   try {
     return splitFinalMessage(recoverPlaintext(final.payload), transit.packet.length)
   } catch (error) {

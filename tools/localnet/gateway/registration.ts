@@ -7,11 +7,11 @@ import {
 import { parseHandshakeMessage } from '../protocol/requests.js'
 import * as responses from '../protocol/responses.js'
 import { generateEncryptionKeyPair } from '../sphinx/keys.js'
-import type { Admission } from './authentication.js'
+import type { LoginResult } from './authentication.js'
 import type { Connection } from './connection.js'
-import type { SessionParts } from './gateway-parts.js'
+import type { SessionDeps } from './gateway-parts.js'
 import { alreadyConnected, refusedRegistration, storageFailed } from './refusal.js'
-import { pushWaiting } from './waiting-messages.js'
+import { pushQueuedMessages } from './waiting-messages.js'
 
 const identityBytes = 32
 
@@ -25,27 +25,27 @@ export async function register(
   protocol: number,
   init: Buffer,
   connection: Connection,
-  parts: SessionParts,
-): Promise<Admission> {
-  const { store, clients, clock } = parts
-  if (init.length < identityBytes) throw failed(malformedRequest)
+  deps: SessionDeps,
+): Promise<LoginResult> {
+  const { store, clients, clock } = deps
+  if (init.length < identityBytes) throw handshakeFailedError(malformedRequest)
   const id = init.toString('hex', 0, identityBytes)
   if (clients.get(id) !== undefined) throw refusedRegistration(alreadyConnected)
   const version = Math.min(protocol, responses.gatewayProtocol)
-  const key = await shakeHands(version, init, connection, parts).catch((error: unknown) => {
+  const key = await performHandshake(version, init, connection, deps).catch((error: unknown) => {
     if (!(error instanceof HandshakeError)) throw error
     connection.say(responses.handshakeError(error.message))
-    throw failed(error.message)
+    throw handshakeFailedError(error.message)
   })
-  const isAbsent = (client: string): boolean => clients.get(client) === undefined
-  await store.register(id, key, isAbsent).catch(() => {
+  const isOffline = (client: string): boolean => clients.get(client) === undefined
+  await store.register(id, key, isOffline).catch(() => {
     throw refusedRegistration(storageFailed)
   })
-  await pushWaiting({ id, key, connection }, parts)
+  await pushQueuedMessages({ id, key, connection }, deps)
   return { id, key, startedAtMs: clock(), answer: responses.registered(version) }
 }
 
-function failed(message: string) {
+function handshakeFailedError(message: string) {
   return refusedRegistration(`Failed to perform registration handshake: ${message}`)
 }
 
@@ -54,11 +54,11 @@ function failed(message: string) {
  * @returns the shared key
  * @throws HandshakeError
  */
-async function shakeHands(
+async function performHandshake(
   version: number,
   init: Buffer,
   connection: Connection,
-  { identity, limits }: SessionParts,
+  { identity, limits }: SessionDeps,
 ): Promise<Buffer> {
   const { pending, answer } = answerHandshake(init, identity, generateEncryptionKeyPair())
   connection.say(responses.handshakePayload(version, answer))

@@ -1,14 +1,14 @@
-import type { Origin } from '../network/router.js'
+import type { PacketOrigin } from '../network/router.js'
 import { decodeMixPacket, MixPacketError } from '../protocol/mix-packet.js'
 import { RequestError } from '../protocol/request-fields.js'
 import { parseClientRequest } from '../protocol/requests.js'
 import * as responses from '../protocol/responses.js'
 import { openFrame, SealError } from '../protocol/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
-import { answerRequest, WrongRequestError } from './client-requests.js'
+import { handleClientRequest, WrongRequestError } from './client-requests.js'
 import type { Connection, Frame } from './connection.js'
-import { admit } from './entrance.js'
-import type { SessionLimits, SessionParts } from './gateway-parts.js'
+import { handleLogin } from './entrance.js'
+import type { SessionLimits, SessionDeps } from './gateway-parts.js'
 import { publishGatewayEvent } from './gateway-view.js'
 
 /**
@@ -17,29 +17,29 @@ import { publishGatewayEvent } from './gateway-view.js'
  */
 export async function serveSession(
   connection: Connection,
-  parts: SessionParts,
+  deps: SessionDeps,
   onAdmitted: () => void,
 ): Promise<void> {
-  const admission = await admit(connection, parts)
-  if (admission === undefined) {
-    connection.hangUp()
+  const login = await handleLogin(connection, deps)
+  if (login === undefined) {
+    connection.closeGracefully()
     return
   }
-  const { answer, ...identity } = admission
+  const { answer, ...identity } = login
   const client = { ...identity, connection }
   connection.say(answer)
-  if (!parts.clients.add(client)) {
-    connection.hangUp()
+  if (!deps.clients.add(client)) {
+    connection.closeGracefully()
     return
   }
   onAdmitted()
   publishGatewayEvent({ kind: 'login', client: client.id })
-  serveClient(client, parts)
+  serveClient(client, deps)
 }
 
-function serveClient(client: ActiveClient, parts: SessionParts): void {
+function serveClient(client: ActiveClient, deps: SessionDeps): void {
   const { connection } = client
-  const origin = createOrigin(connection, parts.limits)
+  const origin = createOrigin(connection, deps.limits)
   let failures = 0
   /**
    * Sends an error to the client. Both SDKs stop listening after an error, and tests of an SDK must be able to observe
@@ -48,22 +48,22 @@ function serveClient(client: ActiveClient, parts: SessionParts): void {
   const refuse = (message: string): void => {
     connection.say(responses.error(message))
     failures++
-    if (failures >= parts.limits.clientFailuresMax) connection.hangUp()
+    if (failures >= deps.limits.clientFailuresMax) connection.closeGracefully()
   }
   connection.listen((frame: Frame) => {
-    if (frame.type === 'binary') onPacket(client, frame.data, origin, parts, refuse)
-    else if (frame.type === 'text') onText(client, frame.data.toString('utf8'), parts, refuse)
-    else if (frame.type === 'end') parts.clients.remove(client)
+    if (frame.type === 'binary') handlePacket(client, frame.data, origin, deps, refuse)
+    else if (frame.type === 'text') handleTextRequest(client, frame.data.toString('utf8'), deps, refuse)
+    else if (frame.type === 'end') deps.clients.remove(client)
   })
 }
 
 type Refuse = (message: string) => void
 
-function onPacket(
+function handlePacket(
   { id, key, connection }: ActiveClient,
   frame: Buffer,
-  origin: Origin,
-  { counters, bandwidth, router }: SessionParts,
+  origin: PacketOrigin,
+  { counters, bandwidth, router }: SessionDeps,
   refuse: Refuse,
 ): void {
   try {
@@ -90,14 +90,14 @@ function onPacket(
   }
 }
 
-function onText(client: ActiveClient, text: string, parts: SessionParts, refuse: Refuse): void {
+function handleTextRequest(client: ActiveClient, text: string, deps: SessionDeps, refuse: Refuse): void {
   let answer: string
   try {
-    answer = answerRequest(client, parseClientRequest(text), parts)
+    answer = handleClientRequest(client, parseClientRequest(text), deps)
   } catch (error) {
     const isUnreadable = error instanceof RequestError
     if (!isUnreadable && !(error instanceof WrongRequestError)) throw error
-    parts.counters.dropped('bad-request')
+    deps.counters.dropped('bad-request')
     const prefix = isUnreadable ? 'Provided text request was malformed - ' : ''
     refuse(`${prefix}${error.message}`)
     return
@@ -109,7 +109,7 @@ function onText(client: ActiveClient, text: string, parts: SessionParts, refuse:
  * Creates the counter of a client's packets in transit. It applies backpressure to a client that sends faster than the
  * network forwards, without slowing other clients.
  */
-function createOrigin(connection: Connection, limits: SessionLimits): Origin {
+function createOrigin(connection: Connection, limits: SessionLimits): PacketOrigin {
   let packets = 0
   let bytes = 0
   return {
@@ -122,9 +122,9 @@ function createOrigin(connection: Connection, limits: SessionLimits): Origin {
     left(length) {
       packets--
       bytes -= length
-      const isRoomy =
+      const hasDrained =
         packets * 2 <= limits.underwayPacketsMax && bytes * 2 <= limits.underwayBytesMax
-      if (isRoomy) connection.release('underway')
+      if (hasDrained) connection.release('underway')
     },
   }
 }

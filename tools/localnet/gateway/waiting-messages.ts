@@ -1,6 +1,6 @@
 import { pushedMessageKind, sealFrame } from '../protocol/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
-import type { SessionParts } from './gateway-parts.js'
+import type { SessionDeps } from './gateway-parts.js'
 import { refusedAuthentication } from './refusal.js'
 
 /** The number of messages that are encrypted in one batch. The event loop is blocked meanwhile. */
@@ -11,9 +11,9 @@ const batchMessages = 32
  * dead, the message is lost although its sender has received an ack.
  * @throws RefusedError if the connection closes meanwhile
  */
-export async function pushWaiting(
+export async function pushQueuedMessages(
   { id, key, connection }: Pick<ActiveClient, 'id' | 'key' | 'connection'>,
-  { store, counters }: Pick<SessionParts, 'store' | 'counters'>,
+  { store, counters }: Pick<SessionDeps, 'store' | 'counters'>,
 ): Promise<void> {
   for (;;) {
     const batch = store.peek(id, batchMessages)

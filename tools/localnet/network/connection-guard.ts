@@ -37,34 +37,34 @@ export function guardConnections(
 ): ConnectionGuard {
   const all = new Set<Socket>()
   /** The connections that are not admitted yet, with their timeouts, in order of arrival. */
-  const strangers = new Map<Socket, NodeJS.Timeout>()
+  const unadmitted = new Map<Socket, NodeJS.Timeout>()
 
   const admit = (socket: Socket): void => {
-    clearTimeout(strangers.get(socket))
-    strangers.delete(socket)
+    clearTimeout(unadmitted.get(socket))
+    unadmitted.delete(socket)
   }
 
   const evictOldest = (): void => {
-    const [oldest] = strangers.keys()
+    const [oldest] = unadmitted.keys()
     if (oldest === undefined) return
     events.onEvicted()
     oldest.destroy()
   }
 
   server.on('connection', (socket: Socket) => {
-    if (all.size >= limits.connectionsMax && strangers.size === 0) {
+    if (all.size >= limits.connectionsMax && unadmitted.size === 0) {
       events.onEvicted()
       socket.destroy()
       return
     }
-    if (all.size >= limits.connectionsMax || strangers.size >= limits.strangersMax) evictOldest()
+    if (all.size >= limits.connectionsMax || unadmitted.size >= limits.strangersMax) evictOldest()
     const timer = setTimeout(() => {
       events.onTimeout()
       socket.destroy()
     }, limits.strangerMsMax)
     timer.unref()
     all.add(socket)
-    strangers.set(socket, timer)
+    unadmitted.set(socket, timer)
     socket.on('close', () => {
       admit(socket)
       all.delete(socket)
@@ -72,7 +72,7 @@ export function guardConnections(
   })
 
   return {
-    stopTimer: (socket) => clearTimeout(strangers.get(socket)),
+    stopTimer: (socket) => clearTimeout(unadmitted.get(socket)),
     admit,
     closeAll() {
       for (const socket of all) socket.destroy()

@@ -28,13 +28,13 @@ export class Epochs {
   /**
    * @param saved The value of `origin` in the previous run. If the lengths have changed since, a new rotation begins.
    */
-  constructor(clock: Clock, lengths: EpochLengths, kept: EpochOrigin | undefined) {
+  constructor(clock: Clock, lengths: EpochLengths, saved: EpochOrigin | undefined) {
     this.#clock = clock
-    this.#origin = kept ?? originOf(firstRotationId, firstEpochId, clock(), lengths)
+    this.#origin = saved ?? originOf(firstRotationId, firstEpochId, clock(), lengths)
     this.#current = epochAt(this.#origin, clock())
     const { epochMs, rotationEpochs } = this.#origin
-    const isAsBefore = epochMs === lengths.epochMs && rotationEpochs === lengths.rotationEpochs
-    if (!isAsBefore) this.#begin(lengths)
+    const hasSameLengths = epochMs === lengths.epochMs && rotationEpochs === lengths.rotationEpochs
+    if (!hasSameLengths) this.#beginRotation(lengths)
   }
 
   get origin(): EpochOrigin {
@@ -54,7 +54,7 @@ export class Epochs {
 
   /** Starts the next key rotation immediately. */
   rotate(): void {
-    this.#begin(this.#origin)
+    this.#beginRotation(this.#origin)
   }
 
   /** Adopts another schedule, such as that of an external nym-api. */
@@ -63,7 +63,7 @@ export class Epochs {
     this.#current = epochAt(origin, this.#clock())
   }
 
-  #begin(lengths: EpochLengths): void {
+  #beginRotation(lengths: EpochLengths): void {
     const { id, rotationId } = this.current()
     this.follow(originOf(rotationId + 1, id + 1, this.#clock(), lengths))
   }

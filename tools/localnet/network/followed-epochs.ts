@@ -1,11 +1,11 @@
 import type { EpochOrigin } from '../../../proto/nym-api/epochs.js'
-import { askNymApi } from '../api/ask-nym-api.js'
+import { fetchFromNymApi } from '../api/ask-nym-api.js'
 import type { NetworkStorage } from '../store/storage.js'
 import type { Epochs } from './epochs.js'
 
 /** The intervals at which nym-api is polled: short until its first response, and long afterwards. */
-const firstMs = 200
-const laterMs = 30_000
+const initialPollMs = 200
+const pollMs = 30_000
 
 /** The fields of `v1/epoch/key-rotation-info` that determine the epoch schedule. */
 interface RotationInfo {
@@ -19,7 +19,7 @@ interface RotationInfo {
   }
 }
 
-export interface FollowedEpochs {
+export interface EpochFollower {
   /**
    * False until nym-api has responded. Nym's own nodes do not start before that, because their keys depend on the
    * rotation.
@@ -33,30 +33,30 @@ export function followEpochs(
   apiUrls: readonly string[],
   epochs: Epochs,
   storage: NetworkStorage,
-): FollowedEpochs {
-  const ending = new AbortController()
-  const question = { path: 'v1/epoch/key-rotation-info', ending: ending.signal }
+): EpochFollower {
+  const abortController = new AbortController()
+  const request = { path: 'v1/epoch/key-rotation-info', ending: abortController.signal }
   let areKnown = false
   let timer: NodeJS.Timeout
-  async function look(): Promise<void> {
-    const origin = await askNymApi(apiUrls, question, readOrigin)
-    if (ending.signal.aborted) return
-    if (origin !== undefined && !epochs.isKept && !isSame(origin, epochs.origin)) {
+  async function poll(): Promise<void> {
+    const origin = await fetchFromNymApi(apiUrls, request, readOrigin)
+    if (abortController.signal.aborted) return
+    if (origin !== undefined && !epochs.isKept && !isSameOrigin(origin, epochs.origin)) {
       epochs.follow(origin)
       storage.state.epochs = origin
       // If saving fails, the schedule is fetched again after a restart.
       storage.saveState().catch(() => {})
     }
     areKnown ||= origin !== undefined
-    timer = setTimeout(look, areKnown ? laterMs : firstMs).unref()
+    timer = setTimeout(poll, areKnown ? pollMs : initialPollMs).unref()
   }
-  void look()
+  void poll()
   return {
     get areKnown() {
       return areKnown
     },
     async close() {
-      ending.abort()
+      abortController.abort()
       clearTimeout(timer)
     },
   }
@@ -78,7 +78,7 @@ function originOf(info: RotationInfo): EpochOrigin {
   return { rotationId, epochId, startMs, epochMs, rotationEpochs }
 }
 
-function isSame(one: EpochOrigin, other: EpochOrigin): boolean {
+function isSameOrigin(one: EpochOrigin, other: EpochOrigin): boolean {
   const keys = Object.keys(one) as (keyof EpochOrigin)[]
   return keys.every((key) => one[key] === other[key])
 }

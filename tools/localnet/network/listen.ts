@@ -21,7 +21,7 @@ export async function listen(
   server: Server,
   host: string,
   port: number,
-  what: string,
+  serverName: string,
 ): Promise<number> {
   server.listen(port, host)
   try {
@@ -35,7 +35,7 @@ export async function listen(
       ENOTFOUND: `the host name ${host} is unknown`,
     }
     const reason = reasons[code ?? ''] ?? String(error)
-    throw new ListenError(`${what} cannot listen: ${reason}`, { cause: error })
+    throw new ListenError(`${serverName} cannot listen: ${reason}`, { cause: error })
   }
   return (server.address() as AddressInfo).port
 }

@@ -10,9 +10,9 @@ import {
 } from '../sphinx/hop.js'
 import type { NodeCounters } from './counters.js'
 import { createReplayFilter } from './replay-filter.js'
-import type { Router, Station, Transit } from './router.js'
+import type { Router, PacketReceiver, PacketInTransit } from './router.js'
 
-export interface NodeParts {
+export interface NodeDeps {
   /** Returns the private keys to try on a packet whose frame names this rotation. */
   openers(keyRotation: number): readonly KeyObject[]
   readonly counters: NodeCounters
@@ -20,20 +20,20 @@ export interface NodeParts {
   /** Whether the node is running. A stopped node drops all packets, like a machine that is down. */
   isRunning(): boolean
   /** Handles a packet's final hop. Only gateways have this, since mixes have no clients. */
-  readonly deliver?: (final: FinalHop, transit: Transit) => void
+  readonly deliver?: (final: FinalHop, transit: PacketInTransit) => void
 }
 
 /**
  * Creates the packet handler of a mix or gateway. It decrypts each packet, drops replays, and forwards or delivers the
  * rest. Each drop is counted by reason, and affects only the packet's sender.
  */
-export function createNode(parts: NodeParts): Station {
-  const { counters, router, deliver } = parts
+export function createMixNode(deps: NodeDeps): PacketReceiver {
+  const { counters, router, deliver } = deps
   const seenBefore = createReplayFilter()
 
-  const process = (transit: Transit): Hop | undefined => {
+  const processPacket = (transit: PacketInTransit): Hop | undefined => {
     try {
-      const opened = openWithAny(parts.openers(transit.keyRotation), transit.packet)
+      const opened = openWithAny(deps.openers(transit.keyRotation), transit.packet)
       if (opened === undefined) {
         counters.dropped('expired-key')
         return undefined
@@ -53,12 +53,12 @@ export function createNode(parts: NodeParts): Station {
   return {
     counters,
     arrive(transit) {
-      if (!parts.isRunning()) {
+      if (!deps.isRunning()) {
         counters.dropped('node-stopped')
         return
       }
       counters.received()
-      const hop = process(transit)
+      const hop = processPacket(transit)
       if (hop === undefined) return
       if (hop.kind === 'final') {
         if (deliver === undefined) counters.dropped('final-at-mix')

@@ -43,7 +43,7 @@ function createTable(capacity: number) {
     }
     return slot
   }
-  const place = (high: number, low: number): void => {
+  const insert = (high: number, low: number): void => {
     const slot = find(high, low)
     table[slot * 2] = high
     table[slot * 2 + 1] = low
@@ -54,7 +54,7 @@ function createTable(capacity: number) {
     table = new Uint32Array(slots * 2)
     for (let at = 0; at < before.length; at += 2) {
       const low = before[at + 1] ?? 0
-      if (low !== 0) place(before[at] ?? 0, low)
+      if (low !== 0) insert(before[at] ?? 0, low)
     }
   }
   return {
@@ -62,7 +62,7 @@ function createTable(capacity: number) {
     has: (high: number, low: number): boolean => table[find(high, low) * 2 + 1] !== 0,
     add(high: number, low: number): void {
       if (size * 2 >= slots && slots < capacity * 2) grow()
-      place(high, low)
+      insert(high, low)
       size++
     },
   }

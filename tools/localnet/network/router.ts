@@ -2,27 +2,27 @@ import type { NodeCounters } from './counters.js'
 import { exponential, type Random } from './seeded-random.js'
 
 /** A packet in transit between two nodes, or from a client to its first hop. */
-export interface Transit {
+export interface PacketInTransit {
   readonly packet: Buffer
   /** The key rotation: 0 unknown, 1 odd, 2 even. An ack inherits it from the packet that carried it. */
   readonly keyRotation: number
   /** The client that sent the packet. The ack inside the packet counts against the same client. */
-  readonly origin?: Origin
+  readonly origin?: PacketOrigin
 }
 
 /**
  * Is notified when a client's packets enter and leave a link, so that the gateway can apply backpressure to that
  * client.
  */
-export interface Origin {
+export interface PacketOrigin {
   entered(bytes: number): void
   left(bytes: number): void
 }
 
 /** The node that receives the packets for one mix port. */
-export interface Station {
+export interface PacketReceiver {
   readonly counters: NodeCounters
-  arrive(transit: Transit): void
+  arrive(transit: PacketInTransit): void
 }
 
 export interface RouterLimits {
@@ -47,9 +47,9 @@ export interface RouterOptions {
   readonly limits: RouterLimits
 }
 
-interface Waiting {
-  readonly station: Station
-  readonly transit: Transit
+interface QueuedPacket {
+  readonly station: PacketReceiver
+  readonly transit: PacketInTransit
 }
 
 /** The number of packets handled in one turn of the event loop, before yielding to sockets. */
@@ -63,11 +63,11 @@ export class Router {
   readonly #options: RouterOptions
   /** The probability that a link loses a packet. */
   loss: number
-  readonly #stations = new Map<number, Station>()
+  readonly #receivers = new Map<number, PacketReceiver>()
   /** The timers of delayed packets. */
   readonly #timers = new Set<NodeJS.Timeout>()
   /** The queue of packets that are ready for delivery. Entries before `#next` have been delivered. */
-  #waiting: Waiting[] = []
+  #queue: QueuedPacket[] = []
   #next = 0
   #scheduled: NodeJS.Immediate | undefined
   #packets = 0
@@ -82,9 +82,9 @@ export class Router {
    * Registers a node at its mix port.
    * @returns false if the port is taken
    */
-  attach(port: number, station: Station): boolean {
-    if (this.#stations.has(port)) return false
-    this.#stations.set(port, station)
+  attach(port: number, receiver: PacketReceiver): boolean {
+    if (this.#receivers.has(port)) return false
+    this.#receivers.set(port, receiver)
     return true
   }
 
@@ -92,25 +92,25 @@ export class Router {
    * Sends a client's packet to its first hop. This link loses nothing, but the packet is dropped if the network is
    * full.
    */
-  inject(from: NodeCounters, port: number, transit: Transit): void {
+  inject(from: NodeCounters, port: number, transit: PacketInTransit): void {
     if (this.#isFull(transit)) from.dropped('overload')
     else this.acknowledge(from, port, transit)
   }
 
   /** Sends an ack from the gateway that unpacked it to its first hop. This link loses nothing. */
-  acknowledge(from: NodeCounters, port: number, transit: Transit): void {
-    const station = this.#admit(from, port, transit)
-    if (station !== undefined) this.#carry({ station, transit }, 0)
+  acknowledge(from: NodeCounters, port: number, transit: PacketInTransit): void {
+    const receiver = this.#admit(from, port, transit)
+    if (receiver !== undefined) this.#deliverAfterDelay({ station: receiver, transit }, 0)
   }
 
   /** Sends a packet from one node to the next, over a link that may delay or lose it. */
-  forward(from: NodeCounters, port: number, transit: Transit, delayNs: bigint): void {
+  forward(from: NodeCounters, port: number, transit: PacketInTransit, delayNs: bigint): void {
     if (this.loss > 0 && this.#options.random() < this.loss) {
       from.dropped('lost')
       return
     }
-    const station = this.#admit(from, port, transit)
-    if (station !== undefined) this.#carry({ station, transit }, this.#delayMs(delayNs))
+    const receiver = this.#admit(from, port, transit)
+    if (receiver !== undefined) this.#deliverAfterDelay({ station: receiver, transit }, this.#delayMs(delayNs))
   }
 
   inTransit(): { readonly packets: number; readonly bytes: number } {
@@ -121,22 +121,22 @@ export class Router {
     for (const timer of this.#timers) clearTimeout(timer)
     this.#timers.clear()
     clearImmediate(this.#scheduled)
-    this.#waiting = []
+    this.#queue = []
     this.#next = 0
     this.#packets = 0
     this.#bytes = 0
-    this.#stations.clear()
+    this.#receivers.clear()
   }
 
-  #isFull({ packet }: Transit): boolean {
+  #isFull({ packet }: PacketInTransit): boolean {
     const { transitPacketsMax, transitBytesMax } = this.#options.limits
     return this.#packets >= transitPacketsMax || this.#bytes + packet.length > transitBytesMax
   }
 
-  #delayMs(askedNs: bigint): number {
+  #delayMs(requestedNs: bigint): number {
     const { random, meanDelayMs, limits } = this.#options
     const delayMs =
-      meanDelayMs === undefined ? Number(askedNs) / 1e6 : exponential(random, meanDelayMs)
+      meanDelayMs === undefined ? Number(requestedNs) / 1e6 : exponential(random, meanDelayMs)
     return Math.min(delayMs, limits.delayMsMax)
   }
 
@@ -144,9 +144,9 @@ export class Router {
    * Counts a packet as in transit, and returns its destination.
    * @returns undefined if no node has this port
    */
-  #admit(from: NodeCounters, port: number, transit: Transit): Station | undefined {
-    const station = this.#stations.get(port)
-    if (station === undefined) {
+  #admit(from: NodeCounters, port: number, transit: PacketInTransit): PacketReceiver | undefined {
+    const receiver = this.#receivers.get(port)
+    if (receiver === undefined) {
       from.dropped('unknown-next-hop')
       return undefined
     }
@@ -154,11 +154,11 @@ export class Router {
     this.#bytes += transit.packet.length
     transit.origin?.entered(transit.packet.length)
     from.sent()
-    return station
+    return receiver
   }
 
   /** Delivers a packet after the delay of its mix and that of the link. */
-  #carry(item: Waiting, mixDelayMs: number): void {
+  #deliverAfterDelay(item: QueuedPacket, mixDelayMs: number): void {
     const { linkMs = 0, random } = this.#options
     // Timers have a resolution of one millisecond. Rounding to the nearest preserves the mean.
     const wholeMs = Math.round(mixDelayMs + (linkMs > 0 ? linkMs * (0.7 + 0.6 * random()) : 0))
@@ -173,32 +173,32 @@ export class Router {
     this.#timers.add(timer)
   }
 
-  #enqueue(item: Waiting): void {
-    this.#waiting.push(item)
+  #enqueue(item: QueuedPacket): void {
+    this.#queue.push(item)
     this.#schedule()
   }
 
   #schedule(): void {
-    this.#scheduled ??= setImmediate(() => this.#deliverSome())
+    this.#scheduled ??= setImmediate(() => this.#deliverBatch())
   }
 
-  #deliverSome(): void {
+  #deliverBatch(): void {
     this.#scheduled = undefined
-    const end = Math.min(this.#waiting.length, this.#next + batchPackets)
+    const end = Math.min(this.#queue.length, this.#next + batchPackets)
     while (this.#next < end) {
-      const { station, transit } = this.#waiting[this.#next++] as Waiting
+      const { station: receiver, transit } = this.#queue[this.#next++] as QueuedPacket
       const { packet, origin } = transit
       this.#packets--
       this.#bytes -= packet.length
       origin?.left(packet.length)
-      station.arrive(transit)
+      receiver.arrive(transit)
     }
-    if (this.#next === this.#waiting.length) {
-      this.#waiting = []
+    if (this.#next === this.#queue.length) {
+      this.#queue = []
       this.#next = 0
     } else {
       if (this.#next > 4096) {
-        this.#waiting = this.#waiting.slice(this.#next)
+        this.#queue = this.#queue.slice(this.#next)
         this.#next = 0
       }
       this.#schedule()

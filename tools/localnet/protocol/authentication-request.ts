@@ -2,7 +2,7 @@ import {
   base64Field,
   byteField,
   bytesField,
-  type Fields,
+  type RequestFields,
   RequestError,
   requireFields,
 } from './request-fields.js'
@@ -32,7 +32,7 @@ const fieldNames = [
  * Parses an `authenticateV2` request.
  * @throws RequestError
  */
-export function parseAuthentication(fields: Fields): AuthenticationRequest {
+export function parseAuthentication(fields: RequestFields): AuthenticationRequest {
   requireFields(fields, fieldNames)
   const timestampSeconds = fields.requestUnixTimestamp
   if (!Number.isSafeInteger(timestampSeconds) || (timestampSeconds as number) < 0) {
@@ -49,7 +49,7 @@ export function parseAuthentication(fields: Fields): AuthenticationRequest {
 }
 
 /** Whether the signature is a valid one by the client's identity key over all other fields. */
-export function isSigned(request: AuthenticationRequest): boolean {
+export function hasValidSignature(request: AuthenticationRequest): boolean {
   const timestamp = Buffer.alloc(8)
   timestamp.writeBigUInt64BE(BigInt(request.timestampSeconds))
   const signed = Buffer.concat([

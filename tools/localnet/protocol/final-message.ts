@@ -17,8 +17,8 @@ const ackAddressBytes = 19
  * @param packetLength The length of the packet that carried it, which is the only way to recognize an ack.
  * @throws NodeAddressError, RangeError
  */
-export function splitFinalMessage(plaintext: Buffer, carrierBytes: number): FinalMessage {
-  if (carrierBytes === packetBytes.ack) return { message: plaintext }
+export function splitFinalMessage(plaintext: Buffer, packetLength: number): FinalMessage {
+  if (packetLength === packetBytes.ack) return { message: plaintext }
   const messageStart = ackAddressBytes + packetBytes.ack
   if (plaintext.length < messageStart) {
     throw new RangeError(`${plaintext.length} bytes cannot hold an ack`)

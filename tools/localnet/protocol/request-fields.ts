@@ -1,5 +1,5 @@
 /** The unvalidated fields of a client's text frame. */
-export type Fields = Readonly<Record<string, unknown>>
+export type RequestFields = Readonly<Record<string, unknown>>
 
 /** A text frame cannot be parsed. The gateway sends this message to the client, after a prefix of its own. */
 export class RequestError extends Error {
@@ -10,7 +10,7 @@ export class RequestError extends Error {
  * Checks that all the named fields are present.
  * @throws RequestError for the first missing one
  */
-export function requireFields(fields: Fields, names: readonly string[]): void {
+export function requireFields(fields: RequestFields, names: readonly string[]): void {
   const missing = names.find((name) => fields[name] === undefined)
   if (missing !== undefined) throw new RequestError(`missing field \`${missing}\``)
 }
@@ -19,7 +19,7 @@ export function requireFields(fields: Fields, names: readonly string[]): void {
  * Returns a field that holds a number from 0 to 255.
  * @throws RequestError
  */
-export function byteField(fields: Fields, name: string, fallback?: number): number {
+export function byteField(fields: RequestFields, name: string, fallback?: number): number {
   const value = fields[name] === undefined ? fallback : fields[name]
   if (value === undefined) throw new RequestError(`missing field \`${name}\``)
   if (!isByte(value)) throw new RequestError(`${name} is not a number from 0 to 255`)
@@ -30,7 +30,7 @@ export function byteField(fields: Fields, name: string, fallback?: number): numb
  * Returns a field that holds an array of bytes, optionally of a fixed length.
  * @throws RequestError
  */
-export function bytesField(fields: Fields, name: string, length?: number): Buffer {
+export function bytesField(fields: RequestFields, name: string, length?: number): Buffer {
   requireFields(fields, [name])
   const value = fields[name]
   if (!Array.isArray(value) || !value.every(isByte)) {
@@ -46,7 +46,7 @@ export function bytesField(fields: Fields, name: string, length?: number): Buffe
  * Returns the decoded bytes of a base64 field.
  * @throws RequestError
  */
-export function base64Field(fields: Fields, name: string): Buffer {
+export function base64Field(fields: RequestFields, name: string): Buffer {
   const value = fields[name]
   if (typeof value !== 'string' || !/^[A-Za-z0-9+/]*={0,2}$/.test(value)) {
     throw new RequestError(`${name} is not base64`)

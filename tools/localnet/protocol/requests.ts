@@ -2,7 +2,7 @@ import { type AuthenticationRequest, parseAuthentication } from './authenticatio
 import {
   byteField,
   bytesField,
-  type Fields,
+  type RequestFields,
   RequestError,
   requireFields,
 } from './request-fields.js'
@@ -19,10 +19,10 @@ export type ClientRequest =
   /** Requests of legacy clients. They are parsed only in order to be refused. */
   | { readonly type: 'oldAuthentication' | 'oldCredential' }
 
-type Reader = (fields: Fields) => ClientRequest
+type RequestParser = (fields: RequestFields) => ClientRequest
 
 /** The request parsers by wire name, in the order in which real gateways list them in error messages. */
-const readers = new Map<string, Reader>([
+const requestParsers = new Map<string, RequestParser>([
   [
     'authenticateV2',
     (fields) => ({ type: 'authentication', request: parseAuthentication(fields) }),
@@ -66,7 +66,7 @@ const readers = new Map<string, Reader>([
   ['bandwidthCredentialV2', parseOldCredential],
 ])
 
-const known = [...readers.keys()].map((name) => `\`${name}\``).join(', ')
+const knownTypes = [...requestParsers.keys()].map((name) => `\`${name}\``).join(', ')
 
 /**
  * Parses a text frame as strictly as a real gateway: the type must be known, and all its fields present.
@@ -77,9 +77,9 @@ export function parseClientRequest(text: string): ClientRequest {
   const { type } = fields
   if (type === undefined) throw new RequestError('missing field `type`')
   if (typeof type !== 'string') throw new RequestError('expected variant identifier')
-  const read = readers.get(type)
+  const read = requestParsers.get(type)
   if (read === undefined) {
-    throw new RequestError(`unknown variant \`${type}\`, expected one of ${known}`)
+    throw new RequestError(`unknown variant \`${type}\`, expected one of ${knownTypes}`)
   }
   return read(fields)
 }
@@ -103,17 +103,17 @@ export function parseHandshakeMessage(text: string): HandshakeMessage | undefine
   }
 }
 
-function parseRegistration(fields: Fields): ClientRequest {
+function parseRegistration(fields: RequestFields): ClientRequest {
   const protocol = byteField(fields, 'protocol_version', 0)
   return { type: 'registration', protocol, data: bytesField(fields, 'data') }
 }
 
-function parseOldCredential(fields: Fields): ClientRequest {
+function parseOldCredential(fields: RequestFields): ClientRequest {
   requireFields(fields, ['enc_credential', 'iv'])
   return { type: 'oldCredential' }
 }
 
-function parseObject(text: string): Fields {
+function parseObject(text: string): RequestFields {
   let value: unknown
   try {
     value = JSON.parse(text)
@@ -123,5 +123,5 @@ function parseObject(text: string): Fields {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     throw new RequestError('expected a JSON object')
   }
-  return value as Fields
+  return value as RequestFields
 }

@@ -33,7 +33,7 @@ export interface RouteNode {
 }
 
 /** All inputs of a header. The caller supplies the random parts, so a header can be reproduced exactly. */
-export interface HeaderPlan {
+export interface HeaderInputs {
   readonly version: number
   readonly route: readonly RouteNode[]
   /** One delay for each hop. The last is never encoded. */
@@ -63,21 +63,21 @@ export function finalPaddingBytes(hops: number): number {
  * @throws SphinxError `InvalidSURB` if the route or the delays have the wrong length (Nym's `sphinx-packet` crate uses
  *   this kind for packets too), or `UnsupportedVersion`
  */
-export function buildHeader(plan: HeaderPlan): BuiltHeader {
-  const hops = plan.route.length
+export function buildHeader(inputs: HeaderInputs): BuiltHeader {
+  const hops = inputs.route.length
   if (hops < 1 || hops > hopsMax) {
     throw new SphinxError('InvalidSURB', `a route has 1 to ${hopsMax} hops, not ${hops}`)
   }
-  if (plan.delaysNs.length !== hops) {
+  if (inputs.delaysNs.length !== hops) {
     throw new SphinxError('InvalidSURB', `${hops} hops need as many delays`)
   }
-  assertLength('destination', plan.destination, destinationBytes)
-  assertLength('identifier', plan.identifier, identifierBytes)
-  assertLength('final padding', plan.finalPadding, finalPaddingBytes(hops))
-  const form = payloadKeyForm(plan.version)
-  const secrets = routeSecrets(plan)
-  const { routing, mac } = encapsulateRouting(plan, secrets)
-  const alpha = multiplyBasePoint(importPrivateKey(plan.initialSecret))
+  assertLength('destination', inputs.destination, destinationBytes)
+  assertLength('identifier', inputs.identifier, identifierBytes)
+  assertLength('final padding', inputs.finalPadding, finalPaddingBytes(hops))
+  const form = payloadKeyForm(inputs.version)
+  const secrets = routeSecrets(inputs)
+  const { routing, mac } = encapsulateRouting(inputs, secrets)
+  const alpha = multiplyBasePoint(importPrivateKey(inputs.initialSecret))
   return {
     header: Buffer.concat([alpha, mac, routing]),
     payloadKeyMaterial: secrets.map(({ payloadKeyMaterial }) =>
@@ -91,10 +91,10 @@ export function buildHeader(plan: HeaderPlan): BuiltHeader {
  * @param payloadBytes The size of the packet class, minus the header.
  * @throws SphinxError as {@link buildHeader} and {@link wrapPayload}
  */
-export function buildPacket(plan: HeaderPlan, message: Uint8Array, payloadBytes: number): Buffer {
+export function buildPacket(inputs: HeaderInputs, message: Uint8Array, payloadBytes: number): Buffer {
   const padded = padPayload(message, payloadBytes)
-  const { header, payloadKeyMaterial } = buildHeader(plan)
-  const form = payloadKeyForm(plan.version)
+  const { header, payloadKeyMaterial } = buildHeader(inputs)
+  const form = payloadKeyForm(inputs.version)
   const keys = payloadKeyMaterial.map((material) => payloadKey(form, material))
   return Buffer.concat([header, encryptPayload(padded, keys)])
 }
@@ -116,9 +116,9 @@ function padPayload(message: Uint8Array, payloadBytes: number): Buffer {
   if (payloadBytes < payloadBytesMin) {
     throw new SphinxError('InvalidPayload', `a payload of ${payloadBytes} bytes is too short`)
   }
-  const room = payloadBytes - payloadOverheadBytes
-  if (message.length > room) {
-    throw new SphinxError('InvalidPayload', `${message.length} bytes do not fit into ${room}`)
+  const capacity = payloadBytes - payloadOverheadBytes
+  if (message.length > capacity) {
+    throw new SphinxError('InvalidPayload', `${message.length} bytes do not fit into ${capacity}`)
   }
   const padded = Buffer.alloc(payloadBytes)
   padded.set(message, payloadZeroPrefixBytes)
@@ -134,10 +134,10 @@ function encryptPayload(padded: Buffer, keys: readonly Uint8Array[]): Buffer {
  * Derives the secrets of each hop. The shared secret of a hop is its public key multiplied by the sender's key, then by
  * the blinding factor of every earlier hop. Each multiplication is clamped, as always in X25519.
  */
-function routeSecrets(plan: HeaderPlan): HopSecrets[] {
-  const scalars = [importPrivateKey(plan.initialSecret)]
+function routeSecrets(inputs: HeaderInputs): HopSecrets[] {
+  const scalars = [importPrivateKey(inputs.initialSecret)]
   const secrets: HopSecrets[] = []
-  for (const node of plan.route) {
+  for (const node of inputs.route) {
     let shared: Uint8Array = node.publicKey
     for (const scalar of scalars) shared = sharedSecret(scalar, shared)
     const expanded = expandSecret(shared)
@@ -147,7 +147,7 @@ function routeSecrets(plan: HeaderPlan): HopSecrets[] {
   return secrets
 }
 
-function encapsulateRouting(plan: HeaderPlan, secrets: readonly HopSecrets[]) {
+function encapsulateRouting(inputs: HeaderInputs, secrets: readonly HopSecrets[]) {
   const last = secrets.length - 1
   let routing: Buffer<ArrayBufferLike> = Buffer.alloc(0)
   let mac: Buffer = Buffer.alloc(0)
@@ -155,19 +155,19 @@ function encapsulateRouting(plan: HeaderPlan, secrets: readonly HopSecrets[]) {
     const { streamKey, macKey } = secrets[hop] as HopSecrets
     if (hop === last) {
       const block = Buffer.concat([
-        flagAndVersion(2, plan.version),
-        plan.destination,
-        plan.identifier,
-        plan.finalPadding,
+        flagAndVersion(2, inputs.version),
+        inputs.destination,
+        inputs.identifier,
+        inputs.finalPadding,
       ])
       const filler = buildFiller(secrets.slice(0, last))
       routing = Buffer.concat([applyHeaderStream(streamKey, block), filler], routingBytes)
     } else {
-      const next = plan.route[hop + 1] as RouteNode
+      const next = inputs.route[hop + 1] as RouteNode
       assertLength('node address', next.address, nodeAddressBytes)
       const delay = Buffer.alloc(8)
-      delay.writeBigUInt64BE(plan.delaysNs[hop] ?? 0n)
-      const head = [flagAndVersion(1, plan.version), next.address, delay, mac]
+      delay.writeBigUInt64BE(inputs.delaysNs[hop] ?? 0n)
+      const head = [flagAndVersion(1, inputs.version), next.address, delay, mac]
       const inner = routing.subarray(0, routingBytes - hopBlockBytes)
       routing = applyHeaderStream(streamKey, Buffer.concat([...head, inner], routingBytes))
     }

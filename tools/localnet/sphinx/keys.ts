@@ -22,7 +22,7 @@ const unusedPublicHalf = Buffer.alloc(32, 9).toString('base64url')
  * Imports an X25519 private key.
  * @param raw 32 bytes. They are clamped on use, as always in X25519.
  */
-export const importPrivateKey = takesRawKeys() ? importRaw : importJwk
+export const importPrivateKey = supportsRawKeys() ? importRaw : importJwk
 
 function importRaw(raw: Uint8Array): KeyObject {
   const key = { key: Buffer.from(raw), format: 'raw-private', asymmetricKeyType: 'x25519' }
@@ -38,7 +38,7 @@ function importJwk(raw: Uint8Array): KeyObject {
   })
 }
 
-function takesRawKeys(): boolean {
+function supportsRawKeys(): boolean {
   try {
     importRaw(new Uint8Array(32))
     return true

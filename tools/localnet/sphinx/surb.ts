@@ -1,4 +1,4 @@
-import { buildHeader, type HeaderPlan, wrapPayload } from './build.js'
+import { buildHeader, type HeaderInputs, wrapPayload } from './build.js'
 import { headerBytes, nodeAddressBytes, payloadKeyBytes, payloadSeedBytes } from './constants.js'
 import { SphinxError } from './errors.js'
 import { payloadKey } from './secrets.js'
@@ -21,7 +21,7 @@ export interface Surb {
  * Builds a SURB for a route.
  * @throws SphinxError as {@link buildHeader}
  */
-export function buildSurb(plan: HeaderPlan): Surb {
+export function buildSurb(plan: HeaderInputs): Surb {
   const { header, payloadKeyMaterial } = buildHeader(plan)
   const first = plan.route[0]
   if (first === undefined) throw new SphinxError('InvalidSURB', 'the route is empty')

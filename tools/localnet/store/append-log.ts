@@ -3,7 +3,7 @@ import { type FileHandle, open, rename } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { crc32 } from 'node:zlib'
 
-export interface AppendLogParts {
+export interface AppendLogDeps {
   readonly path: string
   /** Called for every record of the file, in order, before `AppendLog.open` resolves. */
   onRecord(body: Buffer, offset: number): void
@@ -22,7 +22,7 @@ export interface LiveRecord {
   moved(offset: number): void
 }
 
-interface Waiting {
+interface PendingRecord {
   readonly body: Buffer
   readonly durable: (offset: number) => void
   readonly lost: ((reason: Error) => void) | undefined
@@ -40,26 +40,26 @@ const chunkBytes = 1024 * 1024
  * record at the end, it is truncated when the file is next opened.
  */
 export class AppendLog {
-  readonly #parts: AppendLogParts
-  readonly #waiting: Waiting[] = []
+  readonly #deps: AppendLogDeps
+  readonly #pending: PendingRecord[] = []
   #file: FileHandle
   #bytes: number
   #running: Promise<void> | undefined
   #fault: Error | undefined
   #isClosed = false
 
-  static async open(parts: AppendLogParts): Promise<AppendLog> {
-    const file = await openOwned(parts.path, 'a+')
+  static async open(deps: AppendLogDeps): Promise<AppendLog> {
+    const file = await openPrivateFile(deps.path, 'a+')
     try {
-      return new AppendLog(parts, file, await replay(file, parts))
+      return new AppendLog(deps, file, await replay(file, deps))
     } catch (error) {
       await file.close()
       throw error
     }
   }
 
-  private constructor(parts: AppendLogParts, file: FileHandle, bytes: number) {
-    this.#parts = parts
+  private constructor(deps: AppendLogDeps, file: FileHandle, bytes: number) {
+    this.#deps = deps
     this.#file = file
     this.#bytes = bytes
   }
@@ -80,10 +80,10 @@ export class AppendLog {
    */
   append(body: Buffer, durable: (offset: number) => void, lost?: (reason: Error) => void): void {
     if (this.#fault !== undefined || this.#isClosed) {
-      lost?.(this.#fault ?? new Error(`${this.#parts.path} is closed`))
+      lost?.(this.#fault ?? new Error(`${this.#deps.path} is closed`))
       return
     }
-    this.#waiting.push({ body, durable, lost })
+    this.#pending.push({ body, durable, lost })
     // Start in a microtask, so that records appended in the same tick share one write.
     this.#running ??= Promise.resolve().then(() => this.#write())
   }
@@ -95,7 +95,7 @@ export class AppendLog {
   read(offset: number, length: number): Buffer {
     const body = Buffer.allocUnsafe(length)
     const got = readSync(this.#file.fd, body, 0, length, offset)
-    if (got !== length) throw new Error(`${this.#parts.path} ends within a record`)
+    if (got !== length) throw new Error(`${this.#deps.path} ends within a record`)
     return body
   }
 
@@ -109,24 +109,24 @@ export class AppendLog {
 
   async #write(): Promise<void> {
     try {
-      while (this.#waiting.length > 0) {
+      while (this.#pending.length > 0) {
         await this.#writeBatch()
-        if (this.#parts.shouldRewrite(this.#bytes)) await this.#rewrite()
+        if (this.#deps.shouldRewrite(this.#bytes)) await this.#rewrite()
       }
     } catch (error) {
       const fault = error as Error
       this.#fault = fault
-      for (const { lost } of this.#waiting.splice(0)) lost?.(fault)
-      this.#parts.onFault(fault)
+      for (const { lost } of this.#pending.splice(0)) lost?.(fault)
+      this.#deps.onFault(fault)
     }
     this.#running = undefined
   }
 
   async #writeBatch(): Promise<void> {
-    const batch = [...this.#waiting]
+    const batch = [...this.#pending]
     await writeAll(this.#file, Buffer.concat(batch.map(({ body }) => frame(body))))
     await this.#file.datasync()
-    this.#waiting.splice(0, batch.length)
+    this.#pending.splice(0, batch.length)
     for (const { body, durable } of batch) {
       durable(this.#bytes + headBytes)
       this.#bytes += headBytes + body.length
@@ -135,9 +135,9 @@ export class AppendLog {
 
   /** Compacts the log: writes the live records to a new file, which then replaces the old one. */
   async #rewrite(): Promise<void> {
-    const { path, liveRecords } = this.#parts
+    const { path, liveRecords } = this.#deps
     const temporary = `${path}.new`
-    const next = await openOwned(temporary, 'w+')
+    const next = await openPrivateFile(temporary, 'w+')
     const moves: (() => void)[] = []
     let size = magic.length
     let chunk: Buffer[] = [magic]
@@ -169,7 +169,7 @@ export class AppendLog {
 /**
  * Reads all records in order, and truncates the file at the first incomplete or corrupt one. Returns the file's size.
  */
-async function replay(file: FileHandle, { path, onRecord }: AppendLogParts): Promise<number> {
+async function replay(file: FileHandle, { path, onRecord }: AppendLogDeps): Promise<number> {
   const { size } = await file.stat()
   if (size === 0) {
     await writeAll(file, magic)
@@ -196,7 +196,7 @@ async function replay(file: FileHandle, { path, onRecord }: AppendLogParts): Pro
  * Passes the records in `chunk` to `onRecord`.
  * @returns the number of bytes that held complete, valid records
  */
-function replayChunk(chunk: Buffer, base: number, onRecord: AppendLogParts['onRecord']): number {
+function replayChunk(chunk: Buffer, base: number, onRecord: AppendLogDeps['onRecord']): number {
   let at = 0
   while (chunk.length - at >= headBytes) {
     const length = chunk.readUInt32BE(at)
@@ -227,7 +227,7 @@ async function writeAll(file: FileHandle, bytes: Buffer): Promise<void> {
 }
 
 /** Opens a file that only this user may access, because it holds keys or messages. */
-export function openOwned(path: string, flags: 'a+' | 'w+' | 'wx'): Promise<FileHandle> {
+export function openPrivateFile(path: string, flags: 'a+' | 'w+' | 'wx'): Promise<FileHandle> {
   return open(path, flags, 0o600)
 }
 

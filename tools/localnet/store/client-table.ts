@@ -25,13 +25,13 @@ export interface ClientTable {
    * Returns the client that must be evicted to make space for `client`, or undefined if there is space.
    * @throws StoreFullError if no client may be evicted
    */
-  toForget(client: string, mayForget: (client: string) => boolean): string | undefined
+  findClientToEvict(client: string, mayForget: (client: string) => boolean): string | undefined
 }
 
 export function createClientTable(clientsMax: number): ClientTable {
   // A Map keeps insertion order, so reinserting an entry marks it as most recently seen.
   const registrations = new Map<string, Registration>()
-  const see = (client: string, registration: Registration): void => {
+  const touch = (client: string, registration: Registration): void => {
     registrations.delete(client)
     registrations.set(client, registration)
   }
@@ -43,11 +43,11 @@ export function createClientTable(clientsMax: number): ClientTable {
     setKey(client, key) {
       const { authenticatedAtSeconds = 0, bandwidth = noBandwidth } =
         registrations.get(client) ?? {}
-      see(client, { key, authenticatedAtSeconds, bandwidth })
+      touch(client, { key, authenticatedAtSeconds, bandwidth })
     },
     setAuthenticated(client, authenticatedAtSeconds) {
       const registration = registrations.get(client)
-      if (registration !== undefined) see(client, { ...registration, authenticatedAtSeconds })
+      if (registration !== undefined) touch(client, { ...registration, authenticatedAtSeconds })
     },
     setBandwidth(client, bandwidth) {
       const registration = registrations.get(client)
@@ -58,9 +58,9 @@ export function createClientTable(clientsMax: number): ClientTable {
     delete(client) {
       registrations.delete(client)
     },
-    toForget(client, mayForget) {
+    findClientToEvict(client, mayForget) {
       if (registrations.has(client) || registrations.size < clientsMax) return undefined
-      for (const absent of registrations.keys()) if (mayForget(absent)) return absent
+      for (const candidate of registrations.keys()) if (mayForget(candidate)) return candidate
       throw new StoreFullError(`${clientsMax} clients are connected, and no more are served`)
     },
   }

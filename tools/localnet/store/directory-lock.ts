@@ -3,7 +3,7 @@ import { link, readFile, stat, unlink } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { openOwned } from './append-log.js'
+import { openPrivateFile } from './append-log.js'
 
 /** Another process holds the lock on the directory. */
 export class DirectoryInUseError extends Error {
@@ -14,7 +14,7 @@ export class DirectoryInUseError extends Error {
  * The content of a lock file. The id distinguishes two locks of one process, and this process from an earlier one with
  * the same pid.
  */
-interface Owner {
+interface LockOwner {
   readonly pid: number
   readonly host: string
   readonly id: string
@@ -27,7 +27,7 @@ const retryMs = 20
 const takeoverMsMax = 10_000
 
 /** The ids of the locks that this process holds or is acquiring. */
-const held = new Set<string>()
+const heldLockIds = new Set<string>()
 
 /**
  * Locks a directory, so that two processes on one machine cannot both write to it. A lock is taken over if its process
@@ -37,25 +37,25 @@ const held = new Set<string>()
  */
 export async function lockDirectory(directory: string): Promise<() => Promise<void>> {
   const path = join(directory, 'lock')
-  const owner: Owner = { pid: process.pid, host: hostname(), id: randomBytes(8).toString('hex') }
-  held.add(owner.id)
+  const owner: LockOwner = { pid: process.pid, host: hostname(), id: randomBytes(8).toString('hex') }
+  heldLockIds.add(owner.id)
   try {
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
-      if (await appears(path, owner)) {
+      if (await tryCreateLock(path, owner)) {
         return async () => {
-          held.delete(owner.id)
+          heldLockIds.delete(owner.id)
           await unlink(path).catch(ignoreMissing)
         }
       }
       const text = await readFile(path, 'utf8').catch(ignoreMissing)
       if (text === undefined) continue
-      const pid = livingOwner(text)
-      if (pid !== undefined) throw inUse(directory, path, pid)
+      const pid = findLiveOwnerPid(text)
+      if (pid !== undefined) throw inUseError(directory, path, pid)
       await removeStale(path, text)
     }
     throw new DirectoryInUseError(`${directory} is being opened by another process`)
   } catch (error) {
-    held.delete(owner.id)
+    heldLockIds.delete(owner.id)
     throw error
   }
 }
@@ -64,9 +64,9 @@ export async function lockDirectory(directory: string): Promise<() => Promise<vo
  * Creates the lock file, or returns false if it exists. It is linked into place with its content, because an empty file
  * would look like a stale lock.
  */
-async function appears(path: string, owner: Owner): Promise<boolean> {
+async function tryCreateLock(path: string, owner: LockOwner): Promise<boolean> {
   const prepared = `${path}.${owner.id}`
-  const file = await openOwned(prepared, 'wx')
+  const file = await openPrivateFile(prepared, 'wx')
   try {
     await file.writeFile(JSON.stringify(owner))
     await file.close()
@@ -87,7 +87,7 @@ async function appears(path: string, owner: Owner): Promise<boolean> {
 async function removeStale(path: string, text: string): Promise<void> {
   const guard = `${path}.takeover`
   try {
-    await (await openOwned(guard, 'wx')).close()
+    await (await openPrivateFile(guard, 'wx')).close()
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
     const made = await stat(guard).catch(ignoreMissing)
@@ -105,8 +105,8 @@ async function removeStale(path: string, text: string): Promise<void> {
   }
 }
 
-function livingOwner(text: string): number | undefined {
-  let owner: Partial<Record<keyof Owner, unknown>>
+function findLiveOwnerPid(text: string): number | undefined {
+  let owner: Partial<Record<keyof LockOwner, unknown>>
   try {
     owner = JSON.parse(text) as typeof owner
   } catch {
@@ -114,7 +114,7 @@ function livingOwner(text: string): number | undefined {
   }
   const { pid, host, id } = owner
   if (typeof pid !== 'number' || host !== hostname()) return undefined
-  if (pid === process.pid) return typeof id === 'string' && held.has(id) ? pid : undefined
+  if (pid === process.pid) return typeof id === 'string' && heldLockIds.has(id) ? pid : undefined
   try {
     process.kill(pid, 0)
     return pid
@@ -124,7 +124,7 @@ function livingOwner(text: string): number | undefined {
   }
 }
 
-function inUse(directory: string, path: string, pid: number): DirectoryInUseError {
+function inUseError(directory: string, path: string, pid: number): DirectoryInUseError {
   return new DirectoryInUseError(
     `${directory} is in use by process ${pid}. If that process does not use it, delete ${path}`,
   )

@@ -10,7 +10,7 @@ import { type ClientTable, createClientTable } from './client-table.js'
 import { createQueueIndex, type QueueIndex } from './queue-index.js'
 
 /** The location of a queued message: in memory until it has been written, and then only at an offset in the file. */
-interface Place {
+interface MessageLocation {
   message: Buffer | undefined
   offset: number
 }
@@ -42,9 +42,9 @@ const bandwidthStepBytes = 512 * 1024
 const rewriteBytesMin = 4 * 1024 * 1024
 
 /** The current state that the log's records add up to. */
-interface Contents {
+interface LogState {
   readonly clients: ClientTable
-  readonly index: QueueIndex<Place>
+  readonly index: QueueIndex<MessageLocation>
   /** The sequence number of the newest message. */
   sequence: number
 }
@@ -61,13 +61,13 @@ export async function openLogStore(
   onFault: (error: Error) => void,
 ): Promise<GatewayStore> {
   const clients = createClientTable(limits.clientsMax)
-  const index = createQueueIndex<Place>(limits)
-  const contents: Contents = { clients, index, sequence: 0 }
+  const index = createQueueIndex<MessageLocation>(limits)
+  const state: LogState = { clients, index, sequence: 0 }
   const log: AppendLog = await AppendLog.open({
     path,
-    onRecord: (body, offset) => replay(contents, body, offset),
-    liveRecords: () => liveRecords(contents, log),
-    shouldRewrite: (bytes) => bytes > rewriteBytesMin && bytes > 2 * neededBytes(contents),
+    onRecord: (body, offset) => replay(state, body, offset),
+    liveRecords: () => liveRecords(state, log),
+    shouldRewrite: (bytes) => bytes > rewriteBytesMin && bytes > 2 * estimateLiveBytes(state),
     onFault,
   })
   const write = (record: Buffer): Promise<void> =>
@@ -75,7 +75,7 @@ export async function openLogStore(
   const forget = (client: string): void => {
     clients.delete(client)
     index.removeThrough(client, Number.MAX_SAFE_INTEGER)
-    log.append(encodeRecord(forgotten, client, nothing), () => {})
+    log.append(encodeRecord(forgotten, client, emptyBody), () => {})
   }
 
   return {
@@ -85,8 +85,8 @@ export async function openLogStore(
     async register(client, key, mayForget) {
       const fault = log.fault
       if (fault !== undefined) throw fault
-      const absent = clients.toForget(client, mayForget)
-      if (absent !== undefined) forget(absent)
+      const evicted = clients.findClientToEvict(client, mayForget)
+      if (evicted !== undefined) forget(evicted)
       await write(encodeRecord(registered, client, key))
       clients.setKey(client, key)
     },
@@ -98,24 +98,24 @@ export async function openLogStore(
       const before = clients.get(client)?.bandwidth
       if (before === undefined) return
       clients.setBandwidth(client, next)
-      const isSmall = before.endsAtMs === next.endsAtMs && stepOf(before) === stepOf(next)
-      if (!isSmall) log.append(encodeBandwidth(client, next), () => {})
+      const isMinorChange = before.endsAtMs === next.endsAtMs && stepOf(before) === stepOf(next)
+      if (!isMinorChange) log.append(encodeBandwidth(client, next), () => {})
     },
     forget,
     async forgetAll() {
       for (const client of [...clients.clients(), ...index.clients()]) forget(client)
       // Records are written in order, so once this dummy record is durable, all earlier ones are too.
-      await write(encodeRecord(forgotten, nobody, nothing))
+      await write(encodeRecord(forgotten, dummyClientId, emptyBody))
     },
     enqueue(client, message, durable) {
       if (log.fault !== undefined || !index.fits(client, message.length)) return false
-      const sequence = ++contents.sequence
+      const sequence = ++state.sequence
       const atMs = clock()
-      const place: Place = { message: Buffer.from(message), offset: 0 }
-      index.add(client, { sequence, atMs, length: message.length, body: place })
+      const location: MessageLocation = { message: Buffer.from(message), offset: 0 }
+      index.add(client, { sequence, atMs, length: message.length, body: location })
       log.append(encodeMessage(client, sequence, atMs, message), (offset) => {
-        place.offset = offset + messageStart
-        place.message = undefined
+        location.offset = offset + messageStart
+        location.message = undefined
         durable()
       })
       return true
@@ -143,8 +143,8 @@ export async function openLogStore(
   }
 }
 
-function replay(contents: Contents, body: Buffer, offset: number): void {
-  const { clients, index } = contents
+function replay(state: LogState, body: Buffer, offset: number): void {
+  const { clients, index } = state
   const client = body.toString('hex', 1, 33)
   const number = (at: number): number => Number(body.readBigUInt64BE(at))
   if (body[0] === registered) clients.setKey(client, body.subarray(33, 65))
@@ -152,10 +152,10 @@ function replay(contents: Contents, body: Buffer, offset: number): void {
     clients.delete(client)
     index.removeThrough(client, Number.MAX_SAFE_INTEGER)
   } else if (body[0] === queued) {
-    contents.sequence = Math.max(contents.sequence, number(33))
-    const place = { message: undefined, offset: offset + messageStart }
+    state.sequence = Math.max(state.sequence, number(33))
+    const location = { message: undefined, offset: offset + messageStart }
     const length = body.length - messageStart
-    index.add(client, { sequence: number(33), atMs: number(41), length, body: place })
+    index.add(client, { sequence: number(33), atMs: number(41), length, body: location })
   } else if (body[0] === delivered) index.removeThrough(client, number(33))
   else if (body[0] === authenticated) clients.setAuthenticated(client, number(33))
   else if (body[0] === bandwidth) {
@@ -163,33 +163,33 @@ function replay(contents: Contents, body: Buffer, offset: number): void {
   }
 }
 
-function* liveRecords({ clients, index }: Contents, log: AppendLog): Generator<LiveRecord> {
+function* liveRecords({ clients, index }: LogState, log: AppendLog): Generator<LiveRecord> {
   for (const [client, registration] of clients.all()) {
     for (const body of encodeRegistration(client, registration)) {
       yield { body: () => body, moved: () => {} }
     }
   }
-  for (const [client, { sequence, atMs, length, body: place }] of [...index.all()]) {
+  for (const [client, { sequence, atMs, length, body: location }] of [...index.all()]) {
     // This message is not written yet, and will be appended to the new file.
-    if (place.message !== undefined) continue
+    if (location.message !== undefined) continue
     yield {
-      body: () => encodeMessage(client, sequence, atMs, log.read(place.offset, length)),
+      body: () => encodeMessage(client, sequence, atMs, log.read(location.offset, length)),
       moved: (offset) => {
-        place.offset = offset + messageStart
+        location.offset = offset + messageStart
       },
     }
   }
 }
 
 /** Estimates the size of the log after compaction. */
-function neededBytes({ clients, index }: Contents): number {
+function estimateLiveBytes({ clients, index }: LogState): number {
   const { messages, bytes } = index.totals()
   return bytes + messages * 64 + clients.size() * registrationBytes
 }
 
-const nothing = Buffer.alloc(0)
+const emptyBody = Buffer.alloc(0)
 /** A client id that cannot belong to a real client, because an all-zero identity cannot sign. */
-const nobody = '00'.repeat(32)
+const dummyClientId = '00'.repeat(32)
 
 function stepOf({ bytes }: Bandwidth): number {
   return Math.floor(bytes / bandwidthStepBytes)

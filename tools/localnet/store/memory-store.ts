@@ -19,8 +19,8 @@ export function createMemoryStore(limits: StoreLimits, clock: Clock): GatewaySto
     clients: clients.clients,
     clientCount: clients.size,
     async register(client, key, mayForget) {
-      const absent = clients.toForget(client, mayForget)
-      if (absent !== undefined) forget(absent)
+      const evicted = clients.findClientToEvict(client, mayForget)
+      if (evicted !== undefined) forget(evicted)
       clients.setKey(client, key)
     },
     async setAuthenticated(client, timestampSeconds) {

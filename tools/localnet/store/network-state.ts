@@ -51,9 +51,9 @@ const mixPortBase = 10_000
 export function growNetwork(state: NetworkState, gateways: number, mixesPerLayer: number): void {
   for (const layer of mixLayers) {
     while (countMixes(state, layer) < mixesPerLayer)
-      state.nodes.push(createNode(state, 'mix', layer))
+      state.nodes.push(createNodeState(state, 'mix', layer))
   }
-  while (countGateways(state) < gateways) state.nodes.push(createNode(state, 'gateway', 0))
+  while (countGateways(state) < gateways) state.nodes.push(createNodeState(state, 'gateway', 0))
 }
 
 export function countGateways({ nodes }: NetworkState): number {
@@ -64,7 +64,7 @@ export function countMixes({ nodes }: NetworkState, inLayer: number): number {
   return nodes.filter(({ kind, layer }) => kind === 'mix' && layer === inLayer).length
 }
 
-function createNode({ nodes }: NetworkState, kind: 'mix' | 'gateway', layer: number): NodeState {
+function createNodeState({ nodes }: NetworkState, kind: 'mix' | 'gateway', layer: number): NodeState {
   const id = nodes.reduce((highest, node) => Math.max(highest, node.id), 0) + 1
   return {
     id,
@@ -107,16 +107,16 @@ export function decodeState(text: string): NetworkState {
   }
   const epochs =
     value.epochs === undefined ? undefined : decodeEpochs(value.epochs as Record<string, unknown>)
-  return { apiPort: integer(value, 'apiPort', 0, 65_535), epochs, nodes }
+  return { apiPort: integerField(value, 'apiPort', 0, 65_535), epochs, nodes }
 }
 
 function decodeEpochs(epochs: Record<string, unknown>): EpochOrigin {
   return {
-    rotationId: integer(epochs, 'rotationId', 1, 2 ** 32 - 2),
-    epochId: integer(epochs, 'epochId', 0, 2 ** 32 - 1),
-    startMs: integer(epochs, 'startMs', 0, 8.64e15),
-    epochMs: integer(epochs, 'epochMs', 1, 2 ** 31 - 1),
-    rotationEpochs: integer(epochs, 'rotationEpochs', 1, 2 ** 16),
+    rotationId: integerField(epochs, 'rotationId', 1, 2 ** 32 - 2),
+    epochId: integerField(epochs, 'epochId', 0, 2 ** 32 - 1),
+    startMs: integerField(epochs, 'startMs', 0, 8.64e15),
+    epochMs: integerField(epochs, 'epochMs', 1, 2 ** 31 - 1),
+    rotationEpochs: integerField(epochs, 'rotationEpochs', 1, 2 ** 16),
   }
 }
 
@@ -124,19 +124,19 @@ function decodeNode(node: Record<string, unknown>): NodeState {
   const { kind } = node
   if (kind !== 'mix' && kind !== 'gateway') throw new Error('kind is neither mix nor gateway')
   return {
-    id: integer(node, 'id', 1, 2 ** 32 - 1),
+    id: integerField(node, 'id', 1, 2 ** 32 - 1),
     kind,
-    layer: kind === 'mix' ? integer(node, 'layer', 1, 3) : 0,
-    mixPort: integer(node, 'mixPort', 1, 65_535),
-    signing: signingKeyPair(secret(node, 'signingKey')),
-    encryption: encryptionKeyPair(secret(node, 'encryptionKey')),
-    gatewayPort: integer(node, 'gatewayPort', 0, 65_535),
+    layer: kind === 'mix' ? integerField(node, 'layer', 1, 3) : 0,
+    mixPort: integerField(node, 'mixPort', 1, 65_535),
+    signing: signingKeyPair(keyField(node, 'signingKey')),
+    encryption: encryptionKeyPair(keyField(node, 'encryptionKey')),
+    gatewayPort: integerField(node, 'gatewayPort', 0, 65_535),
     // Older versions did not store this field.
-    gatewayTlsPort: integer({ gatewayTlsPort: 0, ...node }, 'gatewayTlsPort', 0, 65_535),
+    gatewayTlsPort: integerField({ gatewayTlsPort: 0, ...node }, 'gatewayTlsPort', 0, 65_535),
   }
 }
 
-function integer(from: Record<string, unknown>, name: string, min: number, max: number): number {
+function integerField(from: Record<string, unknown>, name: string, min: number, max: number): number {
   const value = from[name]
   if (!Number.isInteger(value) || (value as number) < min || (value as number) > max) {
     throw new Error(`${name} is no integer from ${min} to ${max}`)
@@ -144,7 +144,7 @@ function integer(from: Record<string, unknown>, name: string, min: number, max: 
   return value as number
 }
 
-function secret(from: Record<string, unknown>, name: string): Buffer {
+function keyField(from: Record<string, unknown>, name: string): Buffer {
   const value = from[name]
   if (typeof value !== 'string' || !/^[0-9a-f]{64}$/.test(value)) {
     throw new Error(`${name} is no 32-byte key in hexadecimal`)

@@ -26,7 +26,7 @@ export function createQueueIndex<B>(limits: StoreLimits) {
   let messages = 0
   let bytes = 0
 
-  const cut = (
+  const removeFromHead = (
     client: string,
     queue: Queue<B>,
     gone: (entry: QueueEntry<B>) => boolean,
@@ -74,11 +74,11 @@ export function createQueueIndex<B>(limits: StoreLimits) {
     clients: (): string[] => [...queues.keys()],
     removeThrough(client: string, sequence: number): number {
       const queue = queues.get(client)
-      return queue === undefined ? 0 : cut(client, queue, (entry) => entry.sequence <= sequence)
+      return queue === undefined ? 0 : removeFromHead(client, queue, (entry) => entry.sequence <= sequence)
     },
     expire(oldestMs: number): number {
       let gone = 0
-      for (const [client, queue] of queues) gone += cut(client, queue, (e) => e.atMs < oldestMs)
+      for (const [client, queue] of queues) gone += removeFromHead(client, queue, (e) => e.atMs < oldestMs)
       return gone
     },
     *all(): Generator<readonly [string, QueueEntry<B>]> {

@@ -2,7 +2,7 @@ import { mkdir, readFile, rename } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import type { GatewayStore, StoreLimits } from '../gateway/gateway-store.js'
 import type { Clock } from '../network/counters.js'
-import { openOwned, syncDirectory } from './append-log.js'
+import { openPrivateFile, syncDirectory } from './append-log.js'
 import { lockDirectory } from './directory-lock.js'
 import { openLogStore } from './log-store.js'
 import { createMemoryStore } from './memory-store.js'
@@ -47,7 +47,7 @@ export async function openStorage(
       async close() {},
     }
   }
-  return explain(directory, () => openDirectory(resolve(directory), limits))
+  return withStorageError(directory, () => openDirectory(resolve(directory), limits))
 }
 
 async function openDirectory(directory: string, limits: StoreLimits): Promise<NetworkStorage> {
@@ -64,10 +64,10 @@ async function openDirectory(directory: string, limits: StoreLimits): Promise<Ne
       saveState() {
         const save = () => replaceFile(statePath, encodeState(state))
         lastSave = lastSave.then(save, save)
-        return explain(directory, () => lastSave)
+        return withStorageError(directory, () => lastSave)
       },
       openGatewayStore: (nodeId, clock, onFault) =>
-        explain(directory, async () => {
+        withStorageError(directory, async () => {
           const path = join(directory, `gateway-${nodeId}.log`)
           const store = await openLogStore(path, limits, clock, onFault)
           stores.push(store)
@@ -104,7 +104,7 @@ async function loadState(path: string): Promise<NetworkState> {
 /** Replaces a file atomically, by writing a temporary file and renaming it. */
 async function replaceFile(path: string, text: string): Promise<void> {
   const temporary = `${path}.new`
-  const file = await openOwned(temporary, 'w+')
+  const file = await openPrivateFile(temporary, 'w+')
   try {
     await file.writeFile(text)
     await file.sync()
@@ -115,7 +115,7 @@ async function replaceFile(path: string, text: string): Promise<void> {
   await syncDirectory(path)
 }
 
-async function explain<T>(directory: string, action: () => Promise<T>): Promise<T> {
+async function withStorageError<T>(directory: string, action: () => Promise<T>): Promise<T> {
   try {
     return await action()
   } catch (error) {

@@ -11,7 +11,7 @@ const order = 2n ** 61n - 1n
 
 /** Returns the "point" that members sign for this message. */
 export function pointOf(message: Uint8Array): Uint8Array {
-  return bytesOf(numberIn(sha256(message).subarray(0, 8)) % order, blsSignatureBytes)
+  return encodeNumber(decodeNumber(sha256(message).subarray(0, 8)) % order, blsSignatureBytes)
 }
 
 /**
@@ -19,31 +19,31 @@ export function pointOf(message: Uint8Array): Uint8Array {
  * @param secret A number from 1 up.
  */
 export function cheapKey(secret: number): Uint8Array {
-  return bytesOf(BigInt(secret), blsKeyBytes)
+  return encodeNumber(BigInt(secret), blsKeyBytes)
 }
 
 export function signPoint(key: Uint8Array, point: Uint8Array): Uint8Array {
-  return bytesOf((numberIn(key) * numberIn(point)) % order, blsSignatureBytes)
+  return encodeNumber((decodeNumber(key) * decodeNumber(point)) % order, blsSignatureBytes)
 }
 
-export function addUp(answers: readonly Uint8Array[]): Uint8Array {
-  return bytesOf(sumOf(answers), blsSignatureBytes)
+export function aggregateSignatures(answers: readonly Uint8Array[]): Uint8Array {
+  return encodeNumber(sumOf(answers), blsSignatureBytes)
 }
 
 export const isSignedCheaply: CheckSigners = (keys, message, signature) => {
-  return (sumOf(keys) * numberIn(pointOf(message))) % order === numberIn(signature)
+  return (sumOf(keys) * decodeNumber(pointOf(message))) % order === decodeNumber(signature)
 }
 
 function sumOf(all: readonly Uint8Array[]): bigint {
-  return all.reduce((sum, one) => (sum + numberIn(one)) % order, 0n)
+  return all.reduce((sum, one) => (sum + decodeNumber(one)) % order, 0n)
 }
 
 /** Decodes a number, which is stored in the last eight bytes. */
-function numberIn(bytes: Uint8Array): bigint {
+function decodeNumber(bytes: Uint8Array): bigint {
   return new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(bytes.length - 8)
 }
 
-function bytesOf(value: bigint, length: number): Uint8Array {
+function encodeNumber(value: bigint, length: number): Uint8Array {
   const bytes = new Uint8Array(length)
   new DataView(bytes.buffer).setBigUint64(length - 8, value)
   return bytes

@@ -1,24 +1,24 @@
 /** An unsigned ticket: a ballot's key, and the values derived from it until members have signed it. */
 import { type Ticket, ticketMessage } from '../../../proto/polls/ballot.js'
-import type { Draw } from '../../../proto/polls/drawing.js'
+import type { TicketRequest } from '../../../proto/polls/drawing.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import { nodeSigner } from '../signatures.js'
-import { addUp, cheapKey, isSignedCheaply, pointOf } from './cheap-tickets.js'
-import type { PollStage } from './poll-stage.js'
+import { aggregateSignatures, cheapKey, isSignedCheaply, pointOf } from './cheap-tickets.js'
+import type { PollWorld } from './poll-stage.js'
 
-export interface Paper {
+export interface UnsignedTicket {
   readonly signer: Signer
   readonly message: Uint8Array
   readonly point: Uint8Array
 }
 
-export function paperOf({ file }: PollStage, label: string): Paper {
+export function createUnsignedTicket({ file }: PollWorld, label: string): UnsignedTicket {
   const signer = nodeSigner(label)
   const message = ticketMessage(file, { key: signer.publicKey, day: 0 })
   return { signer, message, point: pointOf(message) }
 }
 
-export function drawOf({ file }: PollStage, name: string, { point }: Paper): Draw {
+export function createTicketRequest({ file }: PollWorld, name: string, { point }: UnsignedTicket): TicketRequest {
   return { pollId: file.head.id, day: 0, name, blinded: point }
 }
 
@@ -27,9 +27,9 @@ export function drawOf({ file }: PollStage, name: string, { point }: Paper): Dra
  * @param answers The signatures, by member.
  * @returns undefined if too few are valid
  */
-export function ticketOf(
-  { signers: needed }: PollStage,
-  { signer, message }: Paper,
+export function assembleTicket(
+  { signers: needed }: PollWorld,
+  { signer, message }: UnsignedTicket,
   answers: ReadonlyMap<number, Uint8Array>,
 ): Ticket | undefined {
   const good = [...answers].filter(([member, answer]) => {
@@ -37,6 +37,6 @@ export function ticketOf(
   })
   if (good.length < needed) return undefined
   const chosen = good.slice(0, needed).sort(([a], [b]) => a - b)
-  const signature = addUp(chosen.map(([, answer]) => answer))
+  const signature = aggregateSignatures(chosen.map(([, answer]) => answer))
   return { key: signer.publicKey, day: 0, signers: chosen.map(([member]) => member), signature }
 }

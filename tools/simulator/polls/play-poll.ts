@@ -3,23 +3,23 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { quorumOf } from '../../../proto/decisions/quorum.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
 import {
-  type Count,
+  type BallotCount,
   type CountRules,
   countBallots,
   countRules,
-  type HeldBallots,
+  type BallotList,
 } from '../../../proto/polls/counting.js'
-import { chanceOf } from '../chance.js'
+import { createRandomStream } from '../chance.js'
 import type { PollFault } from './poll-faults.js'
-import { startFriends } from './poll-friends.js'
+import { startColluders } from './poll-friends.js'
 import { createMember } from './poll-member.js'
 import { choices, endMs, type PollScenario, slackMs } from './poll-scenario.js'
-import { idOf, type PollStage, setStage } from './poll-stage.js'
+import { idOf, type PollWorld, createPollWorld } from './poll-stage.js'
 import { startVoter, type Voter } from './poll-voters.js'
 
 export type PollPromise = 'one vote' | 'counted' | 'closed' | 'kept' | 'same numbers'
 
-export interface PollEnding {
+export interface PollResult {
   readonly scenario: PollScenario
   readonly broken: { readonly promise: PollPromise; readonly sentence: string } | undefined
   readonly counted: number
@@ -35,34 +35,34 @@ export interface PlayPollOptions {
 export function playPoll(
   scenario: PollScenario,
   { planted, trace = () => {} }: PlayPollOptions = {},
-): PollEnding {
-  const stage = setStage(scenario, planted, trace)
-  const { members, time } = stage
-  for (const place of scenario.members.keys()) members.push(createMember(stage, place))
-  const voters = scenario.voters.map((plan) => startVoter(stage, plan))
-  startFriends(stage)
+): PollResult {
+  const world = createPollWorld(scenario, planted, trace)
+  const { members, time } = world
+  for (const memberIndex of scenario.members.keys()) members.push(createMember(world, memberIndex))
+  const voters = scenario.voters.map((plan) => startVoter(world, plan))
+  startColluders(world)
   for (const { atMs, member } of scenario.crashes) {
     time.after(atMs, () => {
-      stage.trace(() => `member ${member} crashes`)
+      world.trace(() => `member ${member} crashes`)
       members[member]?.crash()
     })
   }
   time.runUntil(endMs + 3 * slackMs)
-  const files = publish(stage)
-  const count = countAll(stage, files)
-  const broken = brokenIn(stage, voters, files, count)
-  stage.trace(() => `${count.votes} votes, ${count.double} double, ${count.late} late`)
-  if (broken !== undefined) stage.trace(() => `BROKEN ${broken.promise}: ${broken.sentence}`)
+  const published = publish(world)
+  const count = countAll(world, published)
+  const broken = findBrokenPromise(world, voters, published, count)
+  world.trace(() => `${count.votes} votes, ${count.double} double, ${count.late} late`)
+  if (broken !== undefined) world.trace(() => `BROKEN ${broken.promise}: ${broken.sentence}`)
   return { scenario, broken, counted: count.counted.size, others: count.double + count.late }
 }
 
 /** The ballots and lists that members publish after the poll has ended. */
-interface Files {
+interface PublishedBallots {
   readonly ballots: readonly Ballot[]
-  readonly lists: readonly HeldBallots[]
+  readonly lists: readonly BallotList[]
 }
 
-function publish({ members, isBallot }: PollStage): Files {
+function publish({ members, isBallot }: PollWorld): PublishedBallots {
   const all = members.flatMap((one, member) => one.lists().map((list) => ({ member, list })))
   const ballots = new Map(all.flatMap(({ list }) => list.map((one) => [idOf(one), one] as const)))
   return {
@@ -71,7 +71,7 @@ function publish({ members, isBallot }: PollStage): Files {
   }
 }
 
-function countAll({ scenario, planted }: PollStage, { ballots, lists }: Files): Count {
+function countAll({ scenario, planted }: PollWorld, { ballots, lists }: PublishedBallots): BallotCount {
   const members = scenario.members.length
   const counted =
     planted === 'last-list-counts'
@@ -89,13 +89,13 @@ function rulesWith(planted: PollFault | undefined): CountRules {
 
 // ---------------------------------------------------------------- promises
 
-function brokenIn(
-  stage: PollStage,
+function findBrokenPromise(
+  world: PollWorld,
   voters: readonly Voter[],
-  files: Files,
-  count: Count,
-): PollEnding['broken'] {
-  const { quorum, inTime, scenario } = stage
+  published: PublishedBallots,
+  count: BallotCount,
+): PollResult['broken'] {
+  const { quorum, inTime, scenario } = world
   const honest = voters.flatMap(({ ballot, holders }) => {
     return ballot === undefined ? [] : [{ id: idOf(ballot), ballot, holders }]
   })
@@ -109,16 +109,16 @@ function brokenIn(
     const sentence = `Ballot ${late.slice(0, 6)} counts, which no honest member had at the end.`
     return { promise: 'closed', sentence }
   }
-  const theirs = new Set(honest.map(({ id }) => id))
-  const ofFriends = files.ballots.filter((one) => {
-    return count.counted.has(idOf(one)) && !theirs.has(idOf(one))
+  const honestIds = new Set(honest.map(({ id }) => id))
+  const colluderBallots = published.ballots.filter((one) => {
+    return count.counted.has(idOf(one)) && !honestIds.has(idOf(one))
   })
-  const keys = new Set(ofFriends.map(({ ticket }) => bytesToHex(ticket.key)))
-  if (keys.size < ofFriends.length || ofFriends.length > scenario.friends.length) {
-    const sentence = `${scenario.friends.length} names have ${ofFriends.length} votes, by ${keys.size} keys.`
+  const keys = new Set(colluderBallots.map(({ ticket }) => bytesToHex(ticket.key)))
+  if (keys.size < colluderBallots.length || colluderBallots.length > scenario.friends.length) {
+    const sentence = `${scenario.friends.length} names have ${colluderBallots.length} votes, by ${keys.size} keys.`
     return { promise: 'one vote', sentence }
   }
-  return recount(stage, theirs, files, count)
+  return recount(world, honestIds, published, count)
 }
 
 /**
@@ -126,17 +126,17 @@ function brokenIn(
  * stop counting on the way, and the final numbers must be the same.
  */
 function recount(
-  stage: PollStage,
+  world: PollWorld,
   honest: ReadonlySet<string>,
-  { ballots, lists }: Files,
-  count: Count,
-): PollEnding['broken'] {
-  const chance = chanceOf(stage.scenario.seed, 'recount')
+  { ballots, lists }: PublishedBallots,
+  count: BallotCount,
+): PollResult['broken'] {
+  const chance = createRandomStream(world.scenario.seed, 'recount')
   const shuffled = chance.some(lists, lists.length)
   const others = chance.some(ballots, ballots.length)
-  let before: Count | undefined
+  let before: BallotCount | undefined
   for (const i of shuffled.keys()) {
-    const next = countAll(stage, { ballots: others, lists: shuffled.slice(0, i + 1) })
+    const next = countAll(world, { ballots: others, lists: shuffled.slice(0, i + 1) })
     const gone = [...(before?.counted ?? [])].find((id) => honest.has(id) && !next.counted.has(id))
     if (gone !== undefined) {
       const sentence = `With ${i + 1} lists, ballot ${gone.slice(0, 6)} does not count any more.`

@@ -3,46 +3,46 @@
  * and unsigned tickets, and lying members help them.
  */
 import { makeBallot, type Ticket } from '../../../proto/polls/ballot.js'
-import type { Draw, DrawNote } from '../../../proto/polls/drawing.js'
-import { type Chance, chanceOf } from '../chance.js'
-import { drawOf, type Paper, paperOf, ticketOf } from './paper.js'
+import type { TicketRequest, TicketAck } from '../../../proto/polls/drawing.js'
+import { type Chance, createRandomStream } from '../chance.js'
+import { createTicketRequest, type UnsignedTicket, createUnsignedTicket, assembleTicket } from './paper.js'
 import { choices, endMs, slackMs, type Trick } from './poll-scenario.js'
-import type { PollStage } from './poll-stage.js'
+import type { PollWorld } from './poll-stage.js'
 
 interface Sides {
   readonly honest: readonly number[]
   readonly liars: readonly number[]
 }
 
-export function startFriends(stage: PollStage): void {
-  const { time, members, scenario } = stage
+export function startColluders(world: PollWorld): void {
+  const { time, members, scenario } = world
   const { friends, seed } = scenario
   if (friends.length === 0) return
-  const chance = chanceOf(seed, 'friends')
-  const places = chance.some([...members.keys()], members.length)
+  const chance = createRandomStream(seed, 'friends')
+  const memberIndexes = chance.some([...members.keys()], members.length)
   const sides = {
-    honest: places.filter((place) => members[place]?.isHonest),
-    liars: places.filter((place) => !members[place]?.isHonest),
+    honest: memberIndexes.filter((memberIndex) => members[memberIndex]?.isHonest),
+    liars: memberIndexes.filter((memberIndex) => !members[memberIndex]?.isHonest),
   }
-  const papers = createPapers(stage)
-  const wishes = wishesOf(stage, sides, { isDividing: chance.happens(0.5) })
+  const unsignedTickets = createTicketPool(world)
+  const requests = planTicketRequests(world, sides, { isDividing: chance.happens(0.5) })
   for (const [i, { name, drawsAtMs }] of friends.entries()) {
     for (const [turn, atMs] of drawsAtMs.entries()) {
       time.after(atMs, () => {
-        for (const { label, place } of wishes(i, turn)) papers.ask(name, label, place)
+        for (const { label, place: memberIndex } of requests(i, turn)) unsignedTickets.ask(name, label, memberIndex)
       })
     }
   }
   time.after(Math.min(...friends.map((one) => one.castsAtMs)), () => {
-    for (const [i, { paper, ticket }] of papers.tickets().entries()) {
+    for (const [i, { paper, ticket }] of unsignedTickets.tickets().entries()) {
       const trick = friends[i % friends.length]?.trick ?? 'plain'
-      stage.trace(() => `friends have a ticket by ${ticket.signers}, and cast it: ${trick}`)
-      cast(stage, sides, { trick, ticket, paper, chance })
+      world.trace(() => `friends have a ticket by ${ticket.signers}, and cast it: ${trick}`)
+      castWithTrick(world, sides, { trick, ticket, paper, chance })
     }
   })
 }
 
-interface Wish {
+interface PendingTicket {
   /** The label of the unsigned ticket that the member is asked to acknowledge. */
   readonly label: string
   readonly place: number
@@ -55,91 +55,91 @@ interface Wish {
  * collect enough signatures for one extra ticket. Otherwise each name first asks only as many members as it needs, and
  * later asks again for another ticket.
  */
-function wishesOf(
-  { quorum, signers }: PollStage,
+function planTicketRequests(
+  { quorum, signers }: PollWorld,
   { honest, liars }: Sides,
   { isDividing }: { readonly isDividing: boolean },
-): (friend: number, turn: number) => readonly Wish[] {
+): (friend: number, turn: number) => readonly PendingTicket[] {
   const needed = Math.max(1, Math.min(quorum, signers) - liars.length)
   return (friend, turn) => {
     const asked = isDividing || turn > 0 ? honest : honest.slice(0, needed)
-    const wishes = asked.map((place, i) => {
+    const requests = asked.map((memberIndex, i) => {
       const group = Math.floor((friend * honest.length + i) / needed)
-      return { label: isDividing ? `${group}` : `${friend}.${turn}`, place }
+      return { label: isDividing ? `${group}` : `${friend}.${turn}`, place: memberIndex }
     })
-    const labels = [...new Set(wishes.map(({ label }) => label))]
-    return [...wishes, ...liars.flatMap((place) => labels.map((label) => ({ label, place })))]
+    const labels = [...new Set(requests.map(({ label }) => label))]
+    return [...requests, ...liars.flatMap((memberIndex) => labels.map((label) => ({ label, place: memberIndex })))]
   }
 }
 
-interface Papers {
-  ask(name: string, label: string, place: number): void
+interface TicketPool {
+  ask(name: string, label: string, memberIndex: number): void
   /** Asks all members to sign, and returns the tickets that get enough signatures. */
-  tickets(): readonly { readonly paper: Paper; readonly ticket: Ticket }[]
+  tickets(): readonly { readonly paper: UnsignedTicket; readonly ticket: Ticket }[]
 }
 
-interface Noted {
-  readonly draw: Draw
-  readonly notes: DrawNote[]
+interface AcknowledgedRequest {
+  readonly draw: TicketRequest
+  readonly notes: TicketAck[]
 }
 
-function createPapers(stage: PollStage): Papers {
-  const { members, scenario, quorum } = stage
-  const papers = new Map<string, Paper>()
+function createTicketPool(world: PollWorld): TicketPool {
+  const { members, scenario, quorum } = world
+  const unsignedTickets = new Map<string, UnsignedTicket>()
   /** The acknowledgements, by unsigned ticket and then by name. */
-  const noted = new Map<Paper, Map<string, Noted>>()
+  const noted = new Map<UnsignedTicket, Map<string, AcknowledgedRequest>>()
 
-  function paperCalled(label: string): Paper {
-    const paper = papers.get(label) ?? paperOf(stage, `${scenario.seed} paper ${label}`)
-    papers.set(label, paper)
+  function unsignedTicketFor(label: string): UnsignedTicket {
+    const paper = unsignedTickets.get(label) ?? createUnsignedTicket(world, `${scenario.seed} paper ${label}`)
+    unsignedTickets.set(label, paper)
     return paper
   }
 
-  function answersTo({ draw, notes }: Noted) {
+  function answersTo({ draw, notes }: AcknowledgedRequest) {
     const sent = notes.toSorted((a, b) => a.member - b.member).slice(0, quorum)
-    return [...members.entries()].flatMap(([place, member]) => {
+    return [...members.entries()].flatMap(([memberIndex, member]) => {
       const answer = member.sign(draw, sent)
-      return answer === undefined ? [] : [[place, answer] as const]
+      return answer === undefined ? [] : [[memberIndex, answer] as const]
     })
   }
 
   return {
-    ask(name, label, place) {
-      const paper = paperCalled(label)
-      const byName = noted.get(paper) ?? new Map<string, Noted>()
+    ask(name, label, memberIndex) {
+      const paper = unsignedTicketFor(label)
+      const byName = noted.get(paper) ?? new Map<string, AcknowledgedRequest>()
       noted.set(paper, byName)
-      const kept = byName.get(name) ?? { draw: drawOf(stage, name, paper), notes: [] }
+      const kept = byName.get(name) ?? { draw: createTicketRequest(world, name, paper), notes: [] }
       byName.set(name, kept)
-      const note = members[place]?.note(kept.draw)
-      if (note === undefined || kept.notes.some(({ member }) => member === place)) return
+      const note = members[memberIndex]?.note(kept.draw)
+      if (note === undefined || kept.notes.some(({ member }) => member === memberIndex)) return
       kept.notes.push(note)
-      stage.trace(() => `member ${place} notes paper ${label} for ${name}`)
+      world.trace(() => `member ${memberIndex} notes paper ${label} for ${name}`)
     },
     tickets() {
       return [...noted].flatMap(([paper, byName]) => {
-        const ticket = ticketOf(stage, paper, new Map([...byName.values()].flatMap(answersTo)))
+        const ticket = assembleTicket(world, paper, new Map([...byName.values()].flatMap(answersTo)))
         return ticket === undefined ? [] : [{ paper, ticket }]
       })
     },
   }
 }
 
-interface Play {
+interface CastOptions {
   readonly trick: Trick
   readonly ticket: Ticket
-  readonly paper: Paper
+  readonly paper: UnsignedTicket
   readonly chance: Chance
 }
 
-function cast(
-  { file, members, time }: PollStage,
+function castWithTrick(
+  { file, members, time }: PollWorld,
   { honest, liars }: Sides,
-  { trick, ticket, paper, chance }: Play,
+  { trick, ticket, paper, chance }: CastOptions,
 ): void {
   const first = chance.below(choices)
-  const castTo = (places: readonly number[], choice = first) => {
+  const castTo = (memberIndexes: readonly number[], choice = first) => {
     const ballot = makeBallot(file, ticket, choice, paper.signer)
-    for (const place of places) members[place]?.cast(ballot)
+    for (const memberIndex of memberIndexes) members[memberIndex]?.cast(ballot)
   }
   if (trick !== 'to-liars' && trick !== 'late') {
     castTo([...(trick === 'to-one' ? honest.slice(0, 1) : honest), ...liars])

@@ -1,25 +1,25 @@
 /** A member in a poll. An honest one follows docs/protocol/polls.md, and a liar helps the colluding voters. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Ballot } from '../../../proto/polls/ballot.js'
-import { type Draw, type DrawNote, noteSigningBytes } from '../../../proto/polls/drawing.js'
-import { chanceOf } from '../chance.js'
+import { type TicketRequest, type TicketAck, ticketAckSigningBytes } from '../../../proto/polls/drawing.js'
+import { createRandomStream } from '../chance.js'
 import { cheapKey, signPoint } from './cheap-tickets.js'
 import { choices, endMs, type PollLie } from './poll-scenario.js'
-import { idOf, type PollMember, type PollStage } from './poll-stage.js'
+import { idOf, type PollMember, type PollWorld } from './poll-stage.js'
 
-export function createMember(stage: PollStage, place: number): PollMember {
-  const lies = stage.scenario.members[place]?.lies
-  return lies === undefined ? honestMember(stage, place) : liar(stage, place, lies)
+export function createMember(world: PollWorld, memberIndex: number): PollMember {
+  const lies = world.scenario.members[memberIndex]?.lies
+  return lies === undefined ? createHonestMember(world, memberIndex) : createLyingMember(world, memberIndex, lies)
 }
 
-function noteBy({ nodes }: PollStage, member: number, draw: Draw): DrawNote {
-  const signature = nodes[member]?.sign(noteSigningBytes(draw)) ?? new Uint8Array()
+function signAcknowledgement({ nodes }: PollWorld, member: number, draw: TicketRequest): TicketAck {
+  const signature = nodes[member]?.sign(ticketAckSigningBytes(draw)) ?? new Uint8Array()
   return { member, signature }
 }
 
-function honestMember(stage: PollStage, place: number): PollMember {
-  const { planted, scenario, time, inTime } = stage
-  const closesAtMs = endMs + (scenario.members[place]?.clockOffsetMs ?? 0)
+function createHonestMember(world: PollWorld, memberIndex: number): PollMember {
+  const { planted, scenario, time, inTime } = world
+  const closesAtMs = endMs + (scenario.members[memberIndex]?.clockOffsetMs ?? 0)
   const noted = new Map<string, string>()
   const held = new Map<string, Ballot>()
   return {
@@ -29,15 +29,15 @@ function honestMember(stage: PollStage, place: number): PollMember {
       const before = noted.get(draw.name)
       if (before !== undefined && before !== point && planted !== 'notes-two-tickets') return
       noted.set(draw.name, point)
-      return noteBy(stage, place, draw)
+      return signAcknowledgement(world, memberIndex, draw)
     },
     sign(draw, notes) {
       const isOwn = noted.get(draw.name) === bytesToHex(draw.blinded)
-      const isGood = planted === 'signs-what-few-noted' ? isOwn : stage.isNoted(draw, notes)
-      return isGood ? signPoint(cheapKey(place + 1), draw.blinded) : undefined
+      const isGood = planted === 'signs-what-few-noted' ? isOwn : world.isNoted(draw, notes)
+      return isGood ? signPoint(cheapKey(memberIndex + 1), draw.blinded) : undefined
     },
     cast(ballot) {
-      if (!stage.isBallot(ballot)) return false
+      if (!world.isBallot(ballot)) return false
       const isOpen = time.nowMs < closesAtMs
       if (isOpen) inTime.add(idOf(ballot))
       else if (planted !== 'takes-late-ballots') return false
@@ -53,14 +53,14 @@ function honestMember(stage: PollStage, place: number): PollMember {
   }
 }
 
-function liar(stage: PollStage, place: number, lies: readonly PollLie[]): PollMember {
-  const { scenario, members } = stage
-  const chance = chanceOf(scenario.seed, `liar ${place}`)
+function createLyingMember(world: PollWorld, memberIndex: number, lies: readonly PollLie[]): PollMember {
+  const { scenario, members } = world
+  const chance = createRandomStream(scenario.seed, `liar ${memberIndex}`)
   const known = new Map<string, Ballot>()
-  const isFriend = (name: string) => scenario.friends.some((one) => one.name === name)
+  const isColluder = (name: string) => scenario.friends.some((one) => one.name === name)
 
   /** Casts another voter's ticket with a choice that its key has not signed. */
-  function copy(ballot: Ballot): void {
+  function castAlteredCopy(ballot: Ballot): void {
     const choice = (ballot.choice + 1) % choices
     const copied = { ...ballot, choice }
     known.set(idOf(copied), copied)
@@ -70,16 +70,16 @@ function liar(stage: PollStage, place: number, lies: readonly PollLie[]): PollMe
   return {
     isHonest: false,
     note(draw) {
-      const isRefused = lies.includes('refuses-names') && !isFriend(draw.name)
-      return isRefused ? undefined : noteBy(stage, place, draw)
+      const isRefused = lies.includes('refuses-names') && !isColluder(draw.name)
+      return isRefused ? undefined : signAcknowledgement(world, memberIndex, draw)
     },
     sign(draw) {
-      const isWrong = lies.includes('signs-wrongly') && !isFriend(draw.name)
-      return signPoint(cheapKey(place + (isWrong ? 2 : 1)), draw.blinded)
+      const isWrong = lies.includes('signs-wrongly') && !isColluder(draw.name)
+      return signPoint(cheapKey(memberIndex + (isWrong ? 2 : 1)), draw.blinded)
     },
     cast(ballot) {
       if (!lies.includes('drops-ballots')) known.set(idOf(ballot), ballot)
-      if (lies.includes('copies-tickets')) copy(ballot)
+      if (lies.includes('copies-tickets')) castAlteredCopy(ballot)
       return true
     },
     crash: () => {},

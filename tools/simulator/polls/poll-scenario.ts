@@ -3,7 +3,7 @@
  * shrinking.
  */
 import { faultsTolerated } from '../../../proto/decisions/quorum.js'
-import { type Chance, chanceOf } from '../chance.js'
+import { type Chance, createRandomStream } from '../chance.js'
 
 /**
  * The lies of a Byzantine member. In addition, every liar acknowledges and signs whatever the colluding voters request.
@@ -40,7 +40,7 @@ export const tricks = ['plain', 'twice', 'to-one', 'to-liars', 'late'] as const
 
 export type Trick = (typeof tricks)[number]
 
-export interface FriendPlan {
+export interface ColluderPlan {
   readonly name: string
   readonly trick: Trick
   /**
@@ -55,7 +55,7 @@ export interface PollScenario {
   readonly seed: number
   readonly members: readonly PollMemberPlan[]
   readonly voters: readonly VoterPlan[]
-  readonly friends: readonly FriendPlan[]
+  readonly friends: readonly ColluderPlan[]
   /** Crashes, in which a member loses whatever is not on its disk. */
   readonly crashes: readonly { readonly atMs: number; readonly member: number }[]
 }
@@ -68,9 +68,9 @@ export const slackMs = 50
 
 const sizes = [1, 3, 4, 4, 4, 4, 5, 7, 7, 10]
 
-export function makePoll(seed: number, wished?: number): PollScenario {
-  const chance = chanceOf(seed, 'poll')
-  const count = wished ?? chance.pick(sizes)
+export function makePollScenario(seed: number, memberCount?: number): PollScenario {
+  const chance = createRandomStream(seed, 'poll')
+  const count = memberCount ?? chance.pick(sizes)
   const all = Array.from({ length: count }, (_, i) => i)
   const most = faultsTolerated(count)
   const liars = new Set(chance.some(all, chance.happens(0.7) ? most : chance.below(most + 1)))
@@ -81,15 +81,15 @@ export function makePoll(seed: number, wished?: number): PollScenario {
   return {
     seed,
     members,
-    voters: Array.from({ length: 1 + chance.below(5) }, (_, i) => voterOf(chance, i, all)),
-    friends: Array.from({ length: chance.below(4) }, (_, i) => friendOf(chance, i)),
+    voters: Array.from({ length: 1 + chance.below(5) }, (_, i) => planVoter(chance, i, all)),
+    friends: Array.from({ length: chance.below(4) }, (_, i) => planColluder(chance, i)),
     crashes: Array.from({ length: chance.below(4) }, () => {
       return { atMs: chance.between(0, endMs), member: chance.pick(all) }
     }),
   }
 }
 
-function voterOf(chance: Chance, i: number, members: readonly number[]): VoterPlan {
+function planVoter(chance: Chance, i: number, members: readonly number[]): VoterPlan {
   const drawsAtMs = chance.between(0, 500)
   return {
     name: `voter ${i}`,
@@ -103,7 +103,7 @@ function voterOf(chance: Chance, i: number, members: readonly number[]): VoterPl
   }
 }
 
-function friendOf(chance: Chance, i: number): FriendPlan {
+function planColluder(chance: Chance, i: number): ColluderPlan {
   const drawsAtMs = Array.from({ length: 1 + chance.below(3) }, () => chance.between(0, 500))
   return {
     name: `friend ${i}`,

@@ -4,8 +4,8 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { faultsTolerated, quorumOf } from '../../../proto/decisions/quorum.js'
 import { keyProofBytes, signatureBytes } from '../../../proto/limits.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
-import { type Draw, type DrawNote, isNoted } from '../../../proto/polls/drawing.js'
-import { isBallotOf } from '../../../proto/polls/poll-checks.js'
+import { type TicketRequest, type TicketAck, isAcknowledgedByQuorum } from '../../../proto/polls/drawing.js'
+import { isValidBallot } from '../../../proto/polls/poll-checks.js'
 import { encodePollFile, encodePollHead, type PollFile } from '../../../proto/polls/poll-file.js'
 import type { Signatures, Signer } from '../../../proto/signatures/signatures.js'
 import { nodeSigner, ownerSigner, simulatedSignatures } from '../signatures.js'
@@ -17,8 +17,8 @@ import { choices, type PollScenario } from './poll-scenario.js'
 export interface PollMember {
   readonly isHonest: boolean
   /** Acknowledges a ticket request. Returns undefined if the member refuses. */
-  note(draw: Draw): DrawNote | undefined
-  sign(draw: Draw, notes: readonly DrawNote[]): Uint8Array | undefined
+  note(draw: TicketRequest): TicketAck | undefined
+  sign(draw: TicketRequest, notes: readonly TicketAck[]): Uint8Array | undefined
   /**
    * Submits a ballot.
    * @returns whether the member claims to hold it
@@ -29,7 +29,7 @@ export interface PollMember {
   lists(): readonly (readonly Ballot[])[]
 }
 
-export interface PollStage {
+export interface PollWorld {
   readonly scenario: PollScenario
   readonly planted: PollFault | undefined
   readonly time: VirtualTime
@@ -42,7 +42,7 @@ export interface PollStage {
   readonly members: PollMember[]
   /** The ids of the ballots that an honest member held when the poll ended by its clock. */
   readonly inTime: Set<string>
-  readonly isNoted: (draw: Draw, notes: readonly DrawNote[]) => boolean
+  readonly isNoted: (draw: TicketRequest, notes: readonly TicketAck[]) => boolean
   readonly isBallot: (ballot: Ballot) => boolean
   readonly trace: (what: () => string) => void
 }
@@ -51,11 +51,11 @@ const eventsMax = 10_000
 const federation = new Uint8Array(32).fill(1)
 const organiser = ownerSigner('organiser')
 
-export function setStage(
+export function createPollWorld(
   scenario: PollScenario,
   planted: PollFault | undefined,
   trace: (line: string) => void,
-): PollStage {
+): PollWorld {
   const time = createVirtualTime(eventsMax)
   const count = scenario.members.length
   const quorum = quorumOf(count)
@@ -80,8 +80,8 @@ export function setStage(
     nodes,
     members: [],
     inTime: new Set(),
-    isNoted: (draw, notes) => isNoted(draw, notes, manifest, simulatedSignatures),
-    isBallot: (ballot) => isBallotOf(file, ballot, signers, signatures, isSignedCheaply),
+    isNoted: (draw, notes) => isAcknowledgedByQuorum(draw, notes, manifest, simulatedSignatures),
+    isBallot: (ballot) => isValidBallot(file, ballot, signers, signatures, isSignedCheaply),
     trace: (what) => trace(`${time.nowMs.toFixed(1).padStart(9)}  ${what()}`),
   }
 }

@@ -1,28 +1,28 @@
 /** Plays the polls of many seeds on one thread, since each takes only a few milliseconds. */
 
-import { type PollEnding, playPoll } from './play-poll.js'
+import { type PollResult, playPoll } from './play-poll.js'
 import type { PollFault } from './poll-faults.js'
-import { makePoll, type PollScenario } from './poll-scenario.js'
+import { makePollScenario, type PollScenario } from './poll-scenario.js'
 
-export interface PollWish {
+export interface PollRunOptions {
   readonly members?: number | undefined
   readonly planted?: PollFault | undefined
 }
 
 export interface PollSummary {
-  readonly failures: readonly PollEnding[]
+  readonly failures: readonly PollResult[]
   readonly lines: readonly string[]
 }
 
-export function runPolls(from: number, seeds: number, wish: PollWish): PollSummary {
-  const failures: PollEnding[] = []
+export function runPolls(from: number, seeds: number, options: PollRunOptions): PollSummary {
+  const failures: PollResult[] = []
   let counted = 0
   let others = 0
   for (let seed = from; seed < from + seeds; seed++) {
-    const ending = playPoll(makePoll(seed, wish.members), wish)
-    counted += ending.counted
-    others += ending.others
-    if (ending.broken !== undefined) failures.push(ending)
+    const result = playPoll(makePollScenario(seed, options.members), options)
+    counted += result.counted
+    others += result.others
+    if (result.broken !== undefined) failures.push(result)
   }
   const lines = [
     `polls              ${seeds}, ${counted} ballots counted, ${others} late or double`,
@@ -36,28 +36,28 @@ export function findPollFault(
   planted: PollFault,
   from: number,
   seeds: number,
-): PollEnding | undefined {
+): PollResult | undefined {
   for (let seed = from; seed < from + seeds; seed++) {
-    const scenario = makePoll(seed)
-    const ending = playPoll(scenario, { planted })
-    if (ending.broken !== undefined && playPoll(scenario).broken === undefined) return ending
+    const scenario = makePollScenario(seed)
+    const result = playPoll(scenario, { planted })
+    if (result.broken !== undefined && playPoll(scenario).broken === undefined) return result
   }
   return undefined
 }
 
 /** Shrinks a failing scenario by removing everything that the failure does not depend on. */
-export function shrinkPoll(failing: PollEnding, planted: PollFault | undefined): PollScenario {
+export function shrinkPoll(failing: PollResult, planted: PollFault | undefined): PollScenario {
   const stillFails = (one: PollScenario) =>
     playPoll(one, { planted }).broken?.promise === failing.broken?.promise
   let smallest = failing.scenario
   for (;;) {
-    const next = smaller(smallest).find(stillFails)
+    const next = smallerScenarios(smallest).find(stillFails)
     if (next === undefined) return smallest
     smallest = next
   }
 }
 
-function smaller(one: PollScenario): PollScenario[] {
+function smallerScenarios(one: PollScenario): PollScenario[] {
   const { voters, friends, crashes } = one
   return [
     ...voters.map((_, i) => ({ ...one, voters: voters.toSpliced(i, 1) })),

@@ -2,7 +2,7 @@
  * Strips metadata from HEIC and AVIF. These formats consist of nested boxes with offsets from the start of the file, so
  * nothing can be cut out. Instead, everything that is not part of the picture is overwritten with zeros.
  */
-import { type PlainPicture, wordAt } from './plain-picture.js'
+import { type StrippedPicture, asciiAt } from './plain-picture.js'
 
 interface Box {
   readonly type: string
@@ -20,26 +20,26 @@ interface Extent {
 }
 
 /** The item types of coded images, and of images that are derived from others. */
-const pictures = new Set([
+const imageItemTypes = new Set([
   ...['hvc1', 'hev1', 'lhv1', 'av01', 'avc1', 'vvc1'],
   ...['grid', 'iovl', 'iden', 'tmap'],
 ])
 /** The item types of metadata: Exif, XMP and links. */
-const notes = new Set(['Exif', 'mime', 'uri '])
-const keptOutside = new Set(['ftyp', 'meta', 'mdat'])
+const metadataItemTypes = new Set(['Exif', 'mime', 'uri '])
+const keptTopLevelBoxes = new Set(['ftyp', 'meta', 'mdat'])
 const keptInMeta = new Set([
   ...['hdlr', 'pitm', 'iinf', 'iloc', 'iref', 'iprp', 'idat', 'dinf', 'grpl'],
 ])
 /** The properties that hold metadata: descriptions, timestamps and vendor-specific data. */
-const tellingProperties = new Set(['udes', 'crtt', 'mdft', 'uuid'])
+const metadataProperties = new Set(['udes', 'crtt', 'mdft', 'uuid'])
 /** An Exif item with only the header offset, the byte order and an empty list of tags. Some programs expect these. */
 const emptyExif = Uint8Array.of(0, 0, 0, 0, 0x4d, 0x4d, 0, 0x2a, 0, 0, 0, 8, 0, 0, 0, 0, 0, 0)
 
 /** Returns the picture without metadata, or undefined if it is damaged, animated, or has an unsupported structure. */
-export function plainHeif(given: Uint8Array): PlainPicture | undefined {
+export function stripHeif(given: Uint8Array): StrippedPicture | undefined {
   const content = given.slice()
   try {
-    const end = clear(content)
+    const end = zeroMetadata(content)
     return end === undefined ? undefined : { parts: [content.subarray(0, end)], end: given.length }
   } catch (error) {
     // A size or offset points outside the file.
@@ -51,7 +51,7 @@ export function plainHeif(given: Uint8Array): PlainPicture | undefined {
 /**
  * Zeroes the metadata in place. Returns the end of the last needed box, or undefined if the structure is not supported.
  */
-function clear(content: Uint8Array): number | undefined {
+function zeroMetadata(content: Uint8Array): number | undefined {
   const view = new DataView(content.buffer)
   const outside = boxesIn(view, 0, content.length)
   const meta = outside.filter(({ type }) => type === 'meta')
@@ -59,19 +59,19 @@ function clear(content: Uint8Array): number | undefined {
   if (only === undefined || meta.length > 1) return undefined
   if (outside.some(({ type }) => type === 'moov' || type === 'moof')) return undefined
   const inside = boxesIn(view, only.from + 4, only.to)
-  const one = (type: string) => inside.find((box) => box.type === type)
-  const [info, location, data, properties] = [one('iinf'), one('iloc'), one('idat'), one('iprp')]
+  const findBox = (type: string) => inside.find((box) => box.type === type)
+  const [info, location, data, properties] = [findBox('iinf'), findBox('iloc'), findBox('idat'), findBox('iprp')]
   if (info === undefined || location === undefined || properties === undefined) return undefined
   const types = itemTypes(view, info)
   const extents = extentsIn(view, location, data)
   if (types === undefined || extents === undefined) return undefined
-  if ([...types.values()].some((type) => !pictures.has(type) && !notes.has(type))) return undefined
+  if ([...types.values()].some((type) => !imageItemTypes.has(type) && !metadataItemTypes.has(type))) return undefined
 
   const stores = [...outside.filter(({ type }) => type === 'mdat'), ...(data ? [data] : [])]
   const isStored = ({ from, to }: Extent) =>
     stores.some((store) => from >= store.from && to <= store.to)
   if (!extents.every((extent) => types.has(extent.item) && isStored(extent))) return undefined
-  const needed = extents.filter(({ item }) => pictures.has(types.get(item) ?? ''))
+  const needed = extents.filter(({ item }) => imageItemTypes.has(types.get(item) ?? ''))
   for (const store of stores) clearBetween(content, store, needed)
   for (const { item, from, to } of extents) {
     if (types.get(item) === 'Exif' && to - from >= emptyExif.length) content.set(emptyExif, from)
@@ -80,10 +80,10 @@ function clear(content: Uint8Array): number | undefined {
   const described = lists
     .filter(({ type }) => type === 'ipco')
     .flatMap(({ from, to }) => boxesIn(view, from, to))
-  for (const box of described) if (tellingProperties.has(box.type)) free(content, box)
-  for (const box of inside) if (!keptInMeta.has(box.type)) free(content, box)
-  for (const box of outside) if (!keptOutside.has(box.type)) free(content, box)
-  return outside.findLast(({ type }) => keptOutside.has(type))?.to
+  for (const box of described) if (metadataProperties.has(box.type)) freeBox(content, box)
+  for (const box of inside) if (!keptInMeta.has(box.type)) freeBox(content, box)
+  for (const box of outside) if (!keptTopLevelBoxes.has(box.type)) freeBox(content, box)
+  return outside.findLast(({ type }) => keptTopLevelBoxes.has(type))?.to
 }
 
 /**
@@ -93,12 +93,12 @@ function clear(content: Uint8Array): number | undefined {
 function boxesIn(view: DataView, from: number, to: number): Box[] {
   const boxes: Box[] = []
   for (let at = from; at < to; ) {
-    const said = view.getUint32(at)
+    const statedSize = view.getUint32(at)
     // A size of 1 means that a 64-bit size follows, and 0 that the box extends to the end.
-    const size = said === 1 ? Number(view.getBigUint64(at + 8)) : said === 0 ? to - at : said
-    const box = { at, from: at + (said === 1 ? 16 : 8), to: at + size }
+    const size = statedSize === 1 ? Number(view.getBigUint64(at + 8)) : statedSize === 0 ? to - at : statedSize
+    const box = { at, from: at + (statedSize === 1 ? 16 : 8), to: at + size }
     if (box.from > box.to || box.to > to) throw new RangeError('A box ends outside.')
-    const type = wordAt(new Uint8Array(view.buffer), at + 4, 4)
+    const type = asciiAt(new Uint8Array(view.buffer), at + 4, 4)
     boxes.push({ ...box, type })
     at = box.to
   }
@@ -114,7 +114,7 @@ function itemTypes(view: DataView, { from, to }: Box): Map<number, string> | und
     if (entry.type !== 'infe' || (version !== 2 && version !== 3)) return undefined
     const at = entry.from + 4
     const item = version === 2 ? view.getUint16(at) : view.getUint32(at)
-    types.set(item, wordAt(new Uint8Array(view.buffer), at + (version === 2 ? 4 : 6), 4))
+    types.set(item, asciiAt(new Uint8Array(view.buffer), at + (version === 2 ? 4 : 6), 4))
   }
   return types
 }
@@ -134,7 +134,7 @@ function extentsIn(view: DataView, { from }: Box, data: Box | undefined): Extent
   const version = view.getUint8(from)
   if (version > 2) return undefined
   const [sizes, more] = [next(1), next(1)]
-  const [placeBytes, lengthBytes, baseBytes] = [sizes >> 4, sizes & 15, more >> 4]
+  const [offsetBytes, lengthBytes, baseBytes] = [sizes >> 4, sizes & 15, more >> 4]
   const indexBytes = version === 0 ? 0 : more & 15
   const idBytes = version === 2 ? 4 : 2
   const extents: Extent[] = []
@@ -147,7 +147,7 @@ function extentsIn(view: DataView, { from }: Box, data: Box | undefined): Extent
     const base = begin + next(baseBytes)
     for (let parts = next(2); parts > 0; parts--) {
       next(indexBytes)
-      const start = base + next(placeBytes)
+      const start = base + next(offsetBytes)
       const length = next(lengthBytes)
       if (length === 0) return undefined
       extents.push({ item, from: start, to: start + length })
@@ -167,7 +167,7 @@ function clearBetween(content: Uint8Array, store: Box, needed: readonly Extent[]
 }
 
 /** Turns a box into a zeroed `free` box, which decoders skip. */
-function free(content: Uint8Array, { at, from, to }: Box): void {
+function freeBox(content: Uint8Array, { at, from, to }: Box): void {
   content.set([0x66, 0x72, 0x65, 0x65], at + 4)
   content.fill(0, from, to)
 }

@@ -3,18 +3,18 @@
  * editors.
  */
 import { asciiBytes, concatBytes } from '../../../../proto/basics/bytes.js'
-import { type PlainPicture, wordAt } from './plain-picture.js'
-import { exifOfTurn, turnIn } from './turn.js'
+import { type StrippedPicture, asciiAt } from './plain-picture.js'
+import { encodeOrientationExif, readOrientation } from './turn.js'
 
-const scanBegins = 0xda
-const pictureEnds = 0xd9
+const startOfScan = 0xda
+const endOfImage = 0xd9
 const comment = 0xfe
-const exifWord = 'Exif\0\0'
+const exifPrefix = 'Exif\0\0'
 /** The length of a JFIF segment, which states the pixel density, without the thumbnail that may follow. */
 const jfifBytes = 18
 
 /** Returns the picture without metadata, or undefined if it is damaged or not a JPEG. */
-export function plainJpeg(content: Uint8Array): PlainPicture | undefined {
+export function stripJpeg(content: Uint8Array): StrippedPicture | undefined {
   const parts = [content.subarray(0, 2)]
   let [hasFrame, hasScan, hasExif] = [false, false, false]
   let at = 2
@@ -26,7 +26,7 @@ export function plainJpeg(content: Uint8Array): PlainPicture | undefined {
       at += 1
       continue
     }
-    if (marker === pictureEnds) {
+    if (marker === endOfImage) {
       parts.push(content.subarray(at, at + 2))
       return hasScan ? { parts, end: at + 2 } : undefined
     }
@@ -39,15 +39,15 @@ export function plainJpeg(content: Uint8Array): PlainPicture | undefined {
     // The markers 0xc0 to 0xcf start a frame, except for these three, which hold tables or are reserved.
     hasFrame ||= marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker)
     at = end
-    if (marker === scanBegins) {
+    if (marker === startOfScan) {
       if (!hasFrame) return undefined
       hasScan = true
       at = scanEnd(content, end)
       parts.push(segment, content.subarray(end, at))
-    } else if (marker === 0xe1 && wordAt(segment, 4, 6) === exifWord) {
-      if (!hasExif) parts.push(turnSegment(segment))
+    } else if (marker === 0xe1 && asciiAt(segment, 4, 6) === exifPrefix) {
+      if (!hasExif) parts.push(orientationSegment(segment))
       hasExif = true
-    } else parts.push(plainSegment(marker, segment))
+    } else parts.push(stripSegment(marker, segment))
   }
   // A truncated picture is kept, because viewers show the part that exists.
   return hasScan ? { parts, end: content.length } : undefined
@@ -64,24 +64,24 @@ function scanEnd(content: Uint8Array, from: number): number {
 
 const nothing = new Uint8Array()
 
-function turnSegment(segment: Uint8Array): Uint8Array {
-  const exif = exifOfTurn(turnIn(segment.subarray(10)))
+function orientationSegment(segment: Uint8Array): Uint8Array {
+  const exif = encodeOrientationExif(readOrientation(segment.subarray(10)))
   if (exif === undefined) return nothing
-  const head = Uint8Array.of(0xff, 0xe1, 0, 2 + exifWord.length + exif.length)
-  return concatBytes(head, asciiBytes(exifWord), exif)
+  const head = Uint8Array.of(0xff, 0xe1, 0, 2 + exifPrefix.length + exif.length)
+  return concatBytes(head, asciiBytes(exifPrefix), exif)
 }
 
 /** Returns the part of a segment that the picture needs to look the same, which may be nothing. */
-function plainSegment(marker: number, segment: Uint8Array): Uint8Array {
-  const isFree = (marker >= 0xe0 && marker <= 0xef) || marker === comment
-  if (!isFree) return segment
-  if (marker === 0xe0 && wordAt(segment, 4, 5) === 'JFIF\0' && segment.length >= jfifBytes) {
+function stripSegment(marker: number, segment: Uint8Array): Uint8Array {
+  const mayBeMetadata = (marker >= 0xe0 && marker <= 0xef) || marker === comment
+  if (!mayBeMetadata) return segment
+  if (marker === 0xe0 && asciiAt(segment, 4, 5) === 'JFIF\0' && segment.length >= jfifBytes) {
     const plain = segment.slice(0, jfifBytes)
     plain.set([0, jfifBytes - 2], 2)
     plain.set([0, 0], jfifBytes - 2)
     return plain
   }
-  const isProfile = marker === 0xe2 && wordAt(segment, 4, 12) === 'ICC_PROFILE\0'
-  const isColours = marker === 0xee && wordAt(segment, 4, 5) === 'Adobe'
+  const isProfile = marker === 0xe2 && asciiAt(segment, 4, 12) === 'ICC_PROFILE\0'
+  const isColours = marker === 0xee && asciiAt(segment, 4, 5) === 'Adobe'
   return isProfile || isColours ? segment : nothing
 }

@@ -3,18 +3,18 @@
  * states the total size.
  */
 import { asciiBytes, concatBytes } from '../../../../proto/basics/bytes.js'
-import { type PlainPicture, wordAt } from './plain-picture.js'
-import { exifOfTurn, turnIn } from './turn.js'
+import { type StrippedPicture, asciiAt } from './plain-picture.js'
+import { encodeOrientationExif, readOrientation } from './turn.js'
 
-const kept = new Set(['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF', 'ICCP'])
+const keptChunks = new Set(['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF', 'ICCP'])
 const headBytes = 12
 /** The bits in the first byte of `VP8X` that announce Exif and XMP chunks. */
 const flags = { exif: 0x08, xmp: 0x04 }
 
 /** Returns the picture without metadata, or undefined if it is damaged or not a WebP. */
-export function plainWebp(content: Uint8Array): PlainPicture | undefined {
+export function stripWebp(content: Uint8Array): StrippedPicture | undefined {
   const view = new DataView(content.buffer, content.byteOffset, content.length)
-  if (content.length < headBytes || wordAt(content, 0, 4) !== 'RIFF') return undefined
+  if (content.length < headBytes || asciiAt(content, 0, 4) !== 'RIFF') return undefined
   const end = 8 + view.getUint32(4, true)
   if (end > content.length) return undefined
   const chunks: Uint8Array[] = []
@@ -23,12 +23,12 @@ export function plainWebp(content: Uint8Array): PlainPicture | undefined {
   for (let at = headBytes; at < end; ) {
     if (at + 8 > end) return undefined
     const size = view.getUint32(at + 4, true)
-    const name = wordAt(content, at, 4)
+    const name = asciiAt(content, at, 4)
     if (at + 8 + size > end) return undefined
     // Each chunk begins at an even offset.
     const next = Math.min(end, at + 8 + size + (size % 2))
-    if (name === 'EXIF') exif ??= turnChunk(content.subarray(at + 8, at + 8 + size))
-    else if (kept.has(name)) {
+    if (name === 'EXIF') exif ??= orientationChunk(content.subarray(at + 8, at + 8 + size))
+    else if (keptChunks.has(name)) {
       const chunk = content.slice(at, next)
       if (name === 'VP8X') extended = chunk
       chunks.push(chunk)
@@ -45,10 +45,10 @@ export function plainWebp(content: Uint8Array): PlainPicture | undefined {
   return { parts: [asciiBytes('RIFF'), littleEndian(body.length), body], end }
 }
 
-function turnChunk(given: Uint8Array): Uint8Array {
+function orientationChunk(given: Uint8Array): Uint8Array {
   // Some programs prepend the `Exif` prefix that JPEG uses.
-  const begin = wordAt(given, 0, 4) === 'Exif' ? 6 : 0
-  const exif = exifOfTurn(turnIn(given.subarray(begin)))
+  const begin = asciiAt(given, 0, 4) === 'Exif' ? 6 : 0
+  const exif = encodeOrientationExif(readOrientation(given.subarray(begin)))
   if (exif === undefined) return new Uint8Array()
   return concatBytes(asciiBytes('EXIF'), littleEndian(exif.length), exif)
 }

@@ -2,63 +2,63 @@
 import { concatBytes, plainBytes } from '../../../../proto/basics/bytes.js'
 import { ClientError } from '../../../core/errors.js'
 import { mediaTypeOf, unknownMediaType } from '../media-type.js'
-import { plainHeif } from './plain-heif.js'
-import { plainJpeg } from './plain-jpeg.js'
-import type { PlainPicture } from './plain-picture.js'
-import { plainPng } from './plain-png.js'
-import { plainWebp } from './plain-webp.js'
+import { stripHeif } from './plain-heif.js'
+import { stripJpeg } from './plain-jpeg.js'
+import type { StrippedPicture } from './plain-picture.js'
+import { stripPng } from './plain-png.js'
+import { stripWebp } from './plain-webp.js'
 
-const ways: Readonly<Record<string, (content: Uint8Array) => PlainPicture | undefined>> = {
-  'image/jpeg': plainJpeg,
-  'image/png': plainPng,
-  'image/webp': plainWebp,
-  'image/heic': plainHeif,
-  'image/avif': plainHeif,
+const strippers: Readonly<Record<string, (content: Uint8Array) => StrippedPicture | undefined>> = {
+  'image/jpeg': stripJpeg,
+  'image/png': stripPng,
+  'image/webp': stripWebp,
+  'image/heic': stripHeif,
+  'image/avif': stripHeif,
 }
 
 /** The byte sequences with which Exif, XMP and Photoshop metadata begin, in any container. */
-const beginnings = ['II*\0\x08\0\0\0', 'MM\0*\0\0\0\x08', 'http://ns.adobe.com/', 'Photoshop 3.0\0']
+const metadataSignatures = ['II*\0\x08\0\0\0', 'MM\0*\0\0\0\x08', 'http://ns.adobe.com/', 'Photoshop 3.0\0']
 /** The maximum size of unrecognised data after a picture that is assumed to be the camera's own metadata. */
-const cameraNotesMax = 65_536
+const cameraTrailerBytesMax = 65_536
 
 /**
  * Returns a picture without its metadata. Content that is not a picture, or only resembles one, is returned unchanged.
  * @throws ClientError `invalid-input` if the picture may have metadata that cannot be removed reliably
  */
-export function withoutDetails(given: Uint8Array): Uint8Array {
+export function stripMetadata(given: Uint8Array): Uint8Array {
   // `slice` of a Node.js Buffer does not copy, unlike that of a plain Uint8Array.
   const content = plainBytes(given)
   const type = mediaTypeOf(content)
-  const plain = Object.hasOwn(ways, type) ? ways[type]?.(content) : undefined
-  if (plain !== undefined) {
-    if (isOfCamera(content.subarray(plain.end))) return concatBytes(...plain.parts)
-    throw tellingError('This picture contains another file, which would be lost')
+  const stripped = Object.hasOwn(strippers, type) ? strippers[type]?.(content) : undefined
+  if (stripped !== undefined) {
+    if (isCameraTrailer(content.subarray(stripped.end))) return concatBytes(...stripped.parts)
+    throw cannotStripError('This picture contains another file, which would be lost')
   }
-  if (Object.hasOwn(ways, type) && mayTell(content)) {
-    throw tellingError('This picture is damaged or has an unusual format')
+  if (Object.hasOwn(strippers, type) && mayContainMetadata(content)) {
+    throw cannotStripError('This picture is damaged or has an unusual format')
   }
   return content
 }
 
-function tellingError(reason: string): ClientError {
-  const sentence = `${reason}, so Rookery cannot remove its location. Save it again as JPEG, or send it with all details: rookery send --keep-details, or keepDetails in a program.`
-  return new ClientError('invalid-input', sentence)
+function cannotStripError(reason: string): ClientError {
+  const message = `${reason}, so Rookery cannot remove its location. Save it again as JPEG, or send it with all details: rookery send --keep-details, or keepDetails in a program.`
+  return new ClientError('invalid-input', message)
 }
 
-function mayTell(content: Uint8Array): boolean {
+function mayContainMetadata(content: Uint8Array): boolean {
   // Latin-1 maps each byte to one character, and leaves the bytes below 128 unchanged.
   const text = new TextDecoder('latin1').decode(content)
-  return beginnings.some((beginning) => text.includes(beginning))
+  return metadataSignatures.some((signature) => text.includes(signature))
 }
 
 /** Whether the data after a picture was appended by the camera: a video, further pictures, or metadata. */
-function isOfCamera(rest: Uint8Array): boolean {
+function isCameraTrailer(rest: Uint8Array): boolean {
   const begin = rest.findIndex((byte) => byte !== 0)
   if (begin === -1) return true
   const type = mediaTypeOf(rest.subarray(begin))
   const isMedia = /^(?:image|video)\//.test(type) || mediaTypeOf(rest).startsWith('video/')
   // Samsung ends its trailer, which may contain a video, with `SEFT`.
   const isSamsung = new TextDecoder('latin1').decode(rest.subarray(-4)) === 'SEFT'
-  const isSmall = rest.length <= cameraNotesMax && [unknownMediaType, 'text/plain'].includes(type)
+  const isSmall = rest.length <= cameraTrailerBytesMax && [unknownMediaType, 'text/plain'].includes(type)
   return isMedia || isSamsung || isSmall
 }

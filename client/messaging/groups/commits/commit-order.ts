@@ -8,14 +8,14 @@ import { devicesMax } from '../../../../proto/limits.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { ClientError } from '../../../core/errors.js'
 import { decodeInner } from '../../content/envelope-content.js'
-import { open } from '../../envelope/envelope.js'
+import { openEnvelope } from '../../envelope/envelope.js'
 import { epochKey } from '../../mls/epoch-key.js'
 import { decodeGroup, type Group } from '../../mls/group.js'
-import { orderOf } from '../../mls/order.js'
-import { unprovenMax } from '../../runtime/limits.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
-import { sealLetter } from '../../send/letters.js'
-import type { GroupRow, OrderedPart, PendingRow, UnprovenRow } from '../../store/message-store.js'
+import { nextCommitOrder } from '../../mls/order.js'
+import { unprovenCommitsMax } from '../../runtime/limits.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import { sealEnvelopeFor } from '../../send/letters.js'
+import type { GroupRow, StoredCommitEnvelope, PendingCommitRow, UnprovenCommitRow } from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
 import { dropCommits } from '../group-states.js'
 
@@ -24,29 +24,29 @@ import { dropCommits } from '../group-states.js'
  * that way. It is also sealed for the epoch key, so that any member who loses the slot to this commit can open it.
  * @param group The state before the commit.
  */
-export async function sealForOrder(
-  parts: MessengerParts,
+export async function sealForSequencer(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
   group: Group,
   message: Uint8Array,
-): Promise<OrderedPart> {
-  const { publicKey } = await epochKey(parts.engine, group)
+): Promise<StoredCommitEnvelope> {
+  const { publicKey } = await epochKey(deps.engine, group)
   const leaves = row.members.filter(({ name }) => name === row.creator)
   const listed = transaction.find('contacts', row.creator)?.devices ?? []
   const devices = leaves.length > 0 ? leaves.map(({ deviceKey }) => deviceKey) : listed
   const readers = [publicKey, ...devices].slice(0, devicesMax)
-  const letter = await sealLetter(parts, row.creator, readers, message)
-  return { ...letter, order: await orderOf(parts.engine, group) }
+  const sealed = await sealEnvelopeFor(deps, row.creator, readers, message)
+  return { ...sealed, order: await nextCommitOrder(deps.engine, group) }
 }
 
 /** Returns the identifier by which the sequencer knows the slot of a commit. */
-export function placeOf({ key, epoch, order }: PendingRow | UnprovenRow): CommitOrder {
+export function commitSlotOf({ key, epoch, order }: PendingCommitRow | UnprovenCommitRow): CommitOrder {
   return order ?? { group: hexToBytes(key), epoch }
 }
 
 /** Whether the sequencer reports that the slot is taken by a commit that it no longer has. */
-export function isForgotten(error: unknown): boolean {
+export function isSlotForgotten(error: unknown): boolean {
   return error instanceof ClientError && error.details.refusal?.code === 'superseded'
 }
 
@@ -55,15 +55,15 @@ export function isForgotten(error: unknown): boolean {
  * @param group The state in the epoch of that slot.
  * @returns The winning commit, or undefined if this device cannot open it.
  */
-export async function openOrdered(
-  parts: MessengerParts,
+export async function openWinningCommit(
+  deps: MessengerDeps,
   group: Group,
   creator: string,
   envelope: Uint8Array,
 ): Promise<Uint8Array | undefined> {
-  const { opener } = await epochKey(parts.engine, group)
-  const recipient = { federationId: parts.federationId, name: creator }
-  const bytes = await open(envelope, recipient, [opener, parts.opener])
+  const { opener } = await epochKey(deps.engine, group)
+  const recipient = { federationId: deps.federationId, name: creator }
+  const bytes = await openEnvelope(envelope, recipient, [opener, deps.opener])
   const inner = bytes && decodeInner(bytes)
   return inner?.kind === 'mls' ? inner.message : undefined
 }
@@ -74,27 +74,27 @@ export async function openOrdered(
  * @param row The group before the commit. The stored MLS state must still be that of this epoch.
  * @param isHeld True if the commit is not applied until it is confirmed.
  */
-export async function unprovenOf(
-  parts: MessengerParts,
+export async function unconfirmedCommitOf(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
   message: Uint8Array,
   isHeld: boolean,
-): Promise<UnprovenRow> {
+): Promise<UnprovenCommitRow> {
   const { key, epoch } = row
-  const before = await stateOf(transaction, key)
-  const letter = await sealForOrder(
-    parts,
+  const before = await readGroupState(transaction, key)
+  const sealed = await sealForSequencer(
+    deps,
     transaction,
     row,
-    decodeGroup(parts.engine, before),
+    decodeGroup(deps.engine, before),
     message,
   )
-  const nowMs = parts.clock.nowMs()
+  const nowMs = deps.clock.nowMs()
   return {
     key,
     epoch,
-    ...letter,
+    ...sealed,
     commit: message,
     before,
     isHeld,
@@ -109,13 +109,13 @@ export async function unprovenOf(
  * Returns the record of our own commit, which the sequencer has accepted. The sequencer is asked once more later, in
  * case it gave other members a different answer.
  */
-export async function ownUnprovenOf(
-  parts: MessengerParts,
+export async function ownUnconfirmedCommitOf(
+  deps: MessengerDeps,
   transaction: Transaction,
   { key, epoch }: GroupRow,
-  { messageId, envelope, receiptKey, order, commit }: PendingRow,
-): Promise<UnprovenRow> {
-  const nowMs = parts.clock.nowMs()
+  { messageId, envelope, receiptKey, order, commit }: PendingCommitRow,
+): Promise<UnprovenCommitRow> {
+  const nowMs = deps.clock.nowMs()
   return {
     key,
     epoch,
@@ -126,14 +126,14 @@ export async function ownUnprovenOf(
     isHeld: false,
     isOwn: true,
     ...(order && { order }),
-    before: await stateOf(transaction, key),
+    before: await readGroupState(transaction, key),
     takenAtMs: nowMs,
     attempts: 0,
-    dueAtMs: nowMs + parts.timings.catchUpMs,
+    dueAtMs: nowMs + deps.timings.catchUpMs,
   }
 }
 
-async function stateOf(transaction: Transaction, key: string): Promise<Uint8Array> {
+async function readGroupState(transaction: Transaction, key: string): Promise<Uint8Array> {
   const row = await transaction.get('states', key)
   if (row === undefined) throw new Error('A group without a state.')
   return row.state
@@ -149,7 +149,7 @@ export function dropChanges(transaction: Transaction, key: string): void {
 /**
  * Makes the check of our last commit at the sequencer due at once, because a received message does not fit that commit.
  */
-export function doubt(transaction: Transaction, key: string): void {
+export function recheckOwnCommit(transaction: Transaction, key: string): void {
   const row = transaction.find('unproven', key)
   if (row?.isOwn && row.attempts === 0) transaction.put('unproven', { ...row, dueAtMs: 0 })
 }
@@ -158,7 +158,7 @@ export function doubt(transaction: Transaction, key: string): void {
  * Whether the group's last commit is by another member and not yet confirmed. This device makes no commit on top of
  * such a commit.
  */
-export function isUnproven(transaction: Pick<Transaction, 'find'>, key: string): boolean {
+export function hasUnconfirmedCommit(transaction: Pick<Transaction, 'find'>, key: string): boolean {
   return transaction.find('unproven', key)?.isOwn === false
 }
 
@@ -167,18 +167,18 @@ export function isUnproven(transaction: Pick<Transaction, 'find'>, key: string):
  * wait once the sequencer has failed to answer: an outage may last for weeks, and no new message could be read
  * meanwhile.
  */
-export function holdsNextCommit(transaction: Pick<Transaction, 'find'>, key: string): boolean {
+export function mustDeferNextCommit(transaction: Pick<Transaction, 'find'>, key: string): boolean {
   const row = transaction.find('unproven', key)
   if (row === undefined || row.isOwn) return false
   const all = [row, ...(row.later ?? [])]
-  return row.attempts === 0 || all.length >= unprovenMax || all.some(({ isHeld }) => isHeld)
+  return row.attempts === 0 || all.length >= unprovenCommitsMax || all.some(({ isHeld }) => isHeld)
 }
 
 /**
  * Appends a commit to the chain of unconfirmed commits.
  * @param earlier The commit that was unconfirmed when `next` arrived, if any.
  */
-export function withLater(earlier: UnprovenRow | undefined, next: UnprovenRow): UnprovenRow {
+export function appendUnconfirmed(earlier: UnprovenCommitRow | undefined, next: UnprovenCommitRow): UnprovenCommitRow {
   if (earlier === undefined || earlier.isOwn) return next
   return { ...earlier, later: [...(earlier.later ?? []), next] }
 }

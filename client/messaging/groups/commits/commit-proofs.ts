@@ -5,123 +5,123 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import type { Ordered } from '../../mail/mail.js'
-import { decodeGroup, describe } from '../../mls/group.js'
-import { type Commit, receive } from '../../mls/messages.js'
+import type { OrderedPostResult } from '../../mail/mail.js'
+import { decodeGroup, describeGroup } from '../../mls/group.js'
+import { type ReceivedCommit, receive } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
-  canRepeat,
-  delayMsMaxOf,
-  dueWithin,
-  type MessengerParts,
-  repeatAtMs,
-  sentenceOf,
+  isRetryable,
+  longestRetryDelayMs,
+  clampDueTime,
+  type MessengerDeps,
+  retryAtMs,
+  errorMessageOf,
 } from '../../runtime/messenger-parts.js'
-import { stepAsking } from '../../runtime/step-asking.js'
+import { stepWithLookups } from '../../runtime/step-asking.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { putLetters } from '../../send/letters.js'
-import { queueText } from '../../send/outgoing-messages.js'
-import type { GroupRow, OutboxRow, UnprovenRow } from '../../store/message-store.js'
+import { queueEnvelopes } from '../../send/letters.js'
+import { queueMessage } from '../../send/outgoing-messages.js'
+import type { GroupRow, OutboxRow, UnprovenCommitRow } from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
-import { leavesOf, openGroup } from '../group-states.js'
-import { byName } from '../new-group.js'
-import { isOnlyUpdating, putChange } from '../pending-changes.js'
-import { fallBehind } from '../resync/doubts.js'
-import { isKeptUpdate } from '../resync/missed-updates.js'
-import { isForgotten, openOrdered } from './commit-order.js'
-import { askForSlot } from './commit-slots.js'
-import { takeCommit, wake } from './commits-of-others.js'
-import { goOnElsewhere, needsMembers, silentSinceMs } from './left-sequencer.js'
+import { memberDevicesOf, loadGroup } from '../group-states.js'
+import { deviceKeysByName } from '../new-group.js'
+import { isOnlyLeafUpdatePending, queueGroupChange } from '../pending-changes.js'
+import { markStateStale } from '../resync/doubts.js'
+import { isKeptLeafUpdate } from '../resync/missed-updates.js'
+import { isSlotForgotten, openWinningCommit } from './commit-order.js'
+import { claimSlot } from './commit-slots.js'
+import { applyCommit, retryWaitingMessages } from './commits-of-others.js'
+import { recreateIfSequencerGone, needsMembers, silentSinceMs } from './left-sequencer.js'
 
-export function dueProofs(parts: MessengerParts): WorkQueue[] {
-  const delayMsMax = delayMsMaxOf(parts.timings)
-  return parts.transactions.list('unproven').map(({ key, dueAtMs }) => {
-    return { queue: key, dueAtMs: dueWithin(parts, dueAtMs, delayMsMax) }
+export function dueCommitConfirmations(deps: MessengerDeps): WorkQueue[] {
+  const delayMsMax = longestRetryDelayMs(deps.timings)
+  return deps.transactions.list('unproven').map(({ key, dueAtMs }) => {
+    return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
   })
 }
 
-export async function runProofs(parts: MessengerParts, key: string): Promise<void> {
-  const row = parts.transactions.find('unproven', key)
-  const group = parts.transactions.find('groups', key)
+export async function runCommitConfirmation(deps: MessengerDeps, key: string): Promise<void> {
+  const row = deps.transactions.find('unproven', key)
+  const group = deps.transactions.find('groups', key)
   if (row === undefined || group === undefined) return
-  const { signal } = parts
+  const { signal } = deps
   try {
-    const ordered = await askForSlot(parts, group, row)
-    await stepAsking(parts, (transaction) => takeAnswer(parts, transaction, row, ordered))
+    const ordered = await claimSlot(deps, group, row)
+    await stepWithLookups(deps, (transaction) => handleSequencerAnswer(deps, transaction, row, ordered))
   } catch (error) {
     if (signal.aborted) return
-    if (isForgotten(error))
-      return parts.transactions.step((transaction) => takeProof(parts, transaction, row))
-    const sinceMs = silentSinceMs(parts, error, row.silentSinceMs)
+    if (isSlotForgotten(error))
+      return deps.transactions.step((transaction) => markConfirmed(deps, transaction, row))
+    const sinceMs = silentSinceMs(deps, error, row.silentSinceMs)
     // Our own changes wait for this confirmation, so they would never find out by themselves that the sequencer is
     // gone.
     const isBlocking =
-      !row.isOwn && parts.transactions.list('wishes').some((one) => one.group === key)
-    if ((isBlocking && (await goOnElsewhere(parts, group, error, sinceMs))) || signal.aborted)
+      !row.isOwn && deps.transactions.list('wishes').some((one) => one.group === key)
+    if ((isBlocking && (await recreateIfSequencerGone(deps, group, error, sinceMs))) || signal.aborted)
       return
-    if (needsMembers(parts, group, error, sinceMs))
-      await parts.transactions.step(async (transaction) => fallBehind(parts, transaction, key))
-    await putOff(parts, { ...row, silentSinceMs: sinceMs }, canRepeat(error), sentenceOf(error))
+    if (needsMembers(deps, group, error, sinceMs))
+      await deps.transactions.step(async (transaction) => markStateStale(deps, transaction, key))
+    await postponeConfirmation(deps, { ...row, silentSinceMs: sinceMs }, isRetryable(error), errorMessageOf(error))
   }
 }
 
-async function takeAnswer(
-  parts: MessengerParts,
+async function handleSequencerAnswer(
+  deps: MessengerDeps,
   transaction: Transaction,
-  row: UnprovenRow,
-  ordered: Ordered,
+  row: UnprovenCommitRow,
+  ordered: OrderedPostResult,
 ): Promise<void> {
-  const group = currentOf(transaction, row)
+  const group = groupIfStillUnconfirmed(transaction, row)
   if (group === undefined) return
   if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, row.messageId)) {
     // The slot was free, so the committer had not sent the commit to the sequencer, and perhaps not to the other
     // members.
-    if (!row.isOwn) await tell(parts, transaction, row, group)
-    return takeProof(parts, transaction, row)
+    if (!row.isOwn) await forwardCommit(deps, transaction, row, group)
+    return markConfirmed(deps, transaction, row)
   }
-  const before = decodeGroup(parts.engine, row.before)
-  const winner = await openOrdered(parts, before, group.creator, ordered.envelope)
+  const before = decodeGroup(deps.engine, row.before)
+  const winner = await openWinningCommit(deps, before, group.creator, ordered.envelope)
   if (winner !== undefined && equalBytes(winner, row.commit))
-    return takeProof(parts, transaction, row)
-  const received = winner && (await receive(parts.engine, before, winner))
-  if (received?.kind === 'commit') return goBack(parts, transaction, row, group, received)
+    return markConfirmed(deps, transaction, row)
+  const received = winner && (await receive(deps.engine, before, winner))
+  if (received?.kind === 'commit') return rollBack(deps, transaction, row, group, received)
   transaction.remove('unproven', row.key)
   // The winning commit belongs to another branch. A member on that branch can add this device again.
-  fallBehind(parts, transaction, row.key)
+  markStateStale(deps, transaction, row.key)
 }
 
 /**
  * Replaces a commit that lost its slot with the winner, and resends the messages that were encrypted since.
  * @param received The winning commit, processed in the state before the losing one.
  */
-async function goBack(
-  parts: MessengerParts,
+async function rollBack(
+  deps: MessengerDeps,
   transaction: Transaction,
-  row: UnprovenRow,
+  row: UnprovenCommitRow,
   group: GroupRow,
-  received: Commit,
+  received: ReceivedCommit,
 ): Promise<void> {
-  const lost = row.isHeld ? [] : lettersSince(transaction, row)
-  for (const letter of lost) transaction.remove('outbox', letter.key)
+  const lost = row.isHeld ? [] : envelopesSince(transaction, row)
+  for (const outboxRow of lost) transaction.remove('outbox', outboxRow.key)
   if (!row.isHeld) {
     const sentence = `The last change of this group was replaced by another one (number ${row.epoch}).`
     const { conversation } = group
     transaction.tell({ kind: 'warning', code: 'change-undone', sentence, conversation })
   }
-  const { members, roles } = describe(decodeGroup(parts.engine, row.before))
+  const { members, roles } = describeGroup(decodeGroup(deps.engine, row.before))
   const { roles: _, ...rest } = group
   const origin = { ...rest, members, ...(roles && { roles }) }
-  await takeCommit(parts, transaction, group, received, { origin })
+  await applyCommit(deps, transaction, group, received, { origin })
   if (transaction.find('groups', row.key) === undefined) return
-  if (row.isOwn) putChangesAgain(parts, transaction, row, group)
-  for (const letter of lost) await resend(parts, transaction, letter)
+  if (row.isOwn) requeueChanges(deps, transaction, row, group)
+  for (const outboxRow of lost) await resendAfterRollback(deps, transaction, outboxRow)
 }
 
 /** Returns the group, if the commit that the sequencer was asked about is still its first unconfirmed one. */
-function currentOf(
+function groupIfStillUnconfirmed(
   transaction: Transaction,
-  { key, messageId }: UnprovenRow,
+  { key, messageId }: UnprovenCommitRow,
 ): GroupRow | undefined {
   const current = transaction.find('unproven', key)
   const isSame = current !== undefined && equalBytes(current.messageId, messageId)
@@ -129,43 +129,43 @@ function currentOf(
 }
 
 /** Marks a commit as confirmed, applies it if it was deferred, and retries the messages that waited for it. */
-async function takeProof(
-  parts: MessengerParts,
+async function markConfirmed(
+  deps: MessengerDeps,
   transaction: Transaction,
-  row: UnprovenRow,
+  row: UnprovenCommitRow,
 ): Promise<void> {
-  const group = currentOf(transaction, row)
+  const group = groupIfStillUnconfirmed(transaction, row)
   if (group === undefined) return
   const [next, ...later] = transaction.find('unproven', row.key)?.later ?? []
   if (next === undefined) transaction.remove('unproven', row.key)
   else transaction.put('unproven', { ...next, ...(later.length > 0 && { later }) })
-  wake(transaction, row.key)
+  retryWaitingMessages(transaction, row.key)
   if (!row.isHeld) return
   const received = await receive(
-    parts.engine,
-    await openGroup(parts, transaction, row.key),
+    deps.engine,
+    await loadGroup(deps, transaction, row.key),
     row.commit,
   )
-  if (received.kind === 'commit') await takeCommit(parts, transaction, group, received)
+  if (received.kind === 'commit') await applyCommit(deps, transaction, group, received)
 }
 
 /** Forwards a commit to all members but the creator, whose mailbox got it through the sequencer. */
-async function tell(
-  parts: MessengerParts,
+async function forwardCommit(
+  deps: MessengerDeps,
   transaction: Transaction,
-  { commit: message, before }: UnprovenRow,
+  { commit: message, before }: UnprovenCommitRow,
   { conversation, key: group, creator }: GroupRow,
 ): Promise<void> {
-  const { members } = describe(decodeGroup(parts.engine, before))
-  const recipients = byName(members)
+  const { members } = describeGroup(decodeGroup(deps.engine, before))
+  const recipients = deviceKeysByName(members)
   recipients.delete(creator)
-  await putLetters(parts, transaction, { conversation, group, message, recipients })
+  await queueEnvelopes(deps, transaction, { conversation, group, message, recipients })
 }
 
 /**
  * Returns the envelopes queued since the commit was applied. Only members who applied the same commit can decrypt them.
  */
-function lettersSince(transaction: Transaction, { key, takenAtMs }: UnprovenRow): OutboxRow[] {
+function envelopesSince(transaction: Transaction, { key, takenAtMs }: UnprovenCommitRow): OutboxRow[] {
   return transaction.list('outbox').filter((row) => row.group === key && row.madeAtMs >= takenAtMs)
 }
 
@@ -173,22 +173,22 @@ function lettersSince(transaction: Transaction, { key, takenAtMs }: UnprovenRow)
  * Queues the additions and removals of our rolled-back commit again. Those that the winning commit has made too are
  * skipped later.
  */
-function putChangesAgain(
-  parts: MessengerParts,
+function requeueChanges(
+  deps: MessengerDeps,
   transaction: Transaction,
-  { key, before }: UnprovenRow,
+  { key, before }: UnprovenCommitRow,
   group: GroupRow,
 ): void {
-  const had = { members: describe(decodeGroup(parts.engine, before)).members }
+  const had = { members: describeGroup(decodeGroup(deps.engine, before)).members }
   const change = (want: 'add' | 'remove', from: typeof had, to: typeof had) => {
     for (const leaf of from.members) {
       const { name, deviceKey } = leaf
-      const others = leavesOf(to, name)
+      const others = memberDevicesOf(to, name)
       if (others.some((one) => equalBytes(one, deviceKey))) continue
       // A name that was added or removed as a whole is queued as a whole, so the change covers its current devices.
       const isOfDevice =
         others.length > 0 || (want === 'remove' && isOnlyUnlisted(transaction, group, leaf))
-      putChange(parts, transaction, key, { want, name, ...(isOfDevice && { deviceKey }) })
+      queueGroupChange(deps, transaction, key, { want, name, ...(isOfDevice && { deviceKey }) })
     }
   }
   change('add', { members: [...group.members] }, had)
@@ -200,38 +200,38 @@ function putChangesAgain(
  * because the group may have other members than it seemed to have when the message was written. A device that has the
  * message already recognizes its id.
  */
-async function resend(
-  parts: MessengerParts,
+async function resendAfterRollback(
+  deps: MessengerDeps,
   transaction: Transaction,
-  letter: OutboxRow,
+  outboxRow: OutboxRow,
 ): Promise<void> {
-  const { text: key, recipient } = letter
-  const group = transaction.find('groups', letter.group)
+  const { text: key, recipient } = outboxRow
+  const group = transaction.find('groups', outboxRow.group)
   const text = key === undefined ? undefined : await transaction.get('history', key)
-  if (group === undefined || text === undefined || recipient === parts.name) return
-  if (leavesOf(group, recipient).length > 0)
-    await queueText(parts, transaction, group, text, [recipient])
+  if (group === undefined || text === undefined || recipient === deps.name) return
+  if (memberDevicesOf(group, recipient).length > 0)
+    await queueMessage(deps, transaction, group, text, [recipient])
 }
 
-async function putOff(
-  parts: MessengerParts,
-  row: UnprovenRow,
+async function postponeConfirmation(
+  deps: MessengerDeps,
+  row: UnprovenCommitRow,
   isWorthRepeating: boolean,
   reason: string,
 ): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
-    const group = currentOf(transaction, row)
+  await deps.transactions.step(async (transaction) => {
+    const group = groupIfStillUnconfirmed(transaction, row)
     const current = transaction.find('unproven', row.key)
     if (group === undefined || current === undefined) return
     // An unconfirmed leaf update is reported only once a change of the user waits for it.
-    const isQuiet = isKeptUpdate(transaction, row) && isOnlyUpdating(transaction, row.key)
+    const isQuiet = isKeptLeafUpdate(transaction, row) && isOnlyLeafUpdatePending(transaction, row.key)
     const attempts = isQuiet ? Math.min(row.attempts + 1, commitTriesMax - 1) : row.attempts + 1
     const dueAtMs = isWorthRepeating
-      ? repeatAtMs(parts, attempts)
-      : parts.clock.nowMs() + parts.timings.checkMaxMs
+      ? retryAtMs(deps, attempts)
+      : deps.clock.nowMs() + deps.timings.checkMaxMs
     transaction.put('unproven', { ...current, attempts, dueAtMs, silentSinceMs: row.silentSinceMs })
     // After the first failure, the next commit no longer waits for this confirmation.
-    if (attempts === 1) wake(transaction, row.key)
+    if (attempts === 1) retryWaitingMessages(transaction, row.key)
     if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
     transaction.tell({
       kind: 'warning',

@@ -6,16 +6,16 @@ import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { sha256OfParts } from '../../../../proto/signatures/sha256.js'
 import { ClientError } from '../../../core/errors.js'
-import type { Ordered } from '../../mail/mail.js'
-import { decodeGroup, describe } from '../../mls/group.js'
+import type { OrderedPostResult } from '../../mail/mail.js'
+import { decodeGroup, describeGroup } from '../../mls/group.js'
 import { receive } from '../../mls/messages.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
-import { stepAsking } from '../../runtime/step-asking.js'
-import type { GroupRow, PendingRow, UnprovenRow } from '../../store/message-store.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import { stepWithLookups } from '../../runtime/step-asking.js'
+import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/message-store.js'
 import { isUnconfirmedAfterAbsence } from '../resync/doubts.js'
 import { isCommitAllowed, isTakeover } from '../roles/permissions.js'
-import { openOrdered, placeOf } from './commit-order.js'
-import { askForPlace } from './left-sequencer.js'
+import { openWinningCommit, commitSlotOf } from './commit-order.js'
+import { postToSequencer } from './left-sequencer.js'
 
 /**
  * The maximum number of slots that are tried per epoch, at one request each. A member who fills them all blocks every
@@ -24,7 +24,7 @@ import { askForPlace } from './left-sequencer.js'
 const slotsMax = 16
 const slotDomain = new TextEncoder().encode('rookery next slot\n')
 
-export type Slot = Ordered & {
+export type Slot = OrderedPostResult & {
   /**
    * True if earlier slots of the epoch hold forbidden commits, which shows that the sequencer has not forgotten the
    * epoch.
@@ -42,18 +42,18 @@ export type Slot = Ordered & {
  * that wins instead.
  * @throws ClientError as `postToSequencer`
  */
-export async function askForSlot(
-  parts: MessengerParts,
+export async function claimSlot(
+  deps: MessengerDeps,
   group: GroupRow,
-  commit: PendingRow | UnprovenRow,
+  commit: PendingCommitRow | UnprovenCommitRow,
 ): Promise<Slot> {
-  let order = placeOf(commit)
+  let order = commitSlotOf(commit)
   for (let slot = 0; slot < slotsMax; slot++) {
-    const ordered = await askForPlace(parts, group, { ...commit, order })
+    const ordered = await postToSequencer(deps, group, { ...commit, order })
     const isOther =
       ordered.outcome === 'conflict' && !equalBytes(ordered.messageId, commit.messageId)
     const verdict =
-      isOther && group.roles ? await judge(parts, group, commit, ordered.envelope) : 'counts'
+      isOther && group.roles ? await judge(deps, group, commit, ordered.envelope) : 'counts'
     if (verdict !== 'forbidden')
       return { ...ordered, isLater: slot > 0, isDisputed: verdict === 'disputed' }
     order = nextSlot(order)
@@ -70,24 +70,24 @@ function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
  * for.
  */
 function judge(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   group: GroupRow,
-  commit: PendingRow | UnprovenRow,
+  commit: PendingCommitRow | UnprovenCommitRow,
   envelope: Uint8Array,
 ): Promise<'counts' | 'forbidden' | 'disputed'> {
-  return stepAsking(parts, async (transaction) => {
+  return stepWithLookups(deps, async (transaction) => {
     const bytes =
       'before' in commit ? commit.before : (await transaction.get('states', group.key))?.state
     if (bytes === undefined) return 'counts'
-    const state = decodeGroup(parts.engine, bytes)
-    const { members, roles, olderDevices } = describe(state)
-    const winner = await openOrdered(parts, state, group.creator, envelope)
+    const state = decodeGroup(deps.engine, bytes)
+    const { members, roles, olderDevices } = describeGroup(state)
+    const winner = await openWinningCommit(deps, state, group.creator, envelope)
     // Another member may have offered the same commit, and it has been judged already.
     if (roles === undefined || winner === undefined || equalBytes(winner, commit.commit))
       return 'counts'
-    const received = await receive(parts.engine, state, winner)
+    const received = await receive(deps.engine, state, winner)
     const before = { ...group, members, roles, olderDevices }
-    if (received.kind !== 'commit' || isCommitAllowed(parts, transaction, before, received.summary))
+    if (received.kind !== 'commit' || isCommitAllowed(deps, transaction, before, received.summary))
       return 'counts'
     const isUnsure = !('before' in commit) && isUnconfirmedAfterAbsence(transaction, group.key)
     return isUnsure && isTakeover(roles, received.summary) ? 'disputed' : 'forbidden'

@@ -6,33 +6,33 @@
 import { describeReason } from '../../../../proto/reasons.js'
 import { pinContact } from '../../contacts/contacts.js'
 import { putNote } from '../../conversations/history.js'
-import { tellLifetime } from '../../conversations/set-lifetime.js'
+import { sendLifetime } from '../../conversations/set-lifetime.js'
 import { conversationOf } from '../../conversations/views.js'
 import type { Group } from '../../mls/group.js'
-import { type Commit, receive } from '../../mls/messages.js'
+import { type ReceivedCommit, receive } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
-import { type MessengerParts, repeatAtMs } from '../../runtime/messenger-parts.js'
+import { type MessengerDeps, retryAtMs } from '../../runtime/messenger-parts.js'
 import { replaceInvitations } from '../../send/invitations.js'
-import { tellNewOwnDevices } from '../../send/own-devices.js'
-import { resendToReturned } from '../../send/repeats.js'
-import type { GroupRow, PendingRow } from '../../store/message-store.js'
+import { syncNewOwnDevices } from '../../send/own-devices.js'
+import { resendToRejoined } from '../../send/repeats.js'
+import type { GroupRow, PendingCommitRow } from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
 import { repeatAnnouncements } from '../announced-removals.js'
-import { departureOf, followDepartures } from '../departures.js'
-import { dropCommits, dropGroup, keepGroup, namesOf, openGroup } from '../group-states.js'
+import { departureOf, handleDepartures } from '../departures.js'
+import { dropCommits, dropGroup, saveGroup, memberNamesOf, loadGroup } from '../group-states.js'
 import type { Admission } from '../join-links/admissions.js'
-import { tellLink } from '../join-links/group-link.js'
-import { settleKnocks } from '../join-links/knocks.js'
+import { sendLinkState } from '../join-links/group-link.js'
+import { settleJoinRequests } from '../join-links/knocks.js'
 import { resendToNewDevices } from '../new-devices.js'
-import { followRegistration, giveUpChange } from '../pending-changes.js'
-import { beRemoved } from '../removals.js'
+import { syncGroupsWithRegistration, giveUpChange } from '../pending-changes.js'
+import { applyOwnRemoval } from '../removals.js'
 import { recordCommit } from '../removed-senders.js'
-import { fallBehind, postponeDoubt } from '../resync/doubts.js'
-import { keepUpdate, pruneUpdates } from '../resync/missed-updates.js'
-import { noteReturns } from '../resync/rejoin-requests.js'
-import { isAdmin, may } from '../roles/permissions.js'
-import { followRoles, sendMissedRoles } from '../roles/role-effects.js'
-import { openOrdered } from './commit-order.js'
+import { markStateStale, postponeResync } from '../resync/doubts.js'
+import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-updates.js'
+import { recordRejoins } from '../resync/rejoin-requests.js'
+import { isAdmin, hasPermission } from '../roles/permissions.js'
+import { applyRoleEffects, sendMissedRoles } from '../roles/role-effects.js'
+import { openWinningCommit } from './commit-order.js'
 
 interface CommitContext {
   /** The commit's bytes, which are kept for absent members if it changes no membership. */
@@ -41,36 +41,36 @@ interface CommitContext {
   readonly origin?: GroupRow
 }
 
-/** @throws NotAsked */
-export async function takeCommit(
-  parts: MessengerParts,
+/** @throws LookupNeeded */
+export async function applyCommit(
+  deps: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
-  received: Commit,
+  received: ReceivedCommit,
   { message, origin = before }: CommitContext = {},
 ): Promise<void> {
   dropCommits(transaction, before.key)
   if (received.isSelfRenewed)
-    return awaitWelcome(parts, transaction, before.key, received.committer.name)
+    return awaitWelcome(deps, transaction, before.key, received.committer.name)
   const conversation = transaction.find('conversations', before.conversation)
   if (received.isSelfRemoved) {
     const isUnlisted =
       received.unlistedLeaves.includes(before.ownLeaf) &&
-      parts.nameCache.isUnlisted(parts.name, parts.engine.deviceKey)
-    return beRemoved(parts, transaction, before, isUnlisted ? undefined : received.committer.name)
+      deps.nameCache.isUnlisted(deps.name, deps.engine.deviceKey)
+    return applyOwnRemoval(deps, transaction, before, isUnlisted ? undefined : received.committer.name)
   }
-  for (const { name } of received.added) pinContact(parts, transaction, name)
-  const isConfirmed = before.isConfirmed || received.committer.name !== parts.name
+  for (const { name } of received.added) pinContact(deps, transaction, name)
+  const isConfirmed = before.isConfirmed || received.committer.name !== deps.name
   const unlisted = received.added.filter(
-    ({ name, deviceKey }) => !parts.nameCache.isListed(name, deviceKey),
+    ({ name, deviceKey }) => !deps.nameCache.isListed(name, deviceKey),
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
-  const after = keepGroup(transaction, checkedGroup(parts, before, received), {
+  const after = saveGroup(transaction, withVerifiedRoles(deps, before, received), {
     ...before,
     isConfirmed,
     unchecked,
   })
-  if (conversation?.kind === 'pair' && namesOf(after).length > 2) {
+  if (conversation?.kind === 'pair' && memberNamesOf(after).length > 2) {
     // A direct conversation must not have a third name, so this MLS group is no longer read or written.
     dropGroup(transaction, after.key)
     const sentence = `'${received.committer.name}' added people to a one-to-one conversation.`
@@ -82,31 +82,31 @@ export async function takeCommit(
     })
     return
   }
-  pruneUpdates(transaction, after.key, after.epoch - 1)
+  pruneLeafUpdates(transaction, after.key, after.epoch - 1)
   if (message !== undefined && received.added.length + received.removed.length === 0)
-    keepUpdate(parts, transaction, before, message, received.committer)
-  postponeDoubt(parts, transaction, after.key)
-  const departure = departureOf(parts, transaction, before, after, received)
-  const explained = followDepartures(parts, transaction, before, after, departure)
-  noteMembers(parts, transaction, received.committer.name, before, after, explained, { origin })
-  sendMissedRoles(parts, transaction, after, received)
+    keepLeafUpdate(deps, transaction, before, message, received.committer)
+  postponeResync(deps, transaction, after.key)
+  const departure = departureOf(deps, transaction, before, after, received)
+  const explained = handleDepartures(deps, transaction, before, after, departure)
+  recordMembershipChanges(deps, transaction, received.committer.name, before, after, explained, { origin })
+  sendMissedRoles(deps, transaction, after, received)
   replaceInvitations(transaction, before.key, received.added)
-  await resendToNewDevices(parts, transaction, before, after, received.added)
-  await tellNewOwnDevices(parts, transaction, after.key, received.added)
-  if (isAdmin(after, parts.name) && !isAdmin(before, received.committer.name)) {
+  await resendToNewDevices(deps, transaction, before, after, received.added)
+  await syncNewOwnDevices(deps, transaction, after.key, received.added)
+  if (isAdmin(after, deps.name) && !isAdmin(before, received.committer.name)) {
     // The new devices accept these settings only from a member who may change them.
-    await tellLink(parts, transaction, after, received.added)
-    if (!may(after, received.committer.name, 'timer'))
-      await tellLifetime(parts, transaction, after.key, received.added)
+    await sendLinkState(deps, transaction, after, received.added)
+    if (!hasPermission(after, received.committer.name, 'timer'))
+      await sendLifetime(deps, transaction, after.key, received.added)
   }
-  await resendToReturned(parts, transaction, before, received.added)
-  noteReturns(parts, transaction, before, received.added)
-  await repeatAnnouncements(parts, transaction, after.key)
+  await resendToRejoined(deps, transaction, before, received.added)
+  recordRejoins(deps, transaction, before, received.added)
+  await repeatAnnouncements(deps, transaction, after.key)
   for (const { name } of unlisted) {
     const contact = transaction.find('contacts', name)
-    if (contact !== undefined) followRegistration(parts, transaction, contact)
+    if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
   }
-  wake(transaction, after.key)
+  retryWaitingMessages(transaction, after.key)
 }
 
 /**
@@ -115,14 +115,14 @@ export async function takeCommit(
  * about that still follow the same commit, and those without roles get them from an admin later.
  * @throws LookupNeeded
  */
-function checkedGroup(
-  parts: MessengerParts,
+function withVerifiedRoles(
+  deps: MessengerDeps,
   before: GroupRow,
-  { group, committer }: Commit,
+  { group, committer }: ReceivedCommit,
 ): Group {
   if (before.roles !== undefined || group.mls.roles === undefined) return group
   const isPair = before.conversation.startsWith('@')
-  const isValid = !isPair && parts.nameCache.isListed(committer.name, committer.deviceKey)
+  const isValid = !isPair && deps.nameCache.isListed(committer.name, committer.deviceKey)
   return isValid ? group : { mls: { ...group.mls, roles: undefined } }
 }
 
@@ -130,19 +130,19 @@ function checkedGroup(
  * Waits for the Welcome of a commit that has removed and re-added this device. If none arrives, the members are asked.
  */
 function awaitWelcome(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   renewedBy: string,
 ): void {
-  fallBehind(parts, transaction, key)
+  markStateStale(deps, transaction, key)
   const doubt = transaction.find('doubts', key)
-  const dueAtMs = parts.clock.nowMs() + parts.timings.catchUpMs
+  const dueAtMs = deps.clock.nowMs() + deps.timings.catchUpMs
   if (doubt !== undefined) transaction.put('doubts', { ...doubt, dueAtMs, renewedBy })
 }
 
 /** Makes the undecrypted messages of a group due at once, because the state that they waited for may have arrived. */
-export function wake(transaction: Transaction, group: string): void {
+export function retryWaitingMessages(transaction: Transaction, group: string): void {
   for (const row of transaction.list('waiting')) {
     if (row.group === group && row.dueAtMs > 0) transaction.put('waiting', { ...row, dueAtMs: 0 })
   }
@@ -153,8 +153,8 @@ export function wake(transaction: Transaction, group: string): void {
  * @param explained names whose departure has another cause than `sender`
  * @param origin the notes state the changes since this state, because `sender` has not undone another member's commit
  */
-export function noteMembers(
-  parts: MessengerParts,
+export function recordMembershipChanges(
+  deps: MessengerDeps,
   transaction: Transaction,
   sender: string,
   before: GroupRow,
@@ -162,31 +162,31 @@ export function noteMembers(
   explained: readonly string[],
   { admissions = [], origin = before }: { admissions?: readonly Admission[]; origin?: GroupRow },
 ): void {
-  recordCommit(parts, transaction, before, after)
+  recordCommit(deps, transaction, before, after)
   const known = transaction.find('conversations', after.conversation)
   if (known === undefined) return
-  const conversation = settleKnocks(transaction, known, after.key, changedNames(before, after))
+  const conversation = settleJoinRequests(transaction, known, after.key, changedNames(before, after))
   const { added, removed } = changedNames(origin, after)
-  followRoles(parts, transaction, sender, origin, after)
+  applyRoleEffects(deps, transaction, sender, origin, after)
   const { key } = conversation
   const adding = { conversation: key, note: 'added', sender } as const
   const invited = added.filter((name) => !admissions.some((one) => one.name === name))
-  if (invited.length > 0) putNote(parts, transaction, { ...adding, names: invited })
+  if (invited.length > 0) putNote(deps, transaction, { ...adding, names: invited })
   for (const { name, admitted } of admissions) {
-    putNote(parts, transaction, { ...adding, names: [name], text: admitted })
+    putNote(deps, transaction, { ...adding, names: [name], text: admitted })
   }
   const unexplained = removed.filter((name) => !explained.includes(name))
   if (unexplained.length > 0) {
-    putNote(parts, transaction, { conversation: key, note: 'removed', sender, names: unexplained })
+    putNote(deps, transaction, { conversation: key, note: 'removed', sender, names: unexplained })
   }
   transaction.tell({
     kind: 'group-changed',
-    conversation: conversationOf(transaction, conversation, parts.name),
+    conversation: conversationOf(transaction, conversation, deps.name),
   })
 }
 
 function changedNames(before: GroupRow, after: GroupRow): { added: string[]; removed: string[] } {
-  const [had, has] = [namesOf(before), namesOf(after)]
+  const [had, has] = [memberNamesOf(before), memberNamesOf(after)]
   return {
     added: has.filter((name) => !had.includes(name)),
     removed: had.filter((name) => !has.includes(name)),
@@ -198,28 +198,28 @@ function changedNames(before: GroupRow, after: GroupRow): { added: string[]; rem
  * changes in the new epoch.
  * @throws LookupNeeded
  */
-export async function takeConflict(
-  parts: MessengerParts,
+export async function handleCommitConflict(
+  deps: MessengerDeps,
   transaction: Transaction,
-  pending: PendingRow,
+  pending: PendingCommitRow,
   envelope: Uint8Array,
 ): Promise<void> {
   const row = transaction.find('groups', pending.key)
   if (row === undefined || transaction.find('pendings', pending.key) === undefined) return
-  const group = await openGroup(parts, transaction, pending.key)
-  const winner = await openOrdered(parts, group, row.creator, envelope)
-  const received = winner && (await receive(parts.engine, group, winner))
+  const group = await loadGroup(deps, transaction, pending.key)
+  const winner = await openWinningCommit(deps, group, row.creator, envelope)
+  const received = winner && (await receive(deps.engine, group, winner))
   for (const change of transaction.list('wishes')) {
     if (change.group !== pending.key) continue
     const attempts = change.attempts + 1
     if (attempts >= commitTriesMax) {
       const sentence = describeReason({ code: 'concurrent-group-change' })
-      giveUpChange(parts, transaction, change, sentence)
-    } else transaction.put('wishes', { ...change, attempts, dueAtMs: repeatAtMs(parts, 0) })
+      giveUpChange(deps, transaction, change, sentence)
+    } else transaction.put('wishes', { ...change, attempts, dueAtMs: retryAtMs(deps, 0) })
   }
   if (received?.kind === 'commit')
-    return takeCommit(parts, transaction, row, received, { message: winner })
+    return applyCommit(deps, transaction, row, received, { message: winner })
   // The winner is either our own commit, whose resulting state we have lost, or belongs to another branch. In both
   // cases a member must add this device again.
-  fallBehind(parts, transaction, row.key)
+  markStateStale(deps, transaction, row.key)
 }

@@ -6,13 +6,13 @@
  * `../resync/missed-leaf-updates.ts` helps members who were away for longer than their mailboxes kept the commit.
  */
 import { announcesRemovals } from '../../mls/versions.js'
-import { dueWithin, type MessengerParts } from '../../runtime/messenger-parts.js'
-import { drawnBelow, randomDelayMs } from '../../runtime/timings.js'
+import { clampDueTime, type MessengerDeps } from '../../runtime/messenger-parts.js'
+import { randomBelow, randomDelayMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupRow } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
-import { openGroup, writingGroup } from '../group-states.js'
-import { livingGroups, putChange } from '../pending-changes.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+import { loadGroup, activeGroupOf } from '../group-states.js'
+import { activeGroups, queueGroupChange } from '../pending-changes.js'
 import { isUpToDate } from '../resync/absence.js'
 
 type Schedule = NonNullable<GroupRow['leafUpdate']>
@@ -39,70 +39,70 @@ const intervalMsMax = 28 * dayMs
  * Returns the schedule of the first update in a group that this device has just joined. `devices` is the size of the
  * group.
  */
-export function firstLeafUpdate({ clock, random }: MessengerParts, devices: number): Schedule {
-  const delayMs = firstDelayMs + drawnBelow(devices * spreadPerDeviceMs, random)
+export function firstLeafUpdate({ clock, random }: MessengerDeps, devices: number): Schedule {
+  const delayMs = firstDelayMs + randomBelow(devices * spreadPerDeviceMs, random)
   return { dueAtMs: clock.nowMs() + delayMs, isReady: true }
 }
 
 /** Returns the schedule of the next update, for a leaf that has just been replaced. */
-export function nextLeafUpdate({ clock, random }: MessengerParts): Schedule {
-  const delayMs = intervalMsMin + drawnBelow(intervalMsMax - intervalMsMin, random)
+export function nextLeafUpdate({ clock, random }: MessengerDeps): Schedule {
+  const delayMs = intervalMsMin + randomBelow(intervalMsMax - intervalMsMin, random)
   return { dueAtMs: clock.nowMs() + delayMs, isReady: false }
 }
 
 /** Schedules an update in each group that has none scheduled. A leaf that an older client created is replaced soon. */
 export async function scheduleLeafUpdates(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
 ): Promise<void> {
-  const { clock, timings, random } = parts
-  for (const group of livingGroups(transaction)) {
+  const { clock, timings, random } = deps
+  for (const group of activeGroups(transaction)) {
     if (group.leafUpdate !== undefined) continue
     const isCurrent = announcesRemovals(
-      await openGroup(parts, transaction, group.key),
+      await loadGroup(deps, transaction, group.key),
       group.ownLeaf,
     )
     const leafUpdate = isCurrent
-      ? nextLeafUpdate(parts)
-      : { dueAtMs: clock.nowMs() + drawnBelow(timings.renewalSpreadMs, random), isReady: true }
+      ? nextLeafUpdate(deps)
+      : { dueAtMs: clock.nowMs() + randomBelow(timings.renewalSpreadMs, random), isReady: true }
     transaction.put('groups', { ...group, leafUpdate })
   }
 }
 
 /** Allows the next update, since another name has sent something in the group. */
 export function releaseLeafUpdate(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
 ): void {
-  const { clock, timings, random } = parts
+  const { clock, timings, random } = deps
   const group = transaction.find('groups', key)
   if (group === undefined || group.leafUpdate?.isReady) return
   // An overdue commit waits like a receipt, so that nodes do not see one mailbox answer another.
   const earliestMs = clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
-  const dueAtMs = Math.max(earliestMs, (group.leafUpdate ?? nextLeafUpdate(parts)).dueAtMs)
+  const dueAtMs = Math.max(earliestMs, (group.leafUpdate ?? nextLeafUpdate(deps)).dueAtMs)
   transaction.put('groups', { ...group, leafUpdate: { dueAtMs, isReady: true } })
 }
 
-export function dueLeafUpdates(parts: MessengerParts): WorkQueue[] {
-  const { transactions, timings, clock } = parts
-  if (!parts.homes().some(({ state }) => state === 'live')) return []
+export function dueLeafUpdates(deps: MessengerDeps): WorkQueue[] {
+  const { transactions, timings, clock } = deps
+  if (!deps.homes().some(({ state }) => state === 'live')) return []
   // Commits of others may still wait in the mailbox.
-  const readAtMs = isUpToDate(parts) ? 0 : clock.nowMs() + timings.repeatFromMs
+  const readAtMs = isUpToDate(deps) ? 0 : clock.nowMs() + timings.repeatFromMs
   return transactions.list('groups').flatMap((group) => {
     if (!group.leafUpdate?.isReady || !mayUpdate(transactions, group)) return []
-    const dueAtMs = dueWithin(parts, group.leafUpdate.dueAtMs, intervalMsMax)
+    const dueAtMs = clampDueTime(deps, group.leafUpdate.dueAtMs, intervalMsMax)
     return [{ queue: group.key, dueAtMs: Math.max(readAtMs, dueAtMs + timings.loginPatienceMs) }]
   })
 }
 
 /** Hands the update to `own-commits.ts`, which schedules the next one. An update that is given up is tried again after a day. */
-export async function runLeafUpdate(parts: MessengerParts, key: string): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
+export async function runLeafUpdate(deps: MessengerDeps, key: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
     const group = transaction.find('groups', key)
     if (group === undefined || !mayUpdate(transaction, group)) return
-    putChange(parts, transaction, key, { want: 'refresh', name: parts.name })
-    const leafUpdate = { dueAtMs: parts.clock.nowMs() + dayMs, isReady: true }
+    queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
+    const leafUpdate = { dueAtMs: deps.clock.nowMs() + dayMs, isReady: true }
     transaction.put('groups', { ...group, leafUpdate })
   })
 }
@@ -111,7 +111,7 @@ export async function runLeafUpdate(parts: MessengerParts, key: string): Promise
  * Whether this device may update its leaf now. A commit shows that the device is online, so none is made in a message
  * request or for a blocked name.
  */
-function mayUpdate(reading: Reading, group: GroupRow): boolean {
+function mayUpdate(reading: RowReader, group: GroupRow): boolean {
   const conversation = reading.find('conversations', group.conversation)
   if (conversation?.standing !== 'open' || conversation.continuedIn !== undefined) return false
   // Only a successor that we have joined stops updates, because any member can name one that does not exist.
@@ -122,7 +122,7 @@ function mayUpdate(reading: Reading, group: GroupRow): boolean {
   const peer = conversation.kind === 'pair' ? conversation.key.slice(1) : undefined
   if (peer !== undefined && reading.find('contacts', peer)?.isBlocked) return false
   if (reading.find('doubts', group.key) !== undefined) return false
-  if (writingGroup(reading, conversation)?.key !== group.key) return false
+  if (activeGroupOf(reading, conversation)?.key !== group.key) return false
   // Another pending change goes first, because its commit may replace the leaf too.
   return !reading.list('wishes').some((change) => change.group === group.key)
 }

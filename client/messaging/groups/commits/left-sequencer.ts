@@ -8,24 +8,24 @@
 import { bytesToHex, concatBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { sha256 } from '../../../../proto/signatures/sha256.js'
 import { ClientError } from '../../../core/errors.js'
-import { isSilence } from '../../../core/requests/failures.js'
-import type { Ordered } from '../../mail/mail.js'
-import { knowsTextStates } from '../../mls/versions.js'
-import { callDeadline, isOnline, type MessengerParts } from '../../runtime/messenger-parts.js'
-import { letterOf } from '../../send/letters.js'
-import type { GroupRow, PendingRow, UnprovenRow } from '../../store/message-store.js'
-import { recreate } from '../change-group.js'
-import { hasKey, openGroup } from '../group-states.js'
-import { othersBefore } from '../pending-changes.js'
-import { isBehind } from '../resync/missed-commits.js'
-import { dropChanges, placeOf } from './commit-order.js'
+import { isNodeUnresponsive } from '../../../core/requests/failures.js'
+import type { OrderedPostResult } from '../../mail/mail.js'
+import { supportsMessageStates } from '../../mls/versions.js'
+import { callDeadline, isOnline, type MessengerDeps } from '../../runtime/messenger-parts.js'
+import { outgoingEnvelopeOf } from '../../send/letters.js'
+import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/message-store.js'
+import { recreateConversation } from '../change-group.js'
+import { hasKey, loadGroup } from '../group-states.js'
+import { ownTurnIndex } from '../pending-changes.js'
+import { isMissingCommits } from '../resync/missed-commits.js'
+import { dropChanges, commitSlotOf } from './commit-order.js'
 import { sequencerGoneReason } from './successors.js'
 
 /**
  * The delay between the turns of the devices in a direct conversation, so that only one recreates it and the others
  * learn of that in time.
  */
-const anewTurnMs = 1_800_000
+const recreateTurnMs = 1_800_000
 
 /**
  * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own
@@ -33,11 +33,11 @@ const anewTurnMs = 1_800_000
  * @param beforeMs The result after the previous attempt.
  */
 export function silentSinceMs(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   error: unknown,
   beforeMs: number | undefined,
 ): number | undefined {
-  return isSilence(error) && isOnline(parts) ? (beforeMs ?? parts.timeMs()) : undefined
+  return isNodeUnresponsive(error) && isOnline(deps) ? (beforeMs ?? deps.timeMs()) : undefined
 }
 
 /**
@@ -45,18 +45,18 @@ export function silentSinceMs(
  * original sequencer is always asked first, even if it is no longer a home node of the creator, because it still knows
  * the slots that it has given out.
  */
-export async function askForPlace(
-  parts: MessengerParts,
+export async function postToSequencer(
+  deps: MessengerDeps,
   group: GroupRow,
-  commit: PendingRow | UnprovenRow,
-): Promise<Ordered> {
-  const letter = letterOf(group.creator, commit)
+  commit: PendingCommitRow | UnprovenCommitRow,
+): Promise<OrderedPostResult> {
+  const envelope = outgoingEnvelopeOf(group.creator, commit)
   const ask = (sequencer: Uint8Array) =>
-    parts.mail.postInOrder(letter, placeOf(commit), sequencer, callDeadline(parts))
+    deps.mail.postInOrder(envelope, commitSlotOf(commit), sequencer, callDeadline(deps))
   try {
     return await ask(group.sequencer)
   } catch (error) {
-    const next = await nextSequencer(parts, group, error)
+    const next = await nextSequencer(deps, group, error)
     if (next === undefined) throw error
     return ask(next)
   }
@@ -64,30 +64,30 @@ export async function askForPlace(
 
 /** Returns the node that replaces the group's original sequencer after this error, or undefined if none does. */
 async function nextSequencer(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   { key, creator, sequencer, members }: GroupRow,
   error: unknown,
 ): Promise<Uint8Array | undefined> {
   const isRefused = isNotHome(error)
-  const { transactions } = parts
-  if (!(isRefused || isSilence(error))) return undefined
-  const { homeNodes } = await parts.nameCache.ask(creator, callDeadline(parts), {
+  const { transactions } = deps
+  if (!(isRefused || isNodeUnresponsive(error))) return undefined
+  const { homeNodes } = await deps.nameCache.ask(creator, callDeadline(deps), {
     isFresh: isRefused,
   })
   if (hasKey(homeNodes, sequencer)) return undefined
   // Older clients know only the original sequencer, so switching would split the group.
-  const isKnown = await transactions.step(async (transaction) => {
-    const group = await openGroup(parts, transaction, key)
-    return members.every(({ leafIndex }) => knowsTextStates(group, leafIndex))
+  const allSupportFailover = await transactions.step(async (transaction) => {
+    const group = await loadGroup(deps, transaction, key)
+    return members.every(({ leafIndex }) => supportsMessageStates(group, leafIndex))
   })
-  return isKnown ? chosenOf(homeNodes, key) : undefined
+  return allSupportFailover ? chooseSequencer(homeNodes, key) : undefined
 }
 
 /**
  * Picks the replacement sequencer by rendezvous hashing. All members get the same node, which stays chosen when other
  * nodes leave the list.
  */
-function chosenOf(nodes: readonly Uint8Array[], group: string): Uint8Array | undefined {
+function chooseSequencer(nodes: readonly Uint8Array[], group: string): Uint8Array | undefined {
   const rank = (node: Uint8Array) => bytesToHex(sha256(concatBytes(hexToBytes(group), node)))
   return [...nodes].sort((a, b) => (rank(a) < rank(b) ? -1 : 1))[0]
 }
@@ -100,8 +100,8 @@ function isNotHome(error: unknown): boolean {
  * Whether the sequencer has been silent for long enough to count as gone. Nodes are often off for hours and then
  * return.
  */
-export function isGone(
-  { timings, earliestTimeMs }: MessengerParts,
+export function isSequencerGone(
+  { timings, earliestTimeMs }: MessengerDeps,
   sinceMs: number | undefined,
 ): sinceMs is number {
   return sinceMs !== undefined && earliestTimeMs() - sinceMs > timings.goneMs
@@ -115,30 +115,30 @@ export function isGone(
  * @returns Whether the conversation continues in a new group. If that cannot be created now, the caller retries the
  *   change later.
  */
-export async function goOnElsewhere(
-  parts: MessengerParts,
+export async function recreateIfSequencerGone(
+  deps: MessengerDeps,
   group: GroupRow,
   error: unknown,
   sinceMs: number | undefined,
 ): Promise<boolean> {
   const { key, conversation } = group
-  const { transactions } = parts
+  const { transactions } = deps
   const row = transactions.find('conversations', conversation)
   const isPair = row?.kind === 'pair'
   const hasSuccessor = transactions.find('conversations', row?.successor ?? '') !== undefined
   try {
-    const isOver = isPair ? isPairOver : isGroupOver
+    const mustRecreate = isPair ? mustRecreateDirect : mustRecreateGroup
     const isReplaced = row?.continuedIn !== undefined
-    if (!isReplaced && !(await isOver(parts, group, error, sinceMs))) return false
+    if (!isReplaced && !(await mustRecreate(deps, group, error, sinceMs))) return false
     // Another device may have recreated the group already. Then only the old group's pending changes remain to be
     // dropped.
     if (transactions.find('groups', key)?.isSuperseded === false && !hasSuccessor && !isReplaced)
-      await recreate(parts, conversation, isPair ? '' : sequencerGoneReason)
+      await recreateConversation(deps, conversation, isPair ? '' : sequencerGoneReason)
   } catch (failure) {
     if (failure instanceof ClientError) return false
     throw failure
   }
-  await parts.transactions.step(async (transaction) => dropChanges(transaction, key))
+  await deps.transactions.step(async (transaction) => dropChanges(transaction, key))
   return true
 }
 
@@ -147,46 +147,46 @@ export async function goOnElsewhere(
  * Only the members can help then.
  */
 export function needsMembers(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   { key, conversation }: GroupRow,
   error: unknown,
   sinceMs: number | undefined,
 ): boolean {
-  const { transactions } = parts
+  const { transactions } = deps
   if (conversation.startsWith('@') || transactions.find('doubts', key)?.isForgotten) return false
-  const isLost = isNotHome(error) || isUnknownName(error) || isGone(parts, sinceMs)
-  return isLost && isBehind(parts, transactions, key)
+  const isLost = isNotHome(error) || isUnknownName(error) || isSequencerGone(deps, sinceMs)
+  return isLost && isMissingCommits(deps, transactions, key)
 }
 
-async function isPairOver(
-  parts: MessengerParts,
+async function mustRecreateDirect(
+  deps: MessengerDeps,
   group: GroupRow,
   error: unknown,
   sinceMs: number | undefined,
 ): Promise<boolean> {
   const isRefused = isNotHome(error)
-  if (!(isRefused || isSilence(error))) return false
-  const turnMs = othersBefore(group, '', []) * anewTurnMs
-  const { homeNodes } = await parts.nameCache.ask(group.creator, callDeadline(parts), {
+  if (!(isRefused || isNodeUnresponsive(error))) return false
+  const turnMs = ownTurnIndex(group, '', []) * recreateTurnMs
+  const { homeNodes } = await deps.nameCache.ask(group.creator, callDeadline(deps), {
     isFresh: isRefused,
   })
   return (
     !hasKey(homeNodes, group.sequencer) ||
-    isGone(parts, sinceMs === undefined ? undefined : sinceMs + turnMs)
+    isSequencerGone(deps, sinceMs === undefined ? undefined : sinceMs + turnMs)
   )
 }
 
-async function isGroupOver(
-  parts: MessengerParts,
+async function mustRecreateGroup(
+  deps: MessengerDeps,
   group: GroupRow,
   error: unknown,
   sinceMs: number | undefined,
 ): Promise<boolean> {
-  const { transactions, timings, nameCache } = parts
-  if (!knowsMembers(parts, group)) return false
+  const { transactions, timings, nameCache } = deps
+  if (!knowsMembers(deps, group)) return false
   if (isNotHome(error) || isUnknownName(error)) {
     try {
-      const { homeNodes } = await nameCache.ask(group.creator, callDeadline(parts), {
+      const { homeNodes } = await nameCache.ask(group.creator, callDeadline(deps), {
         isFresh: true,
       })
       return !hasKey(homeNodes, group.sequencer)
@@ -195,11 +195,11 @@ async function isGroupOver(
       throw failure
     }
   }
-  const isOfMembers = transactions
+  const hasMembershipChange = transactions
     .list('wishes')
     .some((change) => change.group === group.key && !['refresh', 'renew'].includes(change.want))
-  const graceMs = isOfMembers ? 0 : timings.goneForRenewalsMs - timings.goneMs
-  return isGone(parts, sinceMs === undefined ? undefined : sinceMs + graceMs)
+  const graceMs = hasMembershipChange ? 0 : timings.goneForRenewalsMs - timings.goneMs
+  return isSequencerGone(deps, sinceMs === undefined ? undefined : sinceMs + graceMs)
 }
 
 function isUnknownName(error: unknown): boolean {
@@ -213,7 +213,7 @@ function isUnknownName(error: unknown): boolean {
  * Whether this device knows the membership well enough to create a successor. One that has missed a commit would bring
  * removed members back, and one that is being removed must not decide.
  */
-function knowsMembers({ transactions }: MessengerParts, { key, conversation }: GroupRow): boolean {
+function knowsMembers({ transactions }: MessengerDeps, { key, conversation }: GroupRow): boolean {
   const unproven = transactions.find('unproven', key)
   return (
     transactions.find('conversations', conversation)?.standing === 'open' &&

@@ -9,104 +9,104 @@ import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinContact } from '../../contacts/contacts.js'
-import { tellLifetime } from '../../conversations/set-lifetime.js'
-import { type Change, commit, copiedKeyOf } from '../../mls/committing.js'
-import { decodeGroup, describe, encodeGroup, forget } from '../../mls/group.js'
+import { sendLifetime } from '../../conversations/set-lifetime.js'
+import { type MembershipChange, commit, describeDuplicateKey } from '../../mls/committing.js'
+import { decodeGroup, describeGroup, encodeGroup, wipeGroup } from '../../mls/group.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   callDeadline,
-  canRepeat,
-  dueWithin,
-  type MessengerParts,
-  repeatAtMs,
-  sentenceOf,
+  isRetryable,
+  clampDueTime,
+  type MessengerDeps,
+  retryAtMs,
+  errorMessageOf,
 } from '../../runtime/messenger-parts.js'
-import { stepAsking } from '../../runtime/step-asking.js'
-import { soonest, type WorkQueue } from '../../runtime/work-queues.js'
+import { stepWithLookups } from '../../runtime/step-asking.js'
+import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
 import { replaceInvitations } from '../../send/invitations.js'
-import { putLetters, putSpare } from '../../send/letters.js'
-import { tellNewOwnDevices } from '../../send/own-devices.js'
-import { resendToReturned } from '../../send/repeats.js'
-import type { GroupChangeRow, GroupRow, LeafRow, PendingRow } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
+import { queueEnvelopes, queueRedundantCopy } from '../../send/letters.js'
+import { syncNewOwnDevices } from '../../send/own-devices.js'
+import { resendToRejoined } from '../../send/repeats.js'
+import type { GroupChangeRow, GroupRow, LeafRow, PendingCommitRow } from '../../store/message-store.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 import { repeatAnnouncements } from '../announced-removals.js'
-import { followDepartures, isOnlyUnlisted } from '../departures.js'
-import { hasKey, keepGroup, openGroup } from '../group-states.js'
-import { admissionsOf, tellAdmissions } from '../join-links/admissions.js'
-import { tellLink } from '../join-links/group-link.js'
+import { handleDepartures, isOnlyUnlisted } from '../departures.js'
+import { hasKey, saveGroup, loadGroup } from '../group-states.js'
+import { admissionsOf, announceAdmissions } from '../join-links/admissions.js'
+import { sendLinkState } from '../join-links/group-link.js'
 import { isRemoved } from '../membership.js'
 import { resendToNewDevices } from '../new-devices.js'
-import { type Addable, byName, packagesOfName } from '../new-group.js'
-import { giveUpChange, isOnlyUpdating } from '../pending-changes.js'
+import { type AddableDevice, deviceKeysByName, fetchKeyPackagesOf } from '../new-group.js'
+import { giveUpChange, isOnlyLeafUpdatePending } from '../pending-changes.js'
 import { isUpToDate } from '../resync/absence.js'
-import { askAboutAbsence, fallBehind, forgetAbsence, mayChange } from '../resync/doubts.js'
-import { isBehind } from '../resync/missed-commits.js'
-import { keepUpdate, pruneUpdates } from '../resync/missed-updates.js'
-import { noteReturns } from '../resync/rejoin-requests.js'
+import { askAboutAbsence, markStateStale, forgetAbsence, mayCommit } from '../resync/doubts.js'
+import { isMissingCommits } from '../resync/missed-commits.js'
+import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-updates.js'
+import { recordRejoins } from '../resync/rejoin-requests.js'
 import { isCommitAllowed } from '../roles/permissions.js'
-import { claimOf, isRoleChange, isRoleChangeDone, keepAllowed } from '../roles/role-changes.js'
-import { isForgotten, isUnproven, ownUnprovenOf, sealForOrder } from './commit-order.js'
-import { askForSlot, type Slot } from './commit-slots.js'
-import { noteMembers, takeConflict } from './commits-of-others.js'
+import { claimOf, isRoleChange, isRoleChangeDone, filterAllowedChanges } from '../roles/role-changes.js'
+import { isSlotForgotten, hasUnconfirmedCommit, ownUnconfirmedCommitOf, sealForSequencer } from './commit-order.js'
+import { claimSlot, type Slot } from './commit-slots.js'
+import { recordMembershipChanges, handleCommitConflict } from './commits-of-others.js'
 import { nextLeafUpdate } from './leaf-updates.js'
-import { goOnElsewhere, isGone, needsMembers, silentSinceMs } from './left-sequencer.js'
+import { recreateIfSequencerGone, isSequencerGone, needsMembers, silentSinceMs } from './left-sequencer.js'
 
-export function dueChanges(parts: MessengerParts): WorkQueue[] {
-  const { transactions, timings } = parts
+export function dueGroupChanges(deps: MessengerDeps): WorkQueue[] {
+  const { transactions, timings } = deps
   // Changes wait until the mailbox has been read, because it may hold commits of other members.
-  const readAtMs = isUpToDate(parts) ? 0 : parts.clock.nowMs() + timings.repeatFromMs
+  const readAtMs = isUpToDate(deps) ? 0 : deps.clock.nowMs() + timings.repeatFromMs
   const pendings = transactions.list('pendings').map(({ key, dueAtMs }) => {
     const delayMsMax = Math.max(timings.checkMaxMs, timings.repeatMaxMs)
-    return { queue: key, dueAtMs: Math.max(readAtMs, dueWithin(parts, dueAtMs, delayMsMax)) }
+    return { queue: key, dueAtMs: Math.max(readAtMs, clampDueTime(deps, dueAtMs, delayMsMax)) }
   })
   // No commit is made on top of an unconfirmed commit, or on a state that may be stale.
   const isBusy = (group: string) =>
     transactions.find('pendings', group) !== undefined ||
-    isUnproven(transactions, group) ||
-    !mayChange(parts, group)
-  const changes = possibleChanges(parts).filter(({ group }) => !isBusy(group))
+    hasUnconfirmedCommit(transactions, group) ||
+    !mayCommit(deps, group)
+  const changes = possibleChanges(deps).filter(({ group }) => !isBusy(group))
   const ofChanges = changes.map((change) => {
-    return { queue: change.group, dueAtMs: Math.max(readAtMs, changeDueAtMs(parts, change)) }
+    return { queue: change.group, dueAtMs: Math.max(readAtMs, changeDueAtMs(deps, change)) }
   })
-  return soonest([...pendings, ...ofChanges])
+  return earliestPerQueue([...pendings, ...ofChanges])
 }
 
 /**
  * Returns the pending changes that can be committed. The invitation of a name whose removal is announced waits until
  * that removal is committed.
  */
-function possibleChanges({ transactions }: MessengerParts): GroupChangeRow[] {
+function possibleChanges({ transactions }: MessengerDeps): GroupChangeRow[] {
   return transactions.list('wishes').filter(({ group, want, name }) => {
     const row = transactions.find('groups', group)
     return want === 'remove' || row === undefined || !isRemoved(row, name)
   })
 }
 
-function changeDueAtMs(parts: MessengerParts, { dueAtMs }: GroupChangeRow): number {
-  const { repeatMaxMs, turnMs } = parts.timings
-  return dueWithin(parts, dueAtMs, Math.max(repeatMaxMs, turnMs * groupDevicesMax))
+function changeDueAtMs(deps: MessengerDeps, { dueAtMs }: GroupChangeRow): number {
+  const { repeatMaxMs, turnMs } = deps.timings
+  return clampDueTime(deps, dueAtMs, Math.max(repeatMaxMs, turnMs * groupDevicesMax))
 }
 
-export async function runChanges(parts: MessengerParts, key: string): Promise<void> {
-  const pending = parts.transactions.find('pendings', key)
-  if (pending !== undefined) return postPending(parts, pending)
-  const nowMs = parts.clock.nowMs()
-  const due = possibleChanges(parts).filter(
-    (change) => change.group === key && changeDueAtMs(parts, change) <= nowMs,
+export async function runGroupChanges(deps: MessengerDeps, key: string): Promise<void> {
+  const pending = deps.transactions.find('pendings', key)
+  if (pending !== undefined) return postPendingCommit(deps, pending)
+  const nowMs = deps.clock.nowMs()
+  const due = possibleChanges(deps).filter(
+    (change) => change.group === key && changeDueAtMs(deps, change) <= nowMs,
   )
-  const changes = await withoutForbidden(parts, key, due)
-  const { addable, failed } = await gather(parts, key, changes)
-  if (parts.signal.aborted) return
+  const changes = await withoutForbidden(deps, key, due)
+  const { addable, failed } = await fetchPackagesForChanges(deps, key, changes)
+  if (deps.signal.aborted) return
   for (const { change, error } of failed) {
-    await putOffChanges(parts, [change], canRepeat(error), sentenceOf(error))
+    await postponeChanges(deps, [change], isRetryable(error), errorMessageOf(error))
   }
   const doable = changes.filter((change) => !failed.some((one) => one.change === change))
   try {
-    await stepAsking(parts, (transaction) => putPending(parts, transaction, key, doable, addable))
+    await stepWithLookups(deps, (transaction) => createPendingCommit(deps, transaction, key, doable, addable))
   } catch (error) {
-    if (parts.signal.aborted) return
+    if (deps.signal.aborted) return
     const refused = error instanceof RefusedError
-    await putOffChanges(parts, doable, !refused && canRepeat(error), sentenceOf(error))
+    await postponeChanges(deps, doable, !refused && isRetryable(error), errorMessageOf(error))
   }
 }
 
@@ -115,39 +115,39 @@ export async function runChanges(parts: MessengerParts, key: string): Promise<vo
  * `createPendingCommit` checks it.
  */
 function withoutForbidden(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   key: string,
   changes: readonly GroupChangeRow[],
 ): Promise<readonly GroupChangeRow[]> | readonly GroupChangeRow[] {
-  const row = parts.transactions.find('groups', key)
+  const row = deps.transactions.find('groups', key)
   if (row?.roles === undefined || changes.some(({ want }) => want === 'succeed')) return changes
-  return parts.transactions.step(async (transaction) =>
-    keepAllowed(parts, transaction, row, changes),
+  return deps.transactions.step(async (transaction) =>
+    filterAllowedChanges(deps, transaction, row, changes),
   )
 }
 
 interface Gathered {
-  readonly addable: readonly Addable[]
+  readonly addable: readonly AddableDevice[]
   /** The changes whose key packages could not be fetched. The other changes proceed without them. */
   readonly failed: readonly { readonly change: GroupChangeRow; readonly error: unknown }[]
 }
 
 /** Fetches key packages for the devices that the changes add or re-add. */
-async function gather(
-  parts: MessengerParts,
+async function fetchPackagesForChanges(
+  deps: MessengerDeps,
   key: string,
   changes: readonly GroupChangeRow[],
 ): Promise<Gathered> {
-  const members = parts.transactions.find('groups', key)?.members ?? []
-  const addable: Addable[] = []
+  const members = deps.transactions.find('groups', key)?.members ?? []
+  const addable: AddableDevice[] = []
   const failed: { change: GroupChangeRow; error: unknown }[] = []
   for (const change of changes) {
     const { want, name, deviceKey } = change
-    const isIn = members.some((leaf) => isMeant(leaf, name, deviceKey))
+    const isIn = members.some((leaf) => matchesDevice(leaf, name, deviceKey))
     if (want === 'renew' ? !isIn : want !== 'add' || isIn) continue
-    if (addable.some((one) => isMeant(one, name, deviceKey))) continue
+    if (addable.some((one) => matchesDevice(one, name, deviceKey))) continue
     try {
-      addable.push(...(await packagesOfName(parts, name, callDeadline(parts), deviceKey)))
+      addable.push(...(await fetchKeyPackagesOf(deps, name, callDeadline(deps), deviceKey)))
     } catch (error) {
       failed.push({ change, error })
     }
@@ -155,7 +155,7 @@ async function gather(
   return { addable, failed }
 }
 
-function isMeant(
+function matchesDevice(
   leaf: { readonly name: string; readonly deviceKey: Uint8Array },
   name: string,
   deviceKey: Uint8Array | undefined,
@@ -167,49 +167,49 @@ function isMeant(
  * Creates and stores a commit for the changes. Changes that the group already reflects are dropped, and may leave
  * nothing to commit.
  */
-async function putPending(
-  parts: MessengerParts,
+async function createPendingCommit(
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   wanted: readonly GroupChangeRow[],
-  gathered: readonly Addable[],
+  gathered: readonly AddableDevice[],
 ): Promise<void> {
   const row = transaction.find('groups', key)
   if (row === undefined || transaction.find('pendings', key) !== undefined) return
-  if (isUnproven(transaction, key)) return
+  if (hasUnconfirmedCommit(transaction, key)) return
   // Our role may have changed while the key packages were fetched.
-  const changes = keepAllowed(parts, transaction, row, wanted)
+  const changes = filterAllowedChanges(deps, transaction, row, wanted)
   const addable = gathered.filter((one) =>
-    changes.some((change) => isWanted('add', change, one) || isWanted('renew', change, one)),
+    changes.some((change) => changeTargets('add', change, one) || changeTargets('renew', change, one)),
   )
   // A device that is re-added has its old leaf removed in the same commit.
   const isRenewed = (leaf: LeafRow) =>
-    changes.some((change) => isWanted('renew', change, leaf)) &&
+    changes.some((change) => changeTargets('renew', change, leaf)) &&
     addable.some((one) => equalBytes(one.deviceKey, leaf.deviceKey))
   const remove = row.members
     .filter((leaf) => leaf.leafIndex !== row.ownLeaf)
-    .filter((leaf) => isRenewed(leaf) || changes.some((change) => isWanted('remove', change, leaf)))
+    .filter((leaf) => isRenewed(leaf) || changes.some((change) => changeTargets('remove', change, leaf)))
   const removed = remove.map(({ leafIndex }) => leafIndex)
   const staying = row.members.filter((leaf) => !isRenewed(leaf))
   const keys = staying.map(({ deviceKey }) => deviceKey)
-  const isFirst = ({ deviceKey }: Addable, i: number) =>
+  const isFirst = ({ deviceKey }: AddableDevice, i: number) =>
     addable.findIndex((one) => equalBytes(one.deviceKey, deviceKey)) === i
-  const group = await openGroup(parts, transaction, key)
+  const group = await loadGroup(deps, transaction, key)
   const added = addable.filter((one, i) => {
     if (hasKey(keys, one.deviceKey) || !isFirst(one, i)) return false
-    const fault = copiedKeyOf(group, one.package, removed)
-    if (fault !== undefined) giveUpChangesFor(parts, transaction, changes, one, fault)
+    const fault = describeDuplicateKey(group, one.package, removed)
+    if (fault !== undefined) giveUpChangesFor(deps, transaction, changes, one, fault)
     return fault === undefined
   })
   const isIdle = (change: GroupChangeRow) =>
     isRoleChange(change)
-      ? isRoleChangeDone(row, parts.name, change)
-      : isNoCommit(change, added, remove)
+      ? isRoleChangeDone(row, deps.name, change)
+      : needsNoCommit(change, added, remove)
   for (const change of changes.filter(isIdle)) transaction.remove('wishes', change.key)
   if (changes.every(isIdle)) return
-  const claim = claimOf(row, parts.name, changes)
+  const claim = claimOf(row, deps.name, changes)
   if (
-    !isCommitAllowed(parts, transaction, row, { sender: parts.name, added, removed: remove, claim })
+    !isCommitAllowed(deps, transaction, row, { sender: deps.name, added, removed: remove, claim })
   ) {
     throw new ClientError('invalid-input', 'The group would have no admin.')
   }
@@ -222,92 +222,92 @@ async function putPending(
   const unlisted = remove
     .filter((leaf) => isOnlyUnlisted(transaction, row, leaf))
     .map(({ leafIndex }) => leafIndex)
-  const contents: Change = {
+  const contents: MembershipChange = {
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
     ...(remove.length > 0 && { remove: removed, unlisted }),
     claim,
   }
-  const made = await commit(parts.engine, group, contents)
-  for (const { name } of added) pinContact(parts, transaction, name)
-  keepGroup(transaction, made.current, row)
+  const made = await commit(deps.engine, group, contents)
+  for (const { name } of added) pinContact(deps, transaction, name)
+  saveGroup(transaction, made.current, row)
   transaction.put('pendings', {
     key,
     epoch: row.epoch,
     commit: made.commit,
     next: encodeGroup(made.next),
     ...(made.welcome && { welcome: made.welcome }),
-    ...(await sealForOrder(parts, transaction, row, made.current, made.commit)),
+    ...(await sealForSequencer(deps, transaction, row, made.current, made.commit)),
     added: added.map(({ name, deviceKey }) => ({ name, deviceKey })),
     ...(unlisted.length > 0 && { unlisted }),
     attempts: 0,
-    dueAtMs: parts.clock.nowMs(),
+    dueAtMs: deps.clock.nowMs(),
   })
 }
 
 /** Gives up the changes that add one device. The other devices are still added. */
 function giveUpChangesFor(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   changes: readonly GroupChangeRow[],
-  one: Addable,
+  one: AddableDevice,
   reason: string,
 ): void {
   for (const change of changes) {
-    if (isWanted('add', change, one)) giveUpChange(parts, transaction, change, reason)
+    if (changeTargets('add', change, one)) giveUpChange(deps, transaction, change, reason)
   }
 }
 
-function isWanted(
+function changeTargets(
   want: GroupChangeRow['want'],
   change: GroupChangeRow,
   leaf: { readonly name: string; readonly deviceKey: Uint8Array },
 ): boolean {
-  return change.want === want && isMeant(leaf, change.name, change.deviceKey)
+  return change.want === want && matchesDevice(leaf, change.name, change.deviceKey)
 }
 
 /** Whether the change contributes nothing to the commit. */
-function isNoCommit(
+function needsNoCommit(
   change: GroupChangeRow,
-  added: readonly Addable[],
+  added: readonly AddableDevice[],
   removed: GroupRow['members'],
 ): boolean {
   if (change.want === 'refresh') return false
   const leaves = change.want === 'remove' ? removed : added
-  return !leaves.some((leaf) => isMeant(leaf, change.name, change.deviceKey))
+  return !leaves.some((leaf) => matchesDevice(leaf, change.name, change.deviceKey))
 }
 
-async function postPending(parts: MessengerParts, pending: PendingRow): Promise<void> {
-  const row = parts.transactions.find('groups', pending.key)
+async function postPendingCommit(deps: MessengerDeps, pending: PendingCommitRow): Promise<void> {
+  const row = deps.transactions.find('groups', pending.key)
   if (row === undefined) return
-  const loseTrack = async (transaction: Transaction) => fallBehind(parts, transaction, row.key)
+  const markStale = async (transaction: Transaction) => markStateStale(deps, transaction, row.key)
   let ordered: Slot
   try {
-    ordered = await askForSlot(parts, row, pending)
+    ordered = await claimSlot(deps, row, pending)
   } catch (error) {
-    if (parts.signal.aborted) return
-    const sinceMs = silentSinceMs(parts, error, pending.silentSinceMs)
-    if ((await goOnElsewhere(parts, row, error, sinceMs)) || parts.signal.aborted) return
-    if (isForgotten(error) || needsMembers(parts, row, error, sinceMs))
-      return parts.transactions.step(loseTrack)
+    if (deps.signal.aborted) return
+    const sinceMs = silentSinceMs(deps, error, pending.silentSinceMs)
+    if ((await recreateIfSequencerGone(deps, row, error, sinceMs)) || deps.signal.aborted) return
+    if (isSlotForgotten(error) || needsMembers(deps, row, error, sinceMs))
+      return deps.transactions.step(markStale)
     const silent = { ...pending, silentSinceMs: sinceMs }
-    return putOffPending(parts, silent, canRepeat(error), sentenceOf(error))
+    return postponePendingCommit(deps, silent, isRetryable(error), errorMessageOf(error))
   }
   if (ordered.isDisputed) {
-    await parts.transactions.step(async (transaction) =>
-      askAboutAbsence(parts, transaction, row.key),
+    await deps.transactions.step(async (transaction) =>
+      askAboutAbsence(deps, transaction, row.key),
     )
   } else if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
     // The slot may be free only because the members moved on so long ago that the sequencer has forgotten it. Then no
     // member would follow our commit.
-    const isSuspect = !ordered.isLater && isBehind(parts, parts.transactions, row.key)
-    await parts.transactions.step(async (transaction) => {
-      if (!isSuspect || isHarmless(transaction, row.key))
-        await takeOwnCommit(parts, transaction, pending)
-      if (isSuspect) await loseTrack(transaction)
+    const isSuspect = !ordered.isLater && isMissingCommits(deps, deps.transactions, row.key)
+    await deps.transactions.step(async (transaction) => {
+      if (!isSuspect || isSafeToApply(transaction, row.key))
+        await applyOwnCommit(deps, transaction, pending)
+      if (isSuspect) await markStale(transaction)
     })
   } else {
     const { envelope } = ordered
-    await stepAsking(parts, (transaction) => takeConflict(parts, transaction, pending, envelope))
+    await stepWithLookups(deps, (transaction) => handleCommitConflict(deps, transaction, pending, envelope))
   }
 }
 
@@ -316,62 +316,62 @@ async function postPending(parts: MessengerParts, pending: PendingRow): Promise<
  * messages that suggest so are probably forged, and the members will follow the commit. If they do not, an empty commit
  * has at least not shown the user a change that never happened.
  */
-function isHarmless(reading: Reading, key: string): boolean {
-  return !reading.find('doubts', key)?.isAfterAbsence && isOnlyUpdating(reading, key)
+function isSafeToApply(reading: RowReader, key: string): boolean {
+  return !reading.find('doubts', key)?.isAfterAbsence && isOnlyLeafUpdatePending(reading, key)
 }
 
 /** Applies our commit after it has won its slot, and sends it to the other members. */
-async function takeOwnCommit(
-  parts: MessengerParts,
+async function applyOwnCommit(
+  deps: MessengerDeps,
   transaction: Transaction,
-  pending: PendingRow,
+  pending: PendingCommitRow,
 ): Promise<void> {
   const before = transaction.find('groups', pending.key)
   if (before === undefined || transaction.find('pendings', pending.key) === undefined) return
-  const current = await openGroup(parts, transaction, pending.key)
-  const next = decodeGroup(parts.engine, pending.next)
+  const current = await loadGroup(deps, transaction, pending.key)
+  const next = decodeGroup(deps.engine, pending.next)
   transaction.remove('pendings', pending.key)
-  transaction.put('unproven', await ownUnprovenOf(parts, transaction, before, pending))
+  transaction.put('unproven', await ownUnconfirmedCommitOf(deps, transaction, before, pending))
   const { added } = pending
-  const isRemoving = describe(next).members.length < before.members.length + added.length
+  const isRemoving = describeGroup(next).members.length < before.members.length + added.length
   // A commit that only adds members keeps our leaf.
-  const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(parts) }
-  const after = keepGroup(transaction, next, { ...before, encrypted: 0, ...schedule })
-  pruneUpdates(transaction, before.key, before.epoch)
+  const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
+  const after = saveGroup(transaction, next, { ...before, encrypted: 0, ...schedule })
+  pruneLeafUpdates(transaction, before.key, before.epoch)
   forgetAbsence(transaction, before.key)
   if (!isRemoving && added.length === 0)
-    keepUpdate(parts, transaction, before, pending.commit, parts.engine)
-  forget(current)
+    keepLeafUpdate(deps, transaction, before, pending.commit, deps.engine)
+  wipeGroup(current)
   const departure = { unlisted: pending.unlisted ?? [], mayReturn: true }
-  const explained = followDepartures(parts, transaction, before, after, departure)
+  const explained = handleDepartures(deps, transaction, before, after, departure)
   for (const change of transaction.list('wishes')) {
     if (change.group !== after.key) continue
     const isDone = isRoleChange(change)
-      ? after.roles === undefined || isRoleChangeDone(after, parts.name, change)
+      ? after.roles === undefined || isRoleChangeDone(after, deps.name, change)
       : isFulfilled(change, after, pending.added)
     if (isDone) transaction.remove('wishes', change.key)
   }
-  await distribute(parts, transaction, before, pending)
+  await distributeCommit(deps, transaction, before, pending)
   const admissions = admissionsOf(transaction, after)
-  noteMembers(parts, transaction, parts.name, before, after, explained, { admissions })
-  await tellAdmissions(parts, transaction, after.key, admissions)
-  await resendToNewDevices(parts, transaction, before, after, pending.added)
-  await tellNewOwnDevices(parts, transaction, after.key, pending.added)
-  await tellLifetime(parts, transaction, after.key, pending.added)
-  await tellLink(parts, transaction, after, pending.added)
-  await resendToReturned(parts, transaction, before, pending.added)
-  noteReturns(parts, transaction, before, pending.added)
-  await repeatAnnouncements(parts, transaction, after.key)
+  recordMembershipChanges(deps, transaction, deps.name, before, after, explained, { admissions })
+  await announceAdmissions(deps, transaction, after.key, admissions)
+  await resendToNewDevices(deps, transaction, before, after, pending.added)
+  await syncNewOwnDevices(deps, transaction, after.key, pending.added)
+  await sendLifetime(deps, transaction, after.key, pending.added)
+  await sendLinkState(deps, transaction, after, pending.added)
+  await resendToRejoined(deps, transaction, before, pending.added)
+  recordRejoins(deps, transaction, before, pending.added)
+  await repeatAnnouncements(deps, transaction, after.key)
 }
 
 function isFulfilled(
   { want, name, deviceKey }: GroupChangeRow,
   { members }: GroupRow,
-  added: PendingRow['added'],
+  added: PendingCommitRow['added'],
 ): boolean {
   if (want === 'refresh') return true
-  if (want === 'renew') return added.some((one) => isMeant(one, name, deviceKey))
-  const isIn = members.some((leaf) => isMeant(leaf, name, deviceKey))
+  if (want === 'renew') return added.some((one) => matchesDevice(one, name, deviceKey))
+  const isIn = members.some((leaf) => matchesDevice(leaf, name, deviceKey))
   return want === 'add' ? isIn : !isIn
 }
 
@@ -379,11 +379,11 @@ function isFulfilled(
  * Queues the commit for all previous members except the creator, who gets it from the sequencer, and the Welcome for
  * the new members.
  */
-async function distribute(
-  parts: MessengerParts,
+async function distributeCommit(
+  deps: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
-  pending: PendingRow,
+  pending: PendingCommitRow,
 ): Promise<void> {
   const { commit: message, welcome, added } = pending
   const { conversation, key: group, creator } = before
@@ -391,38 +391,38 @@ async function distribute(
   // A re-added device cannot apply this commit and does not need to, because it gets the Welcome.
   const isRenewed = ({ deviceKey }: LeafRow) =>
     added.some((one) => equalBytes(one.deviceKey, deviceKey))
-  const recipients = byName(before.members.filter((leaf) => !isRenewed(leaf)))
+  const recipients = deviceKeysByName(before.members.filter((leaf) => !isRenewed(leaf)))
   const isForCreator = recipients
     .get(creator)
-    ?.some((key) => !equalBytes(key, parts.engine.deviceKey))
+    ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
   if (isForCreator && !conversation.startsWith('@')) {
-    putSpare(parts, transaction, { ...pending, recipient: creator, group }, before.sequencer)
+    queueRedundantCopy(deps, transaction, { ...pending, recipient: creator, group }, before.sequencer)
   }
   recipients.delete(creator)
   const change = { conversation, group, isChange: true }
-  await putLetters(parts, transaction, { ...change, message, recipients })
+  await queueEnvelopes(deps, transaction, { ...change, message, recipients })
   if (welcome === undefined) return
-  const mailing = { ...change, message: welcome, recipients: byName(added) }
-  await putLetters(parts, transaction, { ...mailing, isInvitation: true, invitedAtMs })
+  const outgoing = { ...change, message: welcome, recipients: deviceKeysByName(added) }
+  await queueEnvelopes(deps, transaction, { ...outgoing, isInvitation: true, invitedAtMs })
 }
 
-async function putOffPending(
-  parts: MessengerParts,
-  pending: PendingRow,
+async function postponePendingCommit(
+  deps: MessengerDeps,
+  pending: PendingCommitRow,
   isWorthRepeating: boolean,
   reason: string,
 ): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
+  await deps.transactions.step(async (transaction) => {
     const current = transaction.find('pendings', pending.key)
     if (current === undefined || !equalBytes(current.messageId, pending.messageId)) return
     // While only a leaf update waits, the warning is held back until a change that the user asked for waits too.
-    const isQuiet = isOnlyUpdating(transaction, pending.key)
+    const isQuiet = isOnlyLeafUpdatePending(transaction, pending.key)
     const tried = current.attempts + 1
     const attempts = isQuiet ? Math.min(tried, commitTriesMax - 1) : tried
     // A sequencer that has refused permanently is still asked now and then, because it may have been wrong.
     const dueAtMs = isWorthRepeating
-      ? repeatAtMs(parts, attempts)
-      : parts.clock.nowMs() + parts.timings.checkMaxMs
+      ? retryAtMs(deps, attempts)
+      : deps.clock.nowMs() + deps.timings.checkMaxMs
     const { silentSinceMs: sinceMs } = pending
     transaction.put('pendings', { ...current, attempts, dueAtMs, silentSinceMs: sinceMs })
     if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
@@ -430,7 +430,7 @@ async function putOffPending(
     transaction.tell({
       kind: 'warning',
       code: 'group-stuck',
-      sentence: isGone(parts, sinceMs)
+      sentence: isSequencerGone(deps, sinceMs)
         ? 'The home node that confirms changes of this group has been offline for more than a day. If it does not come back, create a new group.'
         : `The home node that confirms changes of this group did not accept them: ${reason}`,
       ...(conversation !== undefined && { conversation }),
@@ -438,13 +438,13 @@ async function putOffPending(
   })
 }
 
-async function putOffChanges(
-  parts: MessengerParts,
+async function postponeChanges(
+  deps: MessengerDeps,
   changes: readonly GroupChangeRow[],
   isWorthRepeating: boolean,
   reason: string,
 ): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
+  await deps.transactions.step(async (transaction) => {
     for (const { key } of changes) {
       const change = transaction.find('wishes', key)
       if (change === undefined) continue
@@ -452,12 +452,12 @@ async function putOffChanges(
       // A new device may publish its key packages after its registration, so it is retried. A re-added device has
       // published them already.
       const isNew = change.deviceKey !== undefined && change.want !== 'renew'
-      const isPatient = isWorthRepeating || isNew
-      if (isPatient && attempts < commitTriesMax) {
-        transaction.put('wishes', { ...change, attempts, dueAtMs: repeatAtMs(parts, attempts) })
+      const shouldRetry = isWorthRepeating || isNew
+      if (shouldRetry && attempts < commitTriesMax) {
+        transaction.put('wishes', { ...change, attempts, dueAtMs: retryAtMs(deps, attempts) })
         continue
       }
-      giveUpChange(parts, transaction, change, reason)
+      giveUpChange(deps, transaction, change, reason)
     }
   })
 }

@@ -6,32 +6,32 @@
 import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
-import { isChanged } from '../../contacts/contacts.js'
+import { hasKeyChanged } from '../../contacts/contacts.js'
 import { putNote } from '../../conversations/history.js'
 import { conversationOf } from '../../conversations/views.js'
-import { changesOfGroupMax } from '../../runtime/limits.js'
-import { callDeadline, canRepeat, type MessengerParts } from '../../runtime/messenger-parts.js'
+import { changesPerGroupMax } from '../../runtime/limits.js'
+import { callDeadline, isRetryable, type MessengerDeps } from '../../runtime/messenger-parts.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { queueContent } from '../../send/outgoing-messages.js'
 import type { GroupRow, SuccessorOffer } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 import { acceptRemoval, notifyRemoved, removeName } from '../announced-removals.js'
 import { activeNames, currentGroupOf, isRemoved } from '../membership.js'
-import { type Addable, gatherPackages, packagesOfName } from '../new-group.js'
-import { followRegistration, isRemovalQueued, putChange } from '../pending-changes.js'
+import { type AddableDevice, gatherKeyPackages, fetchKeyPackagesOf } from '../new-group.js'
+import { syncGroupsWithRegistration, isRemovalQueued, queueGroupChange } from '../pending-changes.js'
 import { dropChanges } from './commit-order.js'
 
 /** The text of a `RECREATED` note that no user asked for. It is part of the protocol, and older clients show it as the reason. */
 export const sequencerGoneReason = 'its changes could no longer be confirmed'
 
 /** Returns the names that belong in a successor, including our own. */
-export function remainingNames(reading: Reading, group: GroupRow): string[] {
+export function remainingNames(reading: RowReader, group: GroupRow): string[] {
   const names = [...activeNames(group), ...(group.awaited ?? [])]
   return names.filter((name) => !isRemovalQueued(reading, group.key, name))
 }
 
 export interface SuccessorMembers {
-  readonly members: readonly Addable[]
+  readonly members: readonly AddableDevice[]
   /**
    * The names that cannot be added now, for example because their home node is the one that is gone or their key is not
    * accepted.
@@ -44,31 +44,31 @@ export interface SuccessorMembers {
  * @throws ClientError if no member can be reached, and as `gatherKeyPackages`
  */
 export async function gatherSuccessorMembers(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   group: GroupRow,
 ): Promise<SuccessorMembers> {
-  const { transactions } = parts
-  const deadline = callDeadline(parts)
+  const { transactions } = deps
+  const deadline = callDeadline(deps)
   const absent = [...(group.awaited ?? [])]
   const failures: unknown[] = []
   const packagesOf = async (name: string) => {
     try {
-      const packages = await packagesOfName(parts, name, deadline)
+      const packages = await fetchKeyPackagesOf(deps, name, deadline)
       const contact = transactions.find('contacts', name)
-      if (contact === undefined || !isChanged(contact)) return packages
+      if (contact === undefined || !hasKeyChanged(contact)) return packages
     } catch (error) {
       if (error instanceof ClientError && error.code === 'unknown-name') return []
-      if (canRepeat(error)) failures.push(error)
+      if (isRetryable(error)) failures.push(error)
     }
     absent.push(name)
     return []
   }
   const others = remainingNames(transactions, group).filter(
-    (name) => name !== parts.name && !absent.includes(name),
+    (name) => name !== deps.name && !absent.includes(name),
   )
   const members = (await Promise.all(others.map(packagesOf))).flat()
   if (members.length === 0 && failures.length > 0) throw failures[0]
-  members.push(...(await gatherPackages(parts, [], callDeadline(parts))))
+  members.push(...(await gatherKeyPackages(deps, [], callDeadline(deps))))
   if (members.length < groupDevicesMax) return { members, absent }
   throw new ClientError('invalid-input', {
     code: 'group-too-large',
@@ -85,7 +85,7 @@ export function offerSuccessor(transaction: Transaction, key: string, offer: Suc
   transaction.put('conversations', { ...row, successorOffers })
 }
 
-export function dueSuccessors({ transactions }: MessengerParts): WorkQueue[] {
+export function dueSuccessors({ transactions }: MessengerDeps): WorkQueue[] {
   const isJoined = ({ key }: SuccessorOffer) => transactions.find('groups', key) !== undefined
   return transactions
     .list('conversations')
@@ -93,20 +93,20 @@ export function dueSuccessors({ transactions }: MessengerParts): WorkQueue[] {
     .map(({ key }) => ({ queue: key, dueAtMs: 0 }))
 }
 
-export function runSuccessors(parts: MessengerParts, key: string): Promise<void> {
-  return parts.transactions.step(async (transaction) => {
+export function runSuccessors(deps: MessengerDeps, key: string): Promise<void> {
+  return deps.transactions.step(async (transaction) => {
     const row = transaction.find('conversations', key)
     if (row?.successorOffers === undefined) return
     const joined = row.successorOffers.filter((offer) => transaction.find('groups', offer.key))
     const successorOffers = row.successorOffers.filter((offer) => !joined.includes(offer))
     transaction.put('conversations', { ...row, successorOffers })
-    for (const offer of joined) await acceptSuccessor(parts, transaction, key, offer)
+    for (const offer of joined) await acceptSuccessor(deps, transaction, key, offer)
   })
 }
 
 /** Lets the group `key` continue in the offered one. This is the only place that accepts an automatic successor. */
 export async function acceptSuccessor(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   { key: offeredKey, by }: SuccessorOffer,
@@ -118,48 +118,48 @@ export async function acceptSuccessor(
   const currentKey = currentGroupOf(transaction, key)
   // Accepting the offer would make the two groups each other's successor.
   if (currentGroupOf(transaction, offeredKey) === currentKey) return
-  if (currentKey === key) return continueIn(parts, transaction, old, offered)
+  if (currentKey === key) return continueIn(deps, transaction, old, offered)
   const rival = transaction.find('groups', currentKey)
   const { formerMembers = [] } = transaction.find('conversations', currentKey) ?? {}
   // A name that was removed from the successor is still in the old group, and must not replace the successor from there.
   if (rival === undefined || isRemoved(rival, by) || formerMembers.includes(by)) return
   const [winner, loser] = offeredKey < currentKey ? [offered, rival] : [rival, offered]
-  await continueIn(parts, transaction, loser, winner)
+  await continueIn(deps, transaction, loser, winner)
   // A member who never joined the old group has not seen that the two are rivals.
-  if (winner.creator === parts.name) await announceSuccessor(parts, transaction, loser, winner)
+  if (winner.creator === deps.name) await announceSuccessor(deps, transaction, loser, winner)
 }
 
 async function announceSuccessor(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
 ): Promise<void> {
   if (transaction.find('conversations', old.key)?.standing !== 'open') return
   const note = { kind: 'group-note', note: 'recreated', text: sequencerGoneReason } as const
-  await queueContent(parts, transaction, old, { ...note, groupId: hexToBytes(next.key) })
+  await queueContent(deps, transaction, old, { ...note, groupId: hexToBytes(next.key) })
 }
 
 async function continueIn(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
 ): Promise<void> {
   const row = transaction.find('conversations', old.key)
   if (row === undefined || row.continuedIn !== undefined) return
-  await moveChanges(parts, transaction, old, next)
+  await moveChanges(deps, transaction, old, next)
   const replaced = { ...row, successor: next.key, continuedIn: next.key }
   transaction.put('conversations', replaced)
   const note = { note: 'recreated', sender: next.creator, text: sequencerGoneReason } as const
-  for (const { key } of [old, next]) putNote(parts, transaction, { ...note, conversation: key })
-  const conversation = conversationOf(transaction, replaced, parts.name)
+  for (const { key } of [old, next]) putNote(deps, transaction, { ...note, conversation: key })
+  const conversation = conversationOf(transaction, replaced, deps.name)
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
 /** Moves the changes that waited for the old sequencer to the successor. */
 async function moveChanges(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
@@ -167,24 +167,24 @@ async function moveChanges(
   const { key, epoch } = next
   const changesOf = ({ key }: GroupRow) =>
     transaction.list('wishes').filter(({ group }) => group === key)
-  const hasRoom = () => changesOf(next).length < changesOfGroupMax
+  const canQueueMore = () => changesOf(next).length < changesPerGroupMax
   for (const { name, by } of old.removals ?? []) {
-    if (by === parts.name) await notifyRemoved(parts, transaction, old.key, name)
+    if (by === deps.name) await notifyRemoved(deps, transaction, old.key, name)
     if (!activeNames(next).includes(name)) continue
-    if (by === parts.name && hasRoom()) await removeName(parts, transaction, next, name)
-    else await acceptRemoval(parts, transaction, key, { name, by, epoch, atMs: parts.timeMs() })
+    if (by === deps.name && canQueueMore()) await removeName(deps, transaction, next, name)
+    else await acceptRemoval(deps, transaction, key, { name, by, epoch, atMs: deps.timeMs() })
   }
   // Only its creator can turn admins on in the successor.
-  const mayChangeRoles = next.roles !== undefined || next.creator === parts.name
+  const mayChangeRoles = next.roles !== undefined || next.creator === deps.name
   const roleChanges = ['promote', 'demote', 'allow', 'restrict']
   for (const { want, name, deviceKey } of changesOf(old)) {
     const contact = transaction.find('contacts', name)
-    if (!hasRoom()) break
+    if (!canQueueMore()) break
     if (want === 'add' && deviceKey === undefined)
-      putChange(parts, transaction, key, { want, name })
+      queueGroupChange(deps, transaction, key, { want, name })
     else if (mayChangeRoles && roleChanges.includes(want))
-      putChange(parts, transaction, key, { want, name })
-    else if (deviceKey !== undefined && contact) followRegistration(parts, transaction, contact)
+      queueGroupChange(deps, transaction, key, { want, name })
+    else if (deviceKey !== undefined && contact) syncGroupsWithRegistration(deps, transaction, contact)
   }
   dropChanges(transaction, old.key)
 }

@@ -3,15 +3,15 @@
  * others once its commit has won. The others' `added` note names that member, with or without the rule.
  */
 
-import { reactingNames } from '../../contacts/reacting-devices.js'
-import type { GroupEntry, KnockContent } from '../../content/group-door.js'
-import { putAmended } from '../../conversations/history.js'
-import type { Scene } from '../../receive/scene.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import { namesSupportingUpdates } from '../../contacts/reacting-devices.js'
+import type { GroupEntry, JoinRequestContent } from '../../content/group-door.js'
+import { putChangedMessage } from '../../conversations/history.js'
+import type { MessageContext } from '../../receive/scene.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
 import { queueContent } from '../../send/outgoing-messages.js'
-import type { GroupRow, KnockPart } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
-import { namesOf } from '../group-states.js'
+import type { GroupRow, StoredJoinRequest } from '../../store/message-store.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+import { memberNamesOf } from '../group-states.js'
 
 /**
  * The number of rows that are searched for the `added` note. The rule follows its commit at once, so the note is among
@@ -19,17 +19,17 @@ import { namesOf } from '../group-states.js'
  */
 const rowsSearched = 50
 
-export type Admission = KnockPart & { readonly admitted: GroupEntry }
+export type Admission = StoredJoinRequest & { readonly admitted: GroupEntry }
 
 /** Returns the join requests that our own commit has fulfilled. Call it before `settleJoinRequests` removes them. */
-export function admissionsOf(reading: Reading, after: GroupRow): readonly Admission[] {
-  const knocks = reading.find('conversations', after.conversation)?.door?.knocks ?? []
-  const members = namesOf(after)
-  return knocks.filter((one): one is Admission => 'admitted' in one && members.includes(one.name))
+export function admissionsOf(reading: RowReader, after: GroupRow): readonly Admission[] {
+  const joinRequests = reading.find('conversations', after.conversation)?.door?.knocks ?? []
+  const members = memberNamesOf(after)
+  return joinRequests.filter((one): one is Admission => 'admitted' in one && members.includes(one.name))
 }
 
-export async function tellAdmissions(
-  parts: MessengerParts,
+export async function announceAdmissions(
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   admissions: readonly Admission[],
@@ -37,17 +37,17 @@ export async function tellAdmissions(
   for (const { id, name, deviceKey, atMs, admitted } of admissions) {
     const group = transaction.find('groups', key)
     if (group === undefined) return
-    const others = namesOf(group).filter((one) => one !== name)
-    const names = await reactingNames(parts, transaction, group, others)
-    const content: KnockContent = { kind: 'knock', id, name, deviceKey, sentAtMs: atMs, admitted }
-    await queueContent(parts, transaction, group, content, { names })
+    const others = memberNamesOf(group).filter((one) => one !== name)
+    const names = await namesSupportingUpdates(deps, transaction, group, others)
+    const content: JoinRequestContent = { kind: 'knock', id, name, deviceKey, sentAtMs: atMs, admitted }
+    await queueContent(deps, transaction, group, content, { names })
   }
 }
 
 /** Adds the rule of an admission to its `added` note. Only the member who added the name can supply it. */
-export async function takeAdmission(
+export async function handleAdmission(
   transaction: Transaction,
-  { conversation, sender }: Pick<Scene, 'conversation' | 'sender'>,
+  { conversation, sender }: Pick<MessageContext, 'conversation' | 'sender'>,
   name: string,
   admitted: GroupEntry,
 ): Promise<void> {
@@ -55,5 +55,5 @@ export async function takeAdmission(
   const note = rows.find(
     (row) => row.note === 'added' && row.sender === sender.name && `${row.names}` === name,
   )
-  if (note?.text === '') putAmended(transaction, { ...note, text: admitted })
+  if (note?.text === '') putChangedMessage(transaction, { ...note, text: admitted })
 }

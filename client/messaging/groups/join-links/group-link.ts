@@ -3,21 +3,21 @@
  * group has no admins. `door` is the stored name of the link's state.
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
-import { formatGroupLink, linkNamesMax, markOf } from '../../../../proto/invites/group-link.js'
+import { formatGroupLink, linkNamesMax, groupMarkOf } from '../../../../proto/invites/group-link.js'
 import { linkSecretBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
-import { reactingNames } from '../../contacts/reacting-devices.js'
+import { namesSupportingUpdates } from '../../contacts/reacting-devices.js'
 import { formerNamesMax, type GroupEntry, type GroupLinkContent } from '../../content/group-door.js'
 import { conversationOf } from '../../conversations/views.js'
 import type { Member } from '../../mls/group.js'
-import type { Scene } from '../../receive/scene.js'
+import type { MessageContext } from '../../receive/scene.js'
 import { formerLinksMax } from '../../runtime/limits.js'
-import { isFromFuture, type MessengerParts } from '../../runtime/messenger-parts.js'
-import { expectWriting, queueContent } from '../../send/outgoing-messages.js'
-import type { ConversationRow, DoorPart, GroupRow, LinkPart } from '../../store/message-store.js'
+import { isFromFuture, type MessengerDeps } from '../../runtime/messenger-parts.js'
+import { requireWritableGroup, queueContent } from '../../send/outgoing-messages.js'
+import type { ConversationRow, JoinLinkState, GroupRow, StoredJoinLink } from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
-import { expectGroup, hasKey, namesOf } from '../group-states.js'
-import { expectAllowed, may } from '../roles/permissions.js'
+import { requireGroupConversation, hasKey, memberNamesOf } from '../group-states.js'
+import { assertPermission, hasPermission } from '../roles/permissions.js'
 
 /** A change to the join link of a group. */
 export interface LinkChange {
@@ -31,15 +31,15 @@ export interface LinkChange {
 }
 
 export async function changeLink(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   key: string,
   { entry, isNew = false }: LinkChange,
 ): Promise<void> {
-  const { transactions, random, timeMs } = parts
+  const { transactions, random, timeMs } = deps
   await transactions.step(async (transaction) => {
-    const row = expectGroup(transaction, key)
-    const group = expectWriting(transaction, row)
-    expectAllowed(group, parts.name, 'manage', 'change its link')
+    const row = requireGroupConversation(transaction, key)
+    const group = requireWritableGroup(transaction, row)
+    assertPermission(group, deps.name, 'manage', 'change its link')
     const before = row.door?.link
     if (entry === 'nobody' && before === undefined) return
     const secret = before && !isNew ? before.secret : random(linkSecretBytes)
@@ -52,37 +52,37 @@ export async function changeLink(
       id: random(messageIdBytes),
       link,
       // The change is dated after the one that it replaces, so that it wins even if the clocks disagree.
-      setAtMs: Math.max(timeMs(), isFromFuture(parts, seenAtMs) ? 0 : seenAtMs + 1),
+      setAtMs: Math.max(timeMs(), isFromFuture(deps, seenAtMs) ? 0 : seenAtMs + 1),
       former: row.formerMembers ?? [],
     }
-    putDoor(parts, transaction, row, content)
-    const names = await reactingNames(parts, transaction, group, namesOf(group))
-    await queueContent(parts, transaction, group, content, { names })
+    applyLinkChange(deps, transaction, row, content)
+    const names = await namesSupportingUpdates(deps, transaction, group, memberNamesOf(group))
+    await queueContent(deps, transaction, group, content, { names })
   })
 }
 
 /** Returns the join link of a group as text, or undefined if the group has none. */
-export function linkOf(parts: MessengerParts, key: string): Promise<string | undefined> {
-  return parts.transactions.step(async (transaction) => {
-    const row = expectGroup(transaction, key)
+export function readJoinLink(deps: MessengerDeps, key: string): Promise<string | undefined> {
+  return deps.transactions.step(async (transaction) => {
+    const row = requireGroupConversation(transaction, key)
     if (row.door?.link === undefined) return undefined
     const { secret } = row.door.link
-    const group = expectWriting(transaction, row)
-    expectAllowed(group, parts.name, 'invite', 'share its link')
-    const all = new Set([parts.name, row.creator, ...namesOf(group)])
+    const group = requireWritableGroup(transaction, row)
+    assertPermission(group, deps.name, 'invite', 'share its link')
+    const all = new Set([deps.name, row.creator, ...memberNamesOf(group)])
     const members = [...all].filter(
-      (name) => namesOf(group).includes(name) && may(group, name, 'invite'),
+      (name) => memberNamesOf(group).includes(name) && hasPermission(group, name, 'invite'),
     )
     // The link names only members whose clients support join requests.
-    const names = await reactingNames(parts, transaction, group, members)
+    const names = await namesSupportingUpdates(deps, transaction, group, members)
     if (names.length === 0) {
       const sentence =
         'One of your other devices runs an older version of Rookery without group links.'
       throw new ClientError('refused', `${sentence} Update it first.`)
     }
-    return formatGroupLink(parts.federationId, {
+    return formatGroupLink(deps.federationId, {
       secret,
-      mark: markOf(secret, hexToBytes(group.key)),
+      mark: groupMarkOf(secret, hexToBytes(group.key)),
       names: names.slice(0, linkNamesMax),
       title: row.title,
     })
@@ -90,37 +90,37 @@ export function linkOf(parts: MessengerParts, key: string): Promise<string | und
 }
 
 /** Handles another member's change of the link. The latest change wins, regardless of the order of arrival. */
-export function takeGroupLink(
-  parts: MessengerParts,
+export function handleLinkChange(
+  deps: MessengerDeps,
   transaction: Transaction,
-  { conversation, group }: Pick<Scene, 'conversation' | 'group'>,
+  { conversation, group }: Pick<MessageContext, 'conversation' | 'group'>,
   content: GroupLinkContent,
 ): void {
   if (conversation.kind !== 'group') return
   // The names that were removed before we joined are recorded too. Otherwise this device would admit them again.
-  const known = [...(conversation.formerMembers ?? []), ...namesOf(group)]
+  const known = [...(conversation.formerMembers ?? []), ...memberNamesOf(group)]
   const others = content.former.filter((name) => !known.includes(name))
   const formerMembers = [...others, ...(conversation.formerMembers ?? [])].slice(-formerNamesMax)
   const row = others.length === 0 ? conversation : { ...conversation, formerMembers }
-  putDoor(parts, transaction, row, content)
+  applyLinkChange(deps, transaction, row, content)
 }
 
-function putDoor(
-  parts: MessengerParts,
+function applyLinkChange(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: ConversationRow,
   { id, link, setAtMs }: GroupLinkContent,
 ): void {
   const before = row.door
-  const isNext = before && isFromFuture(parts, before.setAtMs) && !isFromFuture(parts, setAtMs)
-  const isLater = before === undefined || isNext || isAfter({ id, setAtMs }, before)
+  const replacesFutureSetting = before && isFromFuture(deps, before.setAtMs) && !isFromFuture(deps, setAtMs)
+  const isLater = before === undefined || replacesFutureSetting || isAfter({ id, setAtMs }, before)
   const present = isLater ? link : before.link
   const isSame = before?.link && present && equalBytes(before.link.secret, present.secret)
   const knocks = before?.knocks ?? []
-  const door: DoorPart = {
+  const door: JoinLinkState = {
     ...(isLater ? { id, setAtMs } : { id: before.id, setAtMs: before.setAtMs }),
     ...(present && { link: present }),
-    former: formerOf(before, isLater ? before?.link : link, present),
+    former: revokedSecretsOf(before, isLater ? before?.link : link, present),
     // Unchecked requests that came with the previous link must not be approved by the rule of the new one.
     knocks: isSame ? knocks : knocks.filter(({ state }) => state !== 'unchecked'),
     ...(before?.knocksOfDay && { knocksOfDay: before.knocksOfDay }),
@@ -128,23 +128,23 @@ function putDoor(
   const changed = { ...row, door }
   transaction.put('conversations', changed)
   if (!isLater) return
-  const conversation = conversationOf(transaction, changed, parts.name)
+  const conversation = conversationOf(transaction, changed, deps.name)
   transaction.tell({ kind: 'group-changed', conversation })
 }
 
 function isAfter(
-  one: Pick<DoorPart, 'id' | 'setAtMs'>,
-  other: Pick<DoorPart, 'id' | 'setAtMs'>,
+  one: Pick<JoinLinkState, 'id' | 'setAtMs'>,
+  other: Pick<JoinLinkState, 'id' | 'setAtMs'>,
 ): boolean {
   if (one.setAtMs !== other.setAtMs) return one.setAtMs > other.setAtMs
   return bytesToHex(one.id) > bytesToHex(other.id)
 }
 
 /** Returns the secrets of recently revoked links. A request with one of them is told that the link was withdrawn. */
-function formerOf(
-  before: DoorPart | undefined,
-  ended: LinkPart | undefined,
-  present: LinkPart | undefined,
+function revokedSecretsOf(
+  before: JoinLinkState | undefined,
+  ended: StoredJoinLink | undefined,
+  present: StoredJoinLink | undefined,
 ): readonly Uint8Array[] {
   const secrets = [...(before?.former ?? []), ...(ended ? [ended.secret] : [])]
   const isOther = (one: Uint8Array, i: number) =>
@@ -153,8 +153,8 @@ function formerOf(
 }
 
 /** Sends the join link and the list of former members to newly added devices, which know neither. */
-export async function tellLink(
-  parts: MessengerParts,
+export async function sendLinkState(
+  deps: MessengerDeps,
   transaction: Transaction,
   { key, conversation }: GroupRow,
   added: readonly Pick<Member, 'name' | 'deviceKey'>[],
@@ -164,18 +164,18 @@ export async function tellLink(
   if (group === undefined || added.length === 0) return
   if (door === undefined && former.length === 0) return
   // Without a link the time is 1, so that any real link is newer.
-  const { id, link, setAtMs } = door ?? { id: parts.random(messageIdBytes), setAtMs: 1 }
+  const { id, link, setAtMs } = door ?? { id: deps.random(messageIdBytes), setAtMs: 1 }
   const names = [...new Set(added.map(({ name }) => name))]
-  const knowing = await reactingNames(parts, transaction, group, names)
-  if (knowing.length === 0) return
+  const supporting = await namesSupportingUpdates(deps, transaction, group, names)
+  if (supporting.length === 0) return
   const devices = added.map(({ deviceKey }) => deviceKey)
   await queueContent(
-    parts,
+    deps,
     transaction,
     group,
     { kind: 'group-link', id, link, setAtMs, former },
     {
-      names: knowing,
+      names: supporting,
       devices,
     },
   )

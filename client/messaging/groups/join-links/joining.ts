@@ -5,37 +5,37 @@
  */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
-import { type GroupLink, markOf } from '../../../../proto/invites/group-link.js'
+import { type GroupLink, groupMarkOf } from '../../../../proto/invites/group-link.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import {
-  decodeKnockRefusal,
-  encodeKnock,
-  type KnockRefusal,
+  decodeJoinRefusal,
+  encodeJoinRequest,
+  type JoinRefusal,
   linkProof,
 } from '../../content/knock.js'
-import { shownGroupLink } from '../../content/shown-group-link.js'
+import { parseShowableGroupLink } from '../../content/shown-group-link.js'
 import type { Joining } from '../../events.js'
-import type { Addressee } from '../../mail/mail.js'
-import { joiningMax } from '../../runtime/limits.js'
-import { callDeadline, type MessengerParts } from '../../runtime/messenger-parts.js'
+import type { RecipientInfo } from '../../mail/mail.js'
+import { ownJoinRequestsMax } from '../../runtime/limits.js'
+import { callDeadline, type MessengerDeps } from '../../runtime/messenger-parts.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { putLetters } from '../../send/letters.js'
-import { tellOwnDevices } from '../../send/own-devices.js'
+import { queueEnvelopes } from '../../send/letters.js'
+import { sendDecisionToOwnDevices } from '../../send/own-devices.js'
 import type { ConversationRow, JoiningRow } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 
 /** The delay between the requests to the members that the link names. */
-const nextAfterMs = 3 * 60_000
+const requestSpacingMs = 3 * 60_000
 const unansweredAfterMs = 7 * 86_400_000
 
 /**
  * Parses a join link.
  * @throws ClientError `invalid-input`, whose message says what is wrong with the link
  */
-export function readLink(parts: Pick<MessengerParts, 'federationId'>, text: string): GroupLink {
+export function parseJoinLink(deps: Pick<MessengerDeps, 'federationId'>, text: string): GroupLink {
   try {
-    return shownGroupLink(parts.federationId, text)
+    return parseShowableGroupLink(deps.federationId, text)
   } catch (cause) {
     if (!(cause instanceof RefusedError)) throw cause
     throw new ClientError('invalid-input', cause.message, {}, { cause })
@@ -43,29 +43,29 @@ export function readLink(parts: Pick<MessengerParts, 'federationId'>, text: stri
 }
 
 /** Returns the key of the conversation that a link leads to, if we are a member already. */
-export function conversationBy(
-  { transactions }: Pick<MessengerParts, 'transactions'>,
+export function findConversationByLink(
+  { transactions }: Pick<MessengerDeps, 'transactions'>,
   link: Pick<GroupLink, 'secret' | 'mark'>,
 ): string | undefined {
   const isOpen = ({ kind, standing }: ConversationRow) => kind === 'group' && standing === 'open'
   const rows = transactions.list('conversations').filter(isOpen)
-  return rows.find(({ groups }) => groups.some((group) => isMarked(link, group)))?.key
+  return rows.find(({ groups }) => groups.some((group) => linkMatchesGroup(link, group)))?.key
 }
 
-function isMarked({ secret, mark }: Pick<GroupLink, 'secret' | 'mark'>, group: string): boolean {
-  return equalBytes(markOf(secret, hexToBytes(group)), mark)
+function linkMatchesGroup({ secret, mark }: Pick<GroupLink, 'secret' | 'mark'>, group: string): boolean {
+  return equalBytes(groupMarkOf(secret, hexToBytes(group)), mark)
 }
 
 /**
  * Sends a join request, replacing any earlier one for the same link.
  * @throws ClientError `unknown-name` if none of the link's members can be asked, or an error of the lookups
  */
-export async function knock(parts: MessengerParts, link: GroupLink): Promise<Joining> {
-  const { federationId, engine, random, timeMs, name, transactions } = parts
-  const members = await addressees(parts, link)
+export async function sendJoinRequest(deps: MessengerDeps, link: GroupLink): Promise<Joining> {
+  const { federationId, engine, random, timeMs, name, transactions } = deps
+  const members = await lookUpApprovers(deps, link)
   const id = random(messageIdBytes)
   const askedAtMs = timeMs()
-  const message = encodeKnock(federationId, engine.signer, {
+  const message = encodeJoinRequest(federationId, engine.signer, {
     id,
     link: linkProof(link.secret),
     name,
@@ -75,36 +75,36 @@ export async function knock(parts: MessengerParts, link: GroupLink): Promise<Joi
   const { secret, title } = link
   const key = bytesToHex(link.mark)
   return transactions.step(async (transaction) => {
-    dropLetters(transaction, key)
+    dropQueuedRequests(transaction, key)
     const asked = members.map((one) => ({ name: one.name, devices: one.devices }))
     const row: JoiningRow = { key, secret, title, id, askedAtMs, asked }
-    makeRoom(transaction, key)
+    evictOldestRequests(transaction, key)
     transaction.put('joining', row)
     for (const [i, member] of members.entries()) {
-      await putLetters(parts, transaction, {
-        conversation: laneOf(key),
+      await queueEnvelopes(deps, transaction, {
+        conversation: queueOf(key),
         group: '',
         message,
         messageKind: 'knock',
         recipients: new Map([[member.name, member.devices]]),
         isExpendable: true,
-        delayMs: i * nextAfterMs,
+        delayMs: i * requestSpacingMs,
       })
     }
     return joiningOf(row)
   })
 }
 
-async function addressees(
-  parts: MessengerParts,
+async function lookUpApprovers(
+  deps: MessengerDeps,
   { names }: GroupLink,
-): Promise<readonly Addressee[]> {
-  const deadline = callDeadline(parts)
-  const found: Addressee[] = []
+): Promise<readonly RecipientInfo[]> {
+  const deadline = callDeadline(deps)
+  const found: RecipientInfo[] = []
   for (const name of names) {
-    if (name === parts.name) continue
+    if (name === deps.name) continue
     try {
-      const addressee = await parts.nameCache.ask(name, deadline)
+      const addressee = await deps.nameCache.ask(name, deadline)
       if (addressee.devices.length > 0) found.push(addressee)
     } catch (error) {
       if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
@@ -117,34 +117,34 @@ async function addressees(
   )
 }
 
-function laneOf(key: string): string {
+function queueOf(key: string): string {
   return `joining ${key}`
 }
 
-function dropLetters(transaction: Transaction, key: string): void {
-  for (const { key: letter, lane } of transaction.list('outbox'))
-    if (lane.startsWith(`${laneOf(key)}>`)) transaction.remove('outbox', letter)
+function dropQueuedRequests(transaction: Transaction, key: string): void {
+  for (const { key: rowKey, lane } of transaction.list('outbox'))
+    if (lane.startsWith(`${queueOf(key)}>`)) transaction.remove('outbox', rowKey)
 }
 
-function makeRoom(transaction: Transaction, key: string): void {
+function evictOldestRequests(transaction: Transaction, key: string): void {
   const others = transaction.list('joining').filter((row) => row.key !== key)
-  const oldest = others.sort((a, b) => b.askedAtMs - a.askedAtMs).slice(joiningMax - 1)
+  const oldest = others.sort((a, b) => b.askedAtMs - a.askedAtMs).slice(ownJoinRequestsMax - 1)
   for (const row of oldest) forgetJoining(transaction, row.key)
 }
 
 export function joiningOf({ key, title, askedAtMs, asked, isUnanswered }: JoiningRow): Joining {
   const isWithdrawn = asked.some(({ refusal }) => refusal === 'withdrawn')
-  const isNobodyIn = asked.every(({ refusal }) => refusal === 'not-in-group')
+  const isNoApproverLeft = asked.every(({ refusal }) => refusal === 'not-in-group')
   const waiting = isUnanswered ? 'unanswered' : 'asked'
-  const state = isWithdrawn ? 'withdrawn' : isNobodyIn ? 'not-in-group' : waiting
+  const state = isWithdrawn ? 'withdrawn' : isNoApproverLeft ? 'not-in-group' : waiting
   return { key, title, names: asked.map(({ name }) => name), askedAtMs, state }
 }
 
-export function dueUnanswered({
+export function dueJoinTimeouts({
   transactions,
   clock,
   earliestTimeMs,
-}: MessengerParts): WorkQueue[] {
+}: MessengerDeps): WorkQueue[] {
   const waiting = transactions.list('joining').filter((row) => joiningOf(row).state === 'asked')
   return waiting.map(({ key, askedAtMs }) => ({
     queue: key,
@@ -153,10 +153,10 @@ export function dueUnanswered({
 }
 
 /** Tells the user that a join request has had no answer for a week. A member can still approve it. */
-export async function runUnanswered(parts: MessengerParts, key: string): Promise<void> {
-  await parts.transactions.step(async (transaction) => {
+export async function runJoinTimeout(deps: MessengerDeps, key: string): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
     const row = transaction.find('joining', key)
-    if (row === undefined || parts.earliestTimeMs() < row.askedAtMs + unansweredAfterMs) return
+    if (row === undefined || deps.earliestTimeMs() < row.askedAtMs + unansweredAfterMs) return
     const after = { ...row, isUnanswered: true }
     transaction.put('joining', after)
     transaction.tell({ kind: 'joining-changed', joining: joiningOf(after) })
@@ -165,7 +165,7 @@ export async function runUnanswered(parts: MessengerParts, key: string): Promise
 
 /** Drops a join request and its unsent envelopes. A member who has already received it can still add us. */
 export function forgetJoining(transaction: Transaction, key: string): void {
-  dropLetters(transaction, key)
+  dropQueuedRequests(transaction, key)
   transaction.remove('joining', key)
 }
 
@@ -175,35 +175,35 @@ export function forgetJoining(transaction: Transaction, key: string): void {
  */
 export function settleJoining(transaction: Transaction, group: string): boolean {
   const rows = transaction.list('joining')
-  const row = rows.find(({ key, secret }) => isMarked({ secret, mark: hexToBytes(key) }, group))
+  const row = rows.find(({ key, secret }) => linkMatchesGroup({ secret, mark: hexToBytes(key) }, group))
   if (row !== undefined) forgetJoining(transaction, row.key)
   return row !== undefined
 }
 
-export function isAskedFor(reading: Reading, group: string): boolean {
+export function hasRequestedToJoin(reading: RowReader, group: string): boolean {
   const rows = reading.list('joining')
-  return rows.some(({ key, secret }) => isMarked({ secret, mark: hexToBytes(key) }, group))
+  return rows.some(({ key, secret }) => linkMatchesGroup({ secret, mark: hexToBytes(key) }, group))
 }
 
 /**
  * Tells our other devices that the user has accepted the group. They do not know of the join request, and would take
  * the Welcome for a stranger's invitation.
  */
-export function tellAccepted(
-  parts: MessengerParts,
+export function syncJoinAccepted(
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
 ): Promise<void> {
-  const atMs = parts.timeMs()
+  const atMs = deps.timeMs()
   const content = { kind: 'decision', decision: 'accepted', name: '', atMs } as const
-  return tellOwnDevices(parts, transaction, conversation, content)
+  return sendDecisionToOwnDevices(deps, transaction, conversation, content)
 }
 
-export async function takeKnockRefusal(parts: MessengerParts, message: Uint8Array): Promise<void> {
-  const { transactions, federationId, engine } = parts
-  let refusal: KnockRefusal
+export async function handleJoinRefusal(deps: MessengerDeps, message: Uint8Array): Promise<void> {
+  const { transactions, federationId, engine } = deps
+  let refusal: JoinRefusal
   try {
-    refusal = decodeKnockRefusal(federationId, engine.signatures, message)
+    refusal = decodeJoinRefusal(federationId, engine.signatures, message)
   } catch (error) {
     if (error instanceof RefusedError) return
     throw error
@@ -218,7 +218,7 @@ export async function takeKnockRefusal(parts: MessengerParts, message: Uint8Arra
     const after = { ...row, asked }
     const joining = joiningOf(after)
     if (joining.state === joiningOf(row).state) return transaction.put('joining', after)
-    dropLetters(transaction, row.key)
+    dropQueuedRequests(transaction, row.key)
     transaction.put('joining', after)
     transaction.tell({ kind: 'joining-changed', joining })
   })

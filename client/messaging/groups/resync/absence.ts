@@ -5,27 +5,27 @@
  * resynced first (`stale-groups.ts`).
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
 import { groupsLeftSince } from '../left-notes.js'
-import { livingGroups } from '../pending-changes.js'
-import { putDoubt } from './doubts.js'
+import { activeGroups } from '../pending-changes.js'
+import { startResync } from './doubts.js'
 
 /** The key of the row that stands for all home nodes, for the time before reads were recorded per node. */
-export const anyHome = ''
+export const anyHomeNodeKey = ''
 /**
  * The minimum time between two recorded reads of a mailbox, so that a client that polls every two minutes does not
  * write each time.
  */
-const notedMs = 3_600_000
+const recordIntervalMs = 3_600_000
 /** The largest difference between the clocks of nodes that is tolerated. */
-const backMs = 86_400_000
+const clockSkewMsMax = 86_400_000
 
 /**
  * Initializes the time of the last mailbox read. Older clients did not record it, so the arrival of the newest message
  * stands in for it.
  */
-export async function rememberLastRead(parts: MessengerParts): Promise<void> {
-  const { transactions, timeMs } = parts
+export async function initializeLastRead(deps: MessengerDeps): Promise<void> {
+  const { transactions, timeMs } = deps
   if (transactions.list('homes').length > 0) return
   const arrivals = [0]
   for (const { key } of transactions.list('conversations')) {
@@ -35,7 +35,7 @@ export async function rememberLastRead(parts: MessengerParts): Promise<void> {
   const newestMs = Math.max(...arrivals)
   const readAtMs = newestMs === 0 ? timeMs() : newestMs
   await transactions.step(async (transaction) => {
-    transaction.put('homes', { key: anyHome, readAtMs })
+    transaction.put('homes', { key: anyHomeNodeKey, readAtMs })
   })
 }
 
@@ -44,7 +44,7 @@ export async function rememberLastRead(parts: MessengerParts): Promise<void> {
  * recorded while the clock was wrong.
  */
 function sinceLast(atMs: number, timesMs: readonly number[]): number {
-  return atMs - Math.max(0, ...timesMs.filter((timeMs) => timeMs <= atMs + backMs))
+  return atMs - Math.max(0, ...timesMs.filter((timeMs) => timeMs <= atMs + clockSkewMsMax))
 }
 
 /**
@@ -52,28 +52,28 @@ function sinceLast(atMs: number, timesMs: readonly number[]): number {
  * absence counts only if the node's clock and ours both show it, because either may be wrong.
  * @param atMs The time of the read, by the node's clock.
  */
-export async function noteRead(
-  parts: MessengerParts,
+export async function recordMailboxRead(
+  deps: MessengerDeps,
   node: Uint8Array,
   atMs: number,
 ): Promise<void> {
-  const notedAgoMs = atMs - (parts.transactions.find('homes', bytesToHex(node))?.readAtMs ?? 0)
-  if (notedAgoMs >= 0 && notedAgoMs < notedMs) return
-  await parts.transactions.step(async (transaction) => {
+  const recordedAgoMs = atMs - (deps.transactions.find('homes', bytesToHex(node))?.readAtMs ?? 0)
+  if (recordedAgoMs >= 0 && recordedAgoMs < recordIntervalMs) return
+  await deps.transactions.step(async (transaction) => {
     // The last read at any home node counts, because a device that was away has read none of them.
     const reads = transaction.list('homes')
-    const readAtOwnMs = parts.clock.nowMs()
+    const readAtOwnMs = deps.clock.nowMs()
     transaction.put('homes', { key: bytesToHex(node), readAtMs: atMs, readAtOwnMs })
     if (reads.length === 0) return
     const byNodes = reads.map((read) => read.readAtMs)
     const byUs = reads.map((read) => read.readAtOwnMs ?? read.readAtMs)
     const awayMs = Math.min(sinceLast(atMs, byNodes), sinceLast(readAtOwnMs, byUs))
-    if (awayMs <= parts.timings.awayMs) return
-    const sinceMs = Math.min(atMs, parts.timeMs())
+    if (awayMs <= deps.timings.awayMs) return
+    const sinceMs = Math.min(atMs, deps.timeMs())
     // A leave note that was written during the absence may be unreadable for the others.
-    const groups = [...livingGroups(transaction), ...groupsLeftSince(transaction, sinceMs - awayMs)]
+    const groups = [...activeGroups(transaction), ...groupsLeftSince(transaction, sinceMs - awayMs)]
     for (const group of groups)
-      putDoubt(parts, transaction, group.key, sinceMs, { isAfterAbsence: true })
+      startResync(deps, transaction, group.key, sinceMs, { isAfterAbsence: true })
   })
 }
 
@@ -81,7 +81,7 @@ export async function noteRead(
  * Whether our group states are as current as they can be, because the mailbox was read in this run. If no home node
  * answers, it is enough that the last read was recent.
  */
-export function isUpToDate({ homes, transactions, timeMs, timings }: MessengerParts): boolean {
+export function isUpToDate({ homes, transactions, timeMs, timings }: MessengerDeps): boolean {
   const present = homes()
   if (present.some(({ readAtMs }) => readAtMs !== undefined)) return true
   if (present.some(({ state }) => state === 'live' || state === 'connecting')) return false

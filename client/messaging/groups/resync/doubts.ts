@@ -14,42 +14,42 @@ import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-requ
 import { putNote } from '../../conversations/history.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
-import { knowsTextStates } from '../../mls/versions.js'
-import { askedAtOnceMax, historyPageMax, readingTriesMax } from '../../runtime/limits.js'
+import { supportsMessageStates } from '../../mls/versions.js'
+import { membersAskedAtOnceMax, historyPageMax, decryptTriesMax } from '../../runtime/limits.js'
 import {
-  canRepeat,
-  delayMsMaxOf,
-  dueWithin,
-  type MessengerParts,
-  repeatAtMs,
+  isRetryable,
+  longestRetryDelayMs,
+  clampDueTime,
+  type MessengerDeps,
+  retryAtMs,
 } from '../../runtime/messenger-parts.js'
 import { backoffMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { putLetters } from '../../send/letters.js'
+import { queueEnvelopes } from '../../send/letters.js'
 import { behindSinceMs, resendOutdatedSettings } from '../../send/outdated-messages.js'
-import { queueRow, queueText } from '../../send/outgoing-messages.js'
-import { beginAnew } from '../../send/repeats.js'
-import { amendmentsShelf } from '../../store/amendment-shelf.js'
-import type { DoubtRow, GroupRow, LeafRow } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
-import { recreate } from '../change-group.js'
+import { queueHistoryRow, queueMessage } from '../../send/outgoing-messages.js'
+import { restartDirectConversation } from '../../send/repeats.js'
+import { updatesPartitionOf } from '../../store/amendment-shelf.js'
+import type { ResyncRow, GroupRow, LeafRow } from '../../store/message-store.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+import { recreateConversation } from '../change-group.js'
 import { dropChanges } from '../commits/commit-order.js'
-import { openGroup } from '../group-states.js'
+import { loadGroup } from '../group-states.js'
 import { groupsLeftSince } from '../left-notes.js'
-import { byName } from '../new-group.js'
-import { forgetAdditionsOf, livingGroups, putChange } from '../pending-changes.js'
-import { isBehind, recordFalseAlarm } from './missed-commits.js'
+import { deviceKeysByName } from '../new-group.js'
+import { dropPendingAdditions, activeGroups, queueGroupChange } from '../pending-changes.js'
+import { isMissingCommits, recordFalseAlarm } from './missed-commits.js'
 
 /**
  * Marks the state of a group as possibly stale, which starts a resync.
  * @param sinceMs When the resync starts, by the nodes' clocks.
  */
-export function putDoubt(
-  parts: MessengerParts,
+export function startResync(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: string,
   sinceMs: number,
-  cause: Pick<DoubtRow, 'isAfterAbsence'> = {},
+  cause: Pick<ResyncRow, 'isAfterAbsence'> = {},
 ): void {
   // Our pending commit is dropped, because it would claim a slot that may have been taken long ago.
   transaction.remove('pendings', group)
@@ -57,10 +57,10 @@ export function putDoubt(
   if (known?.awaited !== undefined) {
     // Members without a device are no longer awaited, because we may have missed the announcement of their removal.
     const { awaited, ...current } = known
-    for (const name of awaited) forgetAdditionsOf(transaction, group, name)
+    for (const name of awaited) dropPendingAdditions(transaction, group, name)
     transaction.put('groups', current)
   }
-  const dueAtMs = parts.clock.nowMs()
+  const dueAtMs = deps.clock.nowMs()
   const row = { key: group, sinceMs, asked: [], isForgotten: false, attempts: 0, dueAtMs }
   transaction.put('doubts', { ...row, ...cause })
 }
@@ -69,35 +69,35 @@ export function putDoubt(
  * Whether this device may commit in a group. During a resync it may only if commits are known to be missing, because
  * the sequencer then answers with the commit that holds the slot.
  */
-export function mayChange(parts: MessengerParts, key: string): boolean {
-  const doubt = parts.transactions.find('doubts', key)
-  if (doubt === undefined) return true
-  return !doubt.isForgotten && isBehind(parts, parts.transactions, key)
+export function mayCommit(deps: MessengerDeps, key: string): boolean {
+  const resync = deps.transactions.find('doubts', key)
+  if (resync === undefined) return true
+  return !resync.isForgotten && isMissingCommits(deps, deps.transactions, key)
 }
 
 /**
  * Marks our group state as stale beyond what the sequencer can repair, so that a member has to help. Either the slot of
  * our commit was free although the group has moved on, or it is taken by a commit that we cannot get.
  */
-export function fallBehind(parts: MessengerParts, transaction: Transaction, key: string): void {
+export function markStateStale(deps: MessengerDeps, transaction: Transaction, key: string): void {
   const before = transaction.find('doubts', key)
-  if (before === undefined) putDoubt(parts, transaction, key, parts.timeMs())
+  if (before === undefined) startResync(deps, transaction, key, deps.timeMs())
   else transaction.remove('pendings', key)
   for (const change of transaction.list('wishes')) {
     if (change.group === key && change.want === 'refresh') transaction.remove('wishes', change.key)
   }
-  const doubt = transaction.find('doubts', key)
-  if (doubt === undefined) return
-  const dueAtMs = parts.clock.nowMs()
+  const resync = transaction.find('doubts', key)
+  if (resync === undefined) return
+  const dueAtMs = deps.clock.nowMs()
   const forgottenEpoch = transaction.find('groups', key)?.epoch
-  transaction.put('doubts', { ...doubt, isForgotten: true, forgottenEpoch, attempts: 0, dueAtMs })
+  transaction.put('doubts', { ...resync, isForgotten: true, forgottenEpoch, attempts: 0, dueAtMs })
 }
 
 // The row is in the table `returns`, and is deleted with its group.
 const absenceKey = (group: string): string => `${group}/unconfirmed-absence`
 
 /** Whether neither a member nor the sequencer has confirmed our state since a long absence. */
-export function isUnconfirmedAfterAbsence(reading: Reading, key: string): boolean {
+export function isUnconfirmedAfterAbsence(reading: RowReader, key: string): boolean {
   const hasTimedOut = reading.find('returns', absenceKey(key)) !== undefined
   return hasTimedOut || reading.find('doubts', key)?.isAfterAbsence === true
 }
@@ -108,32 +108,32 @@ export function forgetAbsence(transaction: Transaction, key: string): void {
 
 /** Stops our changes until a member answers, also if we had stopped waiting for an answer after our absence. */
 export function askAboutAbsence(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
 ): void {
   if (transaction.find('groups', key) === undefined) return
-  fallBehind(parts, transaction, key)
-  const doubt = transaction.find('doubts', key)
-  if (doubt !== undefined) transaction.put('doubts', { ...doubt, isAfterAbsence: true })
+  markStateStale(deps, transaction, key)
+  const resync = transaction.find('doubts', key)
+  if (resync !== undefined) transaction.put('doubts', { ...resync, isAfterAbsence: true })
 }
 
 /**
  * Postpones the next resync check after a missed commit has arrived, so that the commits after it have time to arrive
  * too.
  */
-export function postponeDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
-  const doubt = transaction.find('doubts', key)
-  if (doubt === undefined || !(doubt.isForgotten || doubt.asked.length > 0)) return
-  transaction.put('doubts', { ...doubt, dueAtMs: parts.clock.nowMs() + parts.timings.turnMs })
+export function postponeResync(deps: MessengerDeps, transaction: Transaction, key: string): void {
+  const resync = transaction.find('doubts', key)
+  if (resync === undefined || !(resync.isForgotten || resync.asked.length > 0)) return
+  transaction.put('doubts', { ...resync, dueAtMs: deps.clock.nowMs() + deps.timings.turnMs })
 }
 
 /** Ends the resync of a group whose state is current, and resumes its pending changes. */
-export function settleDoubt(parts: MessengerParts, transaction: Transaction, key: string): void {
-  if (transaction.find('doubts', key)?.isForgotten) recordFalseAlarm(parts, transaction, key)
+export function finishResync(deps: MessengerDeps, transaction: Transaction, key: string): void {
+  if (transaction.find('doubts', key)?.isForgotten) recordFalseAlarm(deps, transaction, key)
   transaction.remove('doubts', key)
   forgetAbsence(transaction, key)
-  const nowMs = parts.clock.nowMs()
+  const nowMs = deps.clock.nowMs()
   for (const change of transaction.list('wishes')) {
     if (change.group === key && change.dueAtMs > nowMs)
       transaction.put('wishes', { ...change, dueAtMs: nowMs })
@@ -144,8 +144,8 @@ export function settleDoubt(parts: MessengerParts, transaction: Transaction, key
  * Gives up the waiting messages of epochs that this device never had, and adds a `messages-lost` note.
  * @param epoch The first epoch that can be decrypted.
  */
-function loseWaiting(
-  parts: MessengerParts,
+function dropWaitingMessages(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: string,
   conversation: string,
@@ -154,7 +154,7 @@ function loseWaiting(
   const lost = transaction.list('waiting').filter((row) => row.group === group && row.epoch < epoch)
   for (const row of lost) transaction.remove('waiting', row.key)
   if (lost.length > 0)
-    putNote(parts, transaction, { conversation, note: 'messages-lost', sender: parts.name })
+    putNote(deps, transaction, { conversation, note: 'messages-lost', sender: deps.name })
 }
 
 /**
@@ -162,21 +162,21 @@ function loseWaiting(
  * lost. Our own messages since the absence were probably unreadable, so they are resent. A recipient that has one
  * already recognizes its id.
  */
-export async function comeBack(
-  parts: MessengerParts,
+export async function completeRejoin(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
 ): Promise<void> {
   const { conversation, key, epoch } = group
-  const sinceMs = behindSinceMs(transaction, key, parts.timeMs())
+  const sinceMs = behindSinceMs(transaction, key, deps.timeMs())
   // The commits that we missed may have removed these names and added them again.
   const { removals: _, ...rejoined } = group
   transaction.put('groups', rejoined)
-  await resendOutdatedSettings(parts, transaction, key, sinceMs)
-  settleDoubt(parts, transaction, key)
-  loseWaiting(parts, transaction, key, conversation, epoch)
+  await resendOutdatedSettings(deps, transaction, key, sinceMs)
+  finishResync(deps, transaction, key)
+  dropWaitingMessages(deps, transaction, key, conversation, epoch)
   const newest = await Promise.all(
-    [amendmentsShelf(conversation), conversation].map((shelf) =>
+    [updatesPartitionOf(conversation), conversation].map((shelf) =>
       transaction.page(shelf, Number.MAX_SAFE_INTEGER, historyPageMax),
     ),
   )
@@ -188,17 +188,17 @@ export async function comeBack(
       .filter((name) => group.members.some((leaf) => leaf.name === name))
     const current = transaction.find('groups', key)
     if (current !== undefined && names.length > 0)
-      await queueText(parts, transaction, current, row, names)
+      await queueMessage(deps, transaction, current, row, names)
   }
 }
 
 /** A member's decrypted message, with the details that a resync needs. */
-export interface Spoken {
+export interface MemberMessage {
   readonly sender: Member
   readonly content: Content
   readonly epoch: number
   /** Whether the sender's client answers rejoin requests. */
-  readonly isAsked: boolean
+  readonly answersRejoinRequests: boolean
   readonly arrivedAtMs: number
 }
 
@@ -207,47 +207,47 @@ export interface Spoken {
  * rejoin requests, any message in our epoch counts, if it is so recent that a later commit would still be in our
  * mailbox. Messages of newer clients prove nothing, because those members may have been away too.
  */
-export function hearMember(
-  parts: MessengerParts,
+export function checkResyncConfirmation(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
-  { sender, content, epoch, isAsked, arrivedAtMs }: Spoken,
+  { sender, content, epoch, answersRejoinRequests, arrivedAtMs }: MemberMessage,
 ): void {
   const ids = content.kind === 'receipt' ? content.ids : []
   for (const { key, asked } of transaction.list('doubts')) {
     if (asked.some((id) => ids.some((one) => equalBytes(one, id))))
-      settleDoubt(parts, transaction, key)
+      finishResync(deps, transaction, key)
   }
-  const doubt = transaction.find('doubts', group.key)
-  if (doubt === undefined || isAsked || epoch !== group.epoch || sender.name === parts.name) return
-  const saidAtMs = content.kind === 'text' ? Math.min(content.sentAtMs, arrivedAtMs) : arrivedAtMs
-  const sinceMs = doubt.sinceMs - (content.kind === 'text' ? parts.timings.awayMs : 0)
-  if (saidAtMs >= sinceMs) settleDoubt(parts, transaction, group.key)
+  const resync = transaction.find('doubts', group.key)
+  if (resync === undefined || answersRejoinRequests || epoch !== group.epoch || sender.name === deps.name) return
+  const writtenAtMs = content.kind === 'text' ? Math.min(content.sentAtMs, arrivedAtMs) : arrivedAtMs
+  const sinceMs = resync.sinceMs - (content.kind === 'text' ? deps.timings.awayMs : 0)
+  if (writtenAtMs >= sinceMs) finishResync(deps, transaction, group.key)
 }
 
-export function dueDoubts(parts: MessengerParts): WorkQueue[] {
-  const delayMsMax = delayMsMaxOf(parts.timings)
-  return parts.transactions.list('doubts').map(({ key, dueAtMs }) => {
-    return { queue: key, dueAtMs: dueWithin(parts, dueAtMs, delayMsMax) }
+export function dueResyncs(deps: MessengerDeps): WorkQueue[] {
+  const delayMsMax = longestRetryDelayMs(deps.timings)
+  return deps.transactions.list('doubts').map(({ key, dueAtMs }) => {
+    return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
   })
 }
 
-export async function runDoubts(parts: MessengerParts, key: string): Promise<void> {
-  const { transactions, signal } = parts
-  const pair = await transactions.step((transaction) => workOff(parts, transaction, key))
+export async function runResync(deps: MessengerDeps, key: string): Promise<void> {
+  const { transactions, signal } = deps
+  const pair = await transactions.step((transaction) => advanceResync(deps, transaction, key))
   if (pair === undefined) return
   try {
-    await recreate(parts, pair, '')
+    await recreateConversation(deps, pair, '')
     await transactions.step(async (transaction) => {
       transaction.remove('doubts', key)
       dropChanges(transaction, key)
       const old = transaction.find('groups', key)
-      if (old !== undefined) await beginAnew(parts, transaction, old)
-      loseWaiting(parts, transaction, key, pair, Number.MAX_SAFE_INTEGER)
+      if (old !== undefined) await restartDirectConversation(deps, transaction, old)
+      dropWaitingMessages(deps, transaction, key, pair, Number.MAX_SAFE_INTEGER)
     })
   } catch (error) {
     // The resync is retried when its row is due again.
-    if (!signal.aborted) canRepeat(error)
+    if (!signal.aborted) isRetryable(error)
   }
 }
 
@@ -255,56 +255,56 @@ export async function runDoubts(parts: MessengerParts, key: string): Promise<voi
  * Performs the next step of a group's resync.
  * @returns The key of a direct conversation that must be recreated, if any.
  */
-async function workOff(
-  parts: MessengerParts,
+async function advanceResync(
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
 ): Promise<string | undefined> {
-  const { timings, timeMs, clock } = parts
-  const doubt = transaction.find('doubts', key)
+  const { timings, timeMs, clock } = deps
+  const resync = transaction.find('doubts', key)
   // A group that we have left is still resynced for as long as the outbox keeps an envelope, so that the members can
   // decrypt our leave note.
   const left = groupsLeftSince(transaction, timeMs() - timings.outboxMs)
-  const group = [...livingGroups(transaction), ...left].find((one) => one.key === key)
-  if (doubt === undefined) return undefined
+  const group = [...activeGroups(transaction), ...left].find((one) => one.key === key)
+  if (resync === undefined) return undefined
   if (group === undefined) {
     transaction.remove('doubts', key)
     dropChanges(transaction, key)
     return undefined
   }
-  if (doubt.isForgotten && (doubt.forgottenEpoch ?? group.epoch) < group.epoch) {
-    transaction.put('doubts', { ...doubt, isForgotten: false, attempts: 0 })
+  if (resync.isForgotten && (resync.forgottenEpoch ?? group.epoch) < group.epoch) {
+    transaction.put('doubts', { ...resync, isForgotten: false, attempts: 0 })
     return undefined
   }
-  const attempts = doubt.attempts + 1
-  const delayMs = backoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, parts.random)
+  const attempts = resync.attempts + 1
+  const delayMs = backoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, deps.random)
   // A start time in the future came from a wrong clock.
-  const sinceMs = Math.min(doubt.sinceMs, timeMs())
-  const next: DoubtRow = { ...doubt, sinceMs, attempts, dueAtMs: clock.nowMs() + delayMs }
+  const sinceMs = Math.min(resync.sinceMs, timeMs())
+  const next: ResyncRow = { ...resync, sinceMs, attempts, dueAtMs: clock.nowMs() + delayMs }
   transaction.put('doubts', next)
-  if (!doubt.isForgotten && isBehind(parts, transaction, key)) {
-    putChange(parts, transaction, key, { want: 'refresh', name: parts.name })
+  if (!resync.isForgotten && isMissingCommits(deps, transaction, key)) {
+    queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
     return undefined
   }
   // Waiting messages are read first. They may show that commits are missing, and would be unreadable once a member
   // re-adds this device.
   const isReading = transaction.list('waiting').some((row) => row.group === key)
-  if (!doubt.isForgotten && isReading && attempts <= readingTriesMax) {
-    transaction.put('doubts', { ...next, dueAtMs: repeatAtMs(parts, attempts) })
+  if (!resync.isForgotten && isReading && attempts <= decryptTriesMax) {
+    transaction.put('doubts', { ...next, dueAtMs: retryAtMs(deps, attempts) })
     return undefined
   }
   const isPair = transaction.find('conversations', group.conversation)?.kind === 'pair'
-  if (doubt.isForgotten && isPair && !(await awaitsUpdates(parts, transaction, group, next)))
+  if (resync.isForgotten && isPair && !(await awaitsLeafUpdates(deps, transaction, group, next)))
     return group.conversation
-  if (!doubt.isForgotten && timeMs() - sinceMs > timings.doubtMs) {
+  if (!resync.isForgotten && timeMs() - sinceMs > timings.doubtMs) {
     // No member has answered and nothing shows that commits are missing. The resync ends, so that our changes do not
     // wait for ever.
-    settleDoubt(parts, transaction, key)
-    if (doubt.isAfterAbsence && group.roles)
+    finishResync(deps, transaction, key)
+    if (resync.isAfterAbsence && group.roles)
       transaction.put('returns', { key: absenceKey(key), shelf: key, atMs: timeMs() })
     return undefined
   }
-  await ask(parts, transaction, group, next)
+  await askMembers(deps, transaction, group, next)
   return undefined
 }
 
@@ -312,41 +312,41 @@ async function workOff(
  * Whether to put off recreating a direct conversation, because its waiting messages become readable once another device
  * repeats the missed leaf updates. If a message of ours may be unreadable for the peer, only one request is awaited.
  */
-async function awaitsUpdates(
-  parts: MessengerParts,
+async function awaitsLeafUpdates(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
-  { sinceMs, attempts }: DoubtRow,
+  { sinceMs, attempts }: ResyncRow,
 ): Promise<boolean> {
   if (!transaction.list('waiting').some(({ group }) => group === row.key)) return false
   const isWriting = transaction.list('outbox').some(({ group, text }) => group === row.key && text)
-  if (attempts > 1 && (isWriting || parts.timeMs() - sinceMs > parts.timings.doubtMs)) return false
-  return (await answeringLeaves(parts, transaction, row)).length > 0
+  if (attempts > 1 && (isWriting || deps.timeMs() - sinceMs > deps.timings.doubtMs)) return false
+  return (await answeringLeaves(deps, transaction, row)).length > 0
 }
 
 /** Returns the other devices whose clients answer rejoin requests. */
 async function answeringLeaves(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   { key, members, ownLeaf }: GroupRow,
 ): Promise<LeafRow[]> {
-  const group = await openGroup(parts, transaction, key)
+  const group = await loadGroup(deps, transaction, key)
   return members.filter(
-    ({ leafIndex }) => leafIndex !== ownLeaf && knowsTextStates(group, leafIndex),
+    ({ leafIndex }) => leafIndex !== ownLeaf && supportsMessageStates(group, leafIndex),
   )
 }
 
 /** Asks a few members whether our state is current, different ones on each attempt. */
-async function ask(
-  parts: MessengerParts,
+async function askMembers(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
-  doubt: DoubtRow,
+  resync: ResyncRow,
 ): Promise<void> {
-  const able = await answeringLeaves(parts, transaction, row)
-  if (able.length > 0) return request(parts, transaction, row, doubt, able)
-  if (!doubt.isForgotten) return resend(parts, transaction, row)
-  if (doubt.attempts > 1) return
+  const able = await answeringLeaves(deps, transaction, row)
+  if (able.length > 0) return sendRejoinRequests(deps, transaction, row, resync, able)
+  if (!resync.isForgotten) return probeWithLastMessage(deps, transaction, row)
+  if (resync.attempts > 1) return
   transaction.tell({
     kind: 'warning',
     code: 'group-stuck',
@@ -356,27 +356,27 @@ async function ask(
   })
 }
 
-async function request(
-  parts: MessengerParts,
+async function sendRejoinRequests(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
-  doubt: DoubtRow,
+  resync: ResyncRow,
   able: readonly LeafRow[],
 ): Promise<void> {
-  const { engine, federationId, random, name, timeMs } = parts
+  const { engine, federationId, random, name, timeMs } = deps
   const claim: RejoinClaim = {
     id: random(messageIdBytes),
     groupId: hexToBytes(row.key),
     epoch: row.epoch,
-    epochAuthenticator: epochAuthenticator(await openGroup(parts, transaction, row.key)),
+    epochAuthenticator: epochAuthenticator(await loadGroup(deps, transaction, row.key)),
     name,
     deviceKey: engine.deviceKey,
     sentAtMs: timeMs(),
   }
-  const devices = byName(able)
-  const names = inTurn([...devices.keys()], doubt.attempts)
+  const devices = deviceKeysByName(able)
+  const names = namesToAsk([...devices.keys()], resync.attempts)
   for (const [turn, recipient] of names.entries()) {
-    await putLetters(parts, transaction, {
+    await queueEnvelopes(deps, transaction, {
       conversation: row.conversation,
       group: row.key,
       message: encodeRejoinRequest(federationId, engine.signer, { ...claim, turn }),
@@ -386,8 +386,8 @@ async function request(
     })
   }
   transaction.put('doubts', {
-    ...doubt,
-    asked: [claim.id, ...doubt.asked].slice(0, askedAtOnceMax),
+    ...resync,
+    asked: [claim.id, ...resync.asked].slice(0, membersAskedAtOnceMax),
   })
 }
 
@@ -395,37 +395,37 @@ async function request(
  * Returns the names to ask on this attempt, rotating through the list.
  * @param attempts The number of the attempt, starting at 1.
  */
-function inTurn(names: readonly string[], attempts: number): string[] {
-  const from = ((attempts - 1) * askedAtOnceMax) % names.length
-  return [...names.slice(from), ...names.slice(0, from)].slice(0, askedAtOnceMax)
+function namesToAsk(names: readonly string[], attempts: number): string[] {
+  const from = ((attempts - 1) * membersAskedAtOnceMax) % names.length
+  return [...names.slice(from), ...names.slice(0, from)].slice(0, membersAskedAtOnceMax)
 }
 
 /**
  * Probes clients that do not support rejoin requests by resending our last message. They answer a duplicate with
  * another receipt if they can still decrypt it. Only members who already have the message get it.
  */
-async function resend(
-  parts: MessengerParts,
+async function probeWithLastMessage(
+  deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
 ): Promise<void> {
   const newest = await transaction.page(row.conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
-  const said = newest.find(({ kind, sender, isDeleted }) => {
-    return kind === 'text' && sender === parts.name && !isDeleted
+  const lastMessage = newest.find(({ kind, sender, isDeleted }) => {
+    return kind === 'text' && sender === deps.name && !isDeleted
   })
-  if (said === undefined) return
-  const names = Object.entries(said.deliveries ?? {})
+  if (lastMessage === undefined) return
+  const names = Object.entries(lastMessage.deliveries ?? {})
     .filter(([, { state }]) => state === 'delivered')
     .map(([name]) => name)
     .filter((name) => row.members.some((leaf) => leaf.name === name))
   if (names.length === 0) return
-  await queueRow(parts, transaction, row, said, {
-    names: names.slice(0, askedAtOnceMax),
+  await queueHistoryRow(deps, transaction, row, lastMessage, {
+    names: names.slice(0, membersAskedAtOnceMax),
     isExpendable: true,
   })
 }
 
 /** Returns the key of the row in `returns` that records a device's last rejoin request in a group. */
-export function returnKey(group: string, deviceKey: Uint8Array): string {
+export function rejoinRecordKey(group: string, deviceKey: Uint8Array): string {
   return `${group}/${bytesToHex(deviceKey)}`
 }

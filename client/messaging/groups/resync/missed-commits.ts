@@ -3,35 +3,35 @@
  * knows the group's id and can send any number. So after a false alarm, such messages start the next check only a day
  * later.
  */
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
 import type { WaitingRow } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 
-const pauseMs = 86_400_000
+const falseAlarmPauseMs = 86_400_000
 
 const falseAlarmKey = (group: string): string => `${group}/false-alarm`
 
 /** Whether a message has waited so long for its keys that we should look for them. */
-export function isOverdue(
-  { timeMs, timings }: MessengerParts,
-  reading: Reading,
+export function isKeyOverdue(
+  { timeMs, timings }: MessengerDeps,
+  reading: RowReader,
   row: WaitingRow,
 ): boolean {
   if (row.arrivedAtMs + timings.catchUpMs > timeMs()) return false
   const alarm = reading.find('returns', falseAlarmKey(row.group))
   if (row.why !== 'future-epoch' || alarm === undefined) return true
   // A time in the future was written by a wrong clock.
-  if (alarm.atMs > timeMs() + pauseMs) return true
-  return row.arrivedAtMs > alarm.atMs && timeMs() >= alarm.atMs + pauseMs
+  if (alarm.atMs > timeMs() + falseAlarmPauseMs) return true
+  return row.arrivedAtMs > alarm.atMs && timeMs() >= alarm.atMs + falseAlarmPauseMs
 }
 
 /** Whether messages of a later epoch have come, and the commits that lead there are overdue. */
-export function isBehind(parts: MessengerParts, reading: Reading, key: string): boolean {
+export function isMissingCommits(deps: MessengerDeps, reading: RowReader, key: string): boolean {
   const epoch = reading.find('groups', key)?.epoch ?? 0
   return reading
     .list('waiting')
     .filter((row) => row.group === key && row.why === 'future-epoch' && row.epoch > epoch)
-    .some((row) => isOverdue(parts, reading, row))
+    .some((row) => isKeyOverdue(deps, reading, row))
 }
 
 /**
@@ -39,10 +39,10 @@ export function isBehind(parts: MessengerParts, reading: Reading, key: string): 
  * and a member has confirmed our state.
  */
 export function recordFalseAlarm(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   key: string,
 ): void {
-  if (!isBehind(parts, transaction, key)) return
-  transaction.put('returns', { key: falseAlarmKey(key), shelf: key, atMs: parts.timeMs() })
+  if (!isMissingCommits(deps, transaction, key)) return
+  transaction.put('returns', { key: falseAlarmKey(key), shelf: key, atMs: deps.timeMs() })
 }

@@ -14,14 +14,14 @@ import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import type { RejoinClaim } from '../../content/rejoin-request.js'
 import type { Member } from '../../mls/group.js'
 import { keptUpdatesMax } from '../../runtime/limits.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
-import { putLetters } from '../../send/letters.js'
-import type { GroupRow, ReturnRow, UnprovenRow } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
-import { leavesOf } from '../group-states.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import { queueEnvelopes } from '../../send/letters.js'
+import type { GroupRow, RejoinRow, UnprovenCommitRow } from '../../store/message-store.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+import { memberDevicesOf } from '../group-states.js'
 import { activeNames, isRemoved } from '../membership.js'
 
-type KeptUpdate = ReturnRow & Required<Pick<ReturnRow, 'commit' | 'committer'>>
+type KeptUpdate = RejoinRow & Required<Pick<RejoinRow, 'commit' | 'committer'>>
 
 /**
  * The minimum time between two repeats of a commit. A message can outlive the last repeat of its commit by this time.
@@ -32,18 +32,18 @@ const repeatIntervalMs = 3_600_000
 const prefixOf = (group: string): string => `${group}/update/`
 
 /** Returns the kept commit that ended `epoch`, if any. */
-function findUpdate(reading: Reading, group: string, epoch: number): KeptUpdate | undefined {
+function findUpdate(reading: RowReader, group: string, epoch: number): KeptUpdate | undefined {
   const row = reading.find('returns', prefixOf(group) + epoch)
   return row?.commit && row.committer && { ...row, commit: row.commit, committer: row.committer }
 }
 
 /** Whether the commit that ended this epoch of the group changed no membership. */
-export function isKeptUpdate(reading: Reading, { key, epoch }: UnprovenRow): boolean {
+export function isKeptLeafUpdate(reading: RowReader, { key, epoch }: UnprovenCommitRow): boolean {
   return findUpdate(reading, key, epoch) !== undefined
 }
 
 /** Deletes the kept commits that are too old, and those from `epoch` on, which belong to a branch that this device has left. */
-export function pruneUpdates(transaction: Transaction, group: string, epoch: number): void {
+export function pruneLeafUpdates(transaction: Transaction, group: string, epoch: number): void {
   const prefix = prefixOf(group)
   for (const { key } of transaction.list('returns')) {
     if (!key.startsWith(prefix)) continue
@@ -53,44 +53,44 @@ export function pruneUpdates(transaction: Transaction, group: string, epoch: num
 }
 
 /** Keeps the commit that has ended the epoch of `before`. The caller checks that it adds and removes no device. */
-export function keepUpdate(
-  parts: MessengerParts,
+export function keepLeafUpdate(
+  deps: MessengerDeps,
   transaction: Transaction,
   { key: group, epoch }: GroupRow,
   commit: Uint8Array,
   { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
 ): void {
-  const isOwn = name === parts.name
-  const row = { key: prefixOf(group) + epoch, shelf: group, atMs: parts.timeMs(), commit }
+  const isOwn = name === deps.name
+  const row = { key: prefixOf(group) + epoch, shelf: group, atMs: deps.timeMs(), commit }
   transaction.put('returns', { ...row, committer: deviceKey, ...(isOwn && { repeatedAtMs: 0 }) })
 }
 
 /** Returns the updates of our own name that lead to `epoch` and that no other name has confirmed, oldest first. */
-function unconfirmedUpdates(reading: Reading, group: string, epoch: number): KeptUpdate[] {
+function unconfirmedUpdates(reading: RowReader, group: string, epoch: number): KeptUpdate[] {
   const update = findUpdate(reading, group, epoch - 1)
   if (update?.repeatedAtMs === undefined) return []
   return [...unconfirmedUpdates(reading, group, epoch - 1), update]
 }
 
 /** Stops the repeats of updates before `epoch`, since another name has sent something in that epoch. */
-export function confirmUpdates(transaction: Transaction, group: string, epoch: number): void {
+export function confirmLeafUpdates(transaction: Transaction, group: string, epoch: number): void {
   for (const { repeatedAtMs: _, ...update } of unconfirmedUpdates(transaction, group, epoch))
     transaction.put('returns', update)
 }
 
 /** Sends the unconfirmed updates of our own name to the other names, along with a message that depends on them. */
-export async function repeatOwnUpdates(
-  parts: MessengerParts,
+export async function repeatOwnLeafUpdates(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
 ): Promise<void> {
-  const nowMs = parts.clock.nowMs()
+  const nowMs = deps.clock.nowMs()
   for (const update of unconfirmedUpdates(transaction, group.key, group.epoch)) {
     if (Math.abs(nowMs - (update.repeatedAtMs ?? 0)) < repeatIntervalMs) continue
     transaction.put('returns', { ...update, repeatedAtMs: nowMs })
-    const names = activeNames(group).filter((name) => name !== parts.name)
-    const recipients = new Map(names.map((name) => [name, leavesOf(group, name)]))
-    await send(parts, transaction, group, update, recipients)
+    const names = activeNames(group).filter((name) => name !== deps.name)
+    const recipients = new Map(names.map((name) => [name, memberDevicesOf(group, name)]))
+    await queueUpdate(deps, transaction, group, update, recipients)
   }
 }
 
@@ -98,13 +98,13 @@ export async function repeatOwnUpdates(
  * Answers the request of a device that is behind with the updates that it has missed.
  * @returns false if they are not kept, or have not helped before. The device must then be added again
  */
-export async function sendMissedUpdates(
-  parts: MessengerParts,
+export async function sendMissedLeafUpdates(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   { name, deviceKey, epoch: firstEpoch, sentAtMs }: RejoinClaim,
 ): Promise<boolean> {
-  const { timeMs, timings } = parts
+  const { timeMs, timings } = deps
   if (isRemoved(group, name)) return false
   const missed: KeptUpdate[] = []
   for (let epoch = firstEpoch; epoch < group.epoch; epoch++) {
@@ -125,18 +125,18 @@ export async function sendMissedUpdates(
   const epoch = firstEpoch + missed.length
   transaction.put('returns', { key, shelf: group.key, atMs: timeMs(), epoch })
   for (const update of missed)
-    await send(parts, transaction, group, update, new Map([[name, [deviceKey]]]))
+    await queueUpdate(deps, transaction, group, update, new Map([[name, [deviceKey]]]))
   return true
 }
 
 /** Queues a kept commit. Its envelopes have queues of their own, so that no message waits for them. */
-function send(
-  parts: MessengerParts,
+function queueUpdate(
+  deps: MessengerDeps,
   transaction: Transaction,
   { conversation, key: group }: GroupRow,
   { commit: message }: KeptUpdate,
   recipients: ReadonlyMap<string, readonly Uint8Array[]>,
 ): Promise<void> {
-  const mailing = { conversation, group, message, recipients, isAside: true, isExpendable: true }
-  return putLetters(parts, transaction, mailing)
+  const outgoing = { conversation, group, message, recipients, isAside: true, isExpendable: true }
+  return queueEnvelopes(deps, transaction, outgoing)
 }

@@ -6,22 +6,22 @@
  */
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
-import { isChanged } from '../../contacts/contacts.js'
+import { hasKeyChanged } from '../../contacts/contacts.js'
 import { decodeRejoinRequest, type RejoinRequest } from '../../content/rejoin-request.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
-import { owe } from '../../receive/receipts.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import { scheduleReceipt } from '../../receive/receipts.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
 import type { GroupRow } from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
-import { hasKey, leavesOf, openGroup } from '../group-states.js'
-import { tellLink } from '../join-links/group-link.js'
+import { hasKey, memberDevicesOf, loadGroup } from '../group-states.js'
+import { sendLinkState } from '../join-links/group-link.js'
 import { currentGroupOf } from '../membership.js'
 import { answerInSuccessor } from '../missed-successors.js'
-import { livingGroups, putChange } from '../pending-changes.js'
+import { activeGroups, queueGroupChange } from '../pending-changes.js'
 import { queueRemovalNotice } from '../removals.js'
-import { returnKey } from './doubts.js'
-import { sendMissedUpdates } from './missed-updates.js'
+import { rejoinRecordKey } from './doubts.js'
+import { sendMissedLeafUpdates } from './missed-updates.js'
 
 /**
  * The maximum age of a request. It is the longest time that an envelope can wait in its sender's outbox and then in a
@@ -29,8 +29,8 @@ import { sendMissedUpdates } from './missed-updates.js'
  */
 const ageMsMax = 28 * 86_400_000
 
-export async function takeRejoinRequest(parts: MessengerParts, message: Uint8Array): Promise<void> {
-  const { transactions, federationId, engine } = parts
+export async function handleRejoinRequest(deps: MessengerDeps, message: Uint8Array): Promise<void> {
+  const { transactions, federationId, engine } = deps
   let request: RejoinRequest
   try {
     request = decodeRejoinRequest(federationId, engine.signatures, message)
@@ -41,11 +41,11 @@ export async function takeRejoinRequest(parts: MessengerParts, message: Uint8Arr
       transaction.tell({ kind: 'warning', code: 'unreadable', sentence }),
     )
   }
-  await transactions.step((transaction) => answer(parts, transaction, request, message))
+  await transactions.step((transaction) => answerRejoinRequest(deps, transaction, request, message))
 }
 
-async function answer(
-  parts: MessengerParts,
+async function answerRejoinRequest(
+  deps: MessengerDeps,
   transaction: Transaction,
   request: RejoinRequest,
   signed: Uint8Array,
@@ -53,63 +53,63 @@ async function answer(
   const { name, deviceKey, sentAtMs } = request
   const key = bytesToHex(request.groupId)
   const isReplaced = currentGroupOf(transaction, key) !== key
-  const groups = isReplaced ? transaction.list('groups') : livingGroups(transaction)
+  const groups = isReplaced ? transaction.list('groups') : activeGroups(transaction)
   const row = groups.find((one) => one.key === key)
-  if (row === undefined || equalBytes(deviceKey, parts.engine.deviceKey)) return
-  const isOut = leavesOf(row, name).length === 0
+  if (row === undefined || equalBytes(deviceKey, deps.engine.deviceKey)) return
+  const isOut = memberDevicesOf(row, name).length === 0
   // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
-  if (!isOut && !hasKey(leavesOf(row, name), deviceKey)) return
-  const known = transaction.find('returns', returnKey(key, deviceKey))
-  const isOver = known !== undefined && sentAtMs <= known.atMs
-  if (isOver || Math.abs(parts.timeMs() - sentAtMs) > ageMsMax) return
+  if (!isOut && !hasKey(memberDevicesOf(row, name), deviceKey)) return
+  const known = transaction.find('returns', rejoinRecordKey(key, deviceKey))
+  const isHandled = known !== undefined && sentAtMs <= known.atMs
+  if (isHandled || Math.abs(deps.timeMs() - sentAtMs) > ageMsMax) return
   if (isReplaced) {
     if (isOut) return
-    transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
-    return answerInSuccessor(parts, transaction, row, request)
+    transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+    return answerInSuccessor(deps, transaction, row, request)
   }
   if (isOut) {
     if (transaction.find('doubts', key) !== undefined) return
-    transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
-    return queueRemovalNotice(parts, transaction, row, request)
+    transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+    return queueRemovalNotice(deps, transaction, row, request)
   }
-  const group = await openGroup(parts, transaction, key)
+  const group = await loadGroup(deps, transaction, key)
   const isSame = equalBytes(epochAuthenticator(group), request.epochAuthenticator)
   // During our own resync we cannot vouch for the state, unless both states match and the group has no third device
   // that could have committed.
-  const isDoubted = transaction.find('doubts', key) !== undefined
-  if (isDoubted && !(isSame && row.members.length === 2)) return
-  transaction.put('returns', { key: returnKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+  const isResyncing = transaction.find('doubts', key) !== undefined
+  if (isResyncing && !(isSame && row.members.length === 2)) return
+  transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })
   if (isSame) {
     const { conversation } = row
     // The join link may have changed while the device was away, and that message may have expired.
-    await tellLink(parts, transaction, row, [{ name, deviceKey }])
+    await sendLinkState(deps, transaction, row, [{ name, deviceKey }])
     // The flag gives the receipt the short delay, because the requester's changes wait for it.
-    const come = { conversation, sender: name, id: request.id, isByEarlierVersion: true }
-    return owe(parts, transaction, come)
+    const receiptTarget = { conversation, sender: name, id: request.id, isByEarlierVersion: true }
+    return scheduleReceipt(deps, transaction, receiptTarget)
   }
   const contact = transaction.find('contacts', name)
-  if (contact !== undefined && isChanged(contact)) return
-  if (await sendMissedUpdates(parts, transaction, row, request)) return
+  if (contact !== undefined && hasKeyChanged(contact)) return
+  if (await sendMissedLeafUpdates(deps, transaction, row, request)) return
   // If the requester's epoch is later than ours, the commits that lead there get time to arrive first.
-  const aheadMs = request.epoch > row.epoch ? parts.timings.catchUpMs : 0
-  const delayMs = request.turn * parts.timings.turnMs + aheadMs
-  putChange(parts, transaction, key, { want: 'renew', name, deviceKey, request: signed, delayMs })
+  const aheadMs = request.epoch > row.epoch ? deps.timings.catchUpMs : 0
+  const delayMs = request.turn * deps.timings.turnMs + aheadMs
+  queueGroupChange(deps, transaction, key, { want: 'renew', name, deviceKey, request: signed, delayMs })
 }
 
 /**
  * Marks the earlier rejoin requests of the devices that a commit has re-added as done, and drops our own pending
  * re-additions.
  */
-export function noteReturns(
-  parts: MessengerParts,
+export function recordRejoins(
+  deps: MessengerDeps,
   transaction: Transaction,
   { key: group, members: before }: GroupRow,
   added: readonly Pick<Member, 'deviceKey'>[],
 ): void {
   for (const { deviceKey } of added) {
     if (!before.some((leaf) => equalBytes(leaf.deviceKey, deviceKey))) continue
-    const key = returnKey(group, deviceKey)
-    transaction.put('returns', { key, shelf: group, atMs: parts.timeMs() })
+    const key = rejoinRecordKey(group, deviceKey)
+    transaction.put('returns', { key, shelf: group, atMs: deps.timeMs() })
     for (const change of transaction.list('wishes')) {
       const isDone = change.group === group && change.want === 'renew'
       if (isDone && change.deviceKey && equalBytes(change.deviceKey, deviceKey))

@@ -6,11 +6,11 @@
 import { equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { epochAuthenticatorBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { encodeRejoinRequest } from '../../content/rejoin-request.js'
-import { knowsTextStates } from '../../mls/versions.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
-import { putLetters } from '../../send/letters.js'
+import { supportsMessageStates } from '../../mls/versions.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import { queueEnvelopes } from '../../send/letters.js'
 import type { Transaction } from '../../store/transactions.js'
-import { openGroup } from '../group-states.js'
+import { loadGroup } from '../group-states.js'
 
 /**
  * The attempts to decrypt the group's oldest message after which our other devices are asked: some minutes after its
@@ -20,21 +20,21 @@ import { openGroup } from '../group-states.js'
 const askedAfterAttempts: readonly number[] = [1, 2, 4, 8, 16, 32]
 
 /** The number of shared groups that are checked for the capabilities of another device. */
-const groupsAskedMax = 3
+const groupsSearchedMax = 3
 
-export async function askOwnDevices(
-  parts: MessengerParts,
+export async function requestRejoinFromOwnDevices(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: string,
 ): Promise<void> {
-  const { engine, federationId, random, name, timeMs } = parts
+  const { engine, federationId, random, name, timeMs } = deps
   const waiting = transaction.list('waiting').filter((row) => row.group === group)
   const attempts = Math.max(...waiting.map((row) => row.attempts))
   if (!askedAfterAttempts.includes(attempts)) return
   const devices: Uint8Array[] = []
   for (const deviceKey of transaction.find('contacts', name)?.devices ?? []) {
     if (equalBytes(deviceKey, engine.deviceKey)) continue
-    if (await isAble(parts, transaction, deviceKey)) devices.push(deviceKey)
+    if (await supportsRejoinRequests(deps, transaction, deviceKey)) devices.push(deviceKey)
   }
   const message = encodeRejoinRequest(federationId, engine.signer, {
     id: random(messageIdBytes),
@@ -47,7 +47,7 @@ export async function askOwnDevices(
     sentAtMs: timeMs(),
     turn: 0,
   })
-  await putLetters(parts, transaction, {
+  await queueEnvelopes(deps, transaction, {
     conversation: group,
     group,
     message,
@@ -61,8 +61,8 @@ export async function askOwnDevices(
  * Whether another of our devices supports rejoin requests, judging by its leaves in the groups that both devices are
  * in.
  */
-async function isAble(
-  parts: MessengerParts,
+async function supportsRejoinRequests(
+  deps: MessengerDeps,
   transaction: Transaction,
   deviceKey: Uint8Array,
 ): Promise<boolean> {
@@ -70,8 +70,8 @@ async function isAble(
     const leaf = members.find((one) => equalBytes(one.deviceKey, deviceKey))
     return leaf ? [{ key, leafIndex: leaf.leafIndex }] : []
   })
-  for (const { key, leafIndex } of shared.slice(-groupsAskedMax)) {
-    if (knowsTextStates(await openGroup(parts, transaction, key), leafIndex)) return true
+  for (const { key, leafIndex } of shared.slice(-groupsSearchedMax)) {
+    if (supportsMessageStates(await loadGroup(deps, transaction, key), leafIndex)) return true
   }
   return false
 }

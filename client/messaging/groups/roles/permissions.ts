@@ -14,9 +14,9 @@ import {
   type MemberRight,
   type Roles,
 } from '../../mls/roles.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
 import type { GroupRow } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey } from '../group-states.js'
 import { removedAtMs } from '../removed-senders.js'
 
@@ -34,7 +34,7 @@ export function isAdmin(
 }
 
 /** Whether a member may perform an action. In a group without admins, every member may do everything. */
-export function may(group: Pick<GroupRow, 'roles'>, name: string, action: Action): boolean {
+export function hasPermission(group: Pick<GroupRow, 'roles'>, name: string, action: Action): boolean {
   if (group.roles === undefined || isAdmin(group, name)) return true
   return action !== 'manage' && group.roles.rights.includes(action)
 }
@@ -44,25 +44,25 @@ export function may(group: Pick<GroupRow, 'roles'>, name: string, action: Action
  * @param what Completes the sentence "Only admins of this group can …".
  * @throws ClientError `refused`
  */
-export function expectAllowed(group: GroupRow, name: string, action: Action, what: string): void {
-  if (!may(group, name, action)) {
+export function assertPermission(group: GroupRow, name: string, action: Action, what: string): void {
+  if (!hasPermission(group, name, action)) {
     throw new ClientError('refused', { code: 'admins-only', action: what })
   }
 }
 
 /** Whether the resync of a group has lasted for more than a day without a member confirming our state. */
-export function isLongInDoubt(parts: MessengerParts, reading: Reading, key: string): boolean {
+export function isResyncUnanswered(deps: MessengerDeps, reading: RowReader, key: string): boolean {
   const doubt = reading.find('doubts', key)
-  return doubt !== undefined && parts.timeMs() - doubt.sinceMs > parts.timings.doubtMs / 2
+  return doubt !== undefined && deps.timeMs() - doubt.sinceMs > deps.timings.doubtMs / 2
 }
 
 /** Whether no member has answered for a day since our long absence. All members whom we knew may have left meanwhile. */
 export function isUnansweredAfterAbsence(
-  parts: MessengerParts,
-  reading: Reading,
+  deps: MessengerDeps,
+  reading: RowReader,
   key: string,
 ): boolean {
-  return reading.find('doubts', key)?.isAfterAbsence === true && isLongInDoubt(parts, reading, key)
+  return reading.find('doubts', key)?.isAfterAbsence === true && isResyncUnanswered(deps, reading, key)
 }
 
 const adminsSinceKey = (group: string): string => `${group}/admins-since`
@@ -81,7 +81,7 @@ export function recordNewAdmins(
   transaction.put('returns', { key: adminsSinceKey(key), shelf: key, atMs })
 }
 
-export function mayAdminsDelete(reading: Reading, group: string, arrivedAtMs: number): boolean {
+export function mayAdminsDelete(reading: RowReader, group: string, arrivedAtMs: number): boolean {
   return arrivedAtMs >= (reading.find('returns', adminsSinceKey(group))?.atMs ?? 0)
 }
 
@@ -91,8 +91,8 @@ export function mayAdminsDelete(reading: Reading, group: string, arrivedAtMs: nu
  * @throws LookupNeeded
  */
 export function isCommitAllowed(
-  parts: MessengerParts,
-  reading: Reading,
+  deps: MessengerDeps,
+  reading: RowReader,
   group: GroupRow,
   commit: CommitSummary,
 ): boolean {
@@ -105,16 +105,16 @@ export function isCommitAllowed(
   if (!staying.some(({ name }) => admins.includes(name))) return false
   if (isAdmin(group, sender)) return true
   if (claim !== undefined && !areSameSettings(claim, roles)) {
-    return isTakeover(roles, commit) && isSuccessor(parts, reading, group, sender)
+    return isTakeover(roles, commit) && isAdminSuccessor(deps, reading, group, sender)
   }
   // Re-adding a device needs its signed rejoin request. Otherwise a member could lock the device out by withholding the
   // Welcome.
-  const requesters = (claim?.requests ?? []).flatMap((bytes) => requesterOf(parts, group, bytes))
+  const requesters = (claim?.requests ?? []).flatMap((bytes) => requesterOf(deps, group, bytes))
   const isRenewed = (device: Device): boolean =>
     [added, removed, requesters].every((devices) => includes(devices, device))
   // A device under the name of another member could be a fake, and would have that member's role.
   const isInvited = ({ name }: Device): boolean =>
-    may(group, sender, 'invite') && !members.some((leaf) => leaf.name === name)
+    hasPermission(group, sender, 'invite') && !members.some((leaf) => leaf.name === name)
   return (
     removed.every((device) => device.name === sender || isRenewed(device)) &&
     added.every((device) => device.name === sender || isRenewed(device) || isInvited(device))
@@ -137,21 +137,21 @@ export function isTakeover(
  * @throws LookupNeeded
  */
 export function mayRecreate(
-  parts: MessengerParts,
-  reading: Reading,
+  deps: MessengerDeps,
+  reading: RowReader,
   group: GroupRow,
   name: string,
 ): boolean {
-  return may(group, name, 'manage') || isSuccessor(parts, reading, group, name)
+  return hasPermission(group, name, 'manage') || isAdminSuccessor(deps, reading, group, name)
 }
 
 /**
  * Whether `name` is the member who takes over from the absent admins.
  * @throws LookupNeeded
  */
-function isSuccessor(
-  { nameCache, name: ownName }: MessengerParts,
-  reading: Reading,
+function isAdminSuccessor(
+  { nameCache, name: ownName }: MessengerDeps,
+  reading: RowReader,
   group: GroupRow,
   name: string,
 ): boolean {
@@ -159,15 +159,15 @@ function isSuccessor(
   const hasLeft = reading.find('conversations', group.conversation)?.standing === 'left'
   const isGone = (leaf: Device): boolean =>
     (hasLeft && leaf.name === ownName) || !nameCache.isListed(leaf.name, leaf.deviceKey)
-  return successorOf(reading, group, isGone) === name
+  return adminSuccessorOf(reading, group, isGone) === name
 }
 
 /**
  * Returns the member who takes over, if every admin has left or has no listed device in the group. That is the longest-standing
  * member who has a listed device whose client knows roles.
  */
-export function successorOf(
-  reading: Reading,
+export function adminSuccessorOf(
+  reading: RowReader,
   group: GroupRow,
   isUnlisted: (device: Device) => boolean,
 ): string | undefined {
@@ -184,9 +184,9 @@ function includes(devices: readonly Device[], { name, deviceKey }: Device): bool
 }
 
 /** Returns the device that has signed this request to be added to the group again, or nothing. */
-function requesterOf(parts: MessengerParts, group: GroupRow, bytes: Uint8Array): Device[] {
+function requesterOf(deps: MessengerDeps, group: GroupRow, bytes: Uint8Array): Device[] {
   try {
-    const request = decodeRejoinRequest(parts.federationId, parts.engine.signatures, bytes)
+    const request = decodeRejoinRequest(deps.federationId, deps.engine.signatures, bytes)
     return bytesToHex(request.groupId) === group.key ? [request] : []
   } catch (error) {
     if (error instanceof RefusedError) return []

@@ -4,7 +4,7 @@
  */
 import { describeReason } from '../../../../proto/reasons.js'
 import { ClientError } from '../../../core/errors.js'
-import { expectTrusted } from '../../contacts/contacts.js'
+import { assertKeysTrusted } from '../../contacts/contacts.js'
 import {
   areSameSettings,
   type Device,
@@ -13,21 +13,21 @@ import {
   type RoleClaim,
   type RoleSettings,
 } from '../../mls/roles.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
-import { stepAsking } from '../../runtime/step-asking.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
+import { stepWithLookups } from '../../runtime/step-asking.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { expectWriting } from '../../send/outgoing-messages.js'
+import { requireWritableGroup } from '../../send/outgoing-messages.js'
 import type { GroupChangeRow, GroupRow } from '../../store/message-store.js'
-import type { Reading, Transaction } from '../../store/transactions.js'
-import { expectGroup, hasKey, namesOf } from '../group-states.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+import { requireGroupConversation, hasKey, memberNamesOf } from '../group-states.js'
 import {
   changeKey,
   giveUpChange,
-  livingGroups,
-  putChange,
-  type Wanted,
+  activeGroups,
+  queueGroupChange,
+  type GroupChange,
 } from '../pending-changes.js'
-import { expectAllowed, isAdmin, isCommitAllowed, may, successorOf } from './permissions.js'
+import { assertPermission, isAdmin, isCommitAllowed, hasPermission, adminSuccessorOf } from './permissions.js'
 
 /** A change to the roles of a group. Omitted fields leave the roles as they are. */
 export interface RoleChange {
@@ -50,7 +50,7 @@ export interface RoleChange {
  * The time that the successor of the admins waits before taking over. By then the last admin's leave note has reached
  * all mailboxes, and no member relies on a cached registration that still lists that admin's devices.
  */
-const successionMs = 20 * 60_000
+const successionDelayMs = 20 * 60_000
 
 const opposites = {
   promote: 'demote',
@@ -73,23 +73,23 @@ export function firstClaim(creator: string): RoleClaim {
  * @throws ClientError `refused`, `unknown-name`, `invalid-input`, `key-changed`, or an error of the lookups
  */
 export async function changeRoles(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   key: string,
   change: RoleChange,
 ): Promise<void> {
   const { promote = [], demote = [], allow = [], restrict = [] } = change
-  await stepAsking(parts, async (transaction) => {
-    const group = expectWriting(transaction, expectGroup(transaction, key))
-    expectAllowed(group, parts.name, 'manage', 'change roles')
-    if (group.roles === undefined && group.creator !== parts.name) {
+  await stepWithLookups(deps, async (transaction) => {
+    const group = requireWritableGroup(transaction, requireGroupConversation(transaction, key))
+    assertPermission(group, deps.name, 'manage', 'change roles')
+    if (group.roles === undefined && group.creator !== deps.name) {
       throw new ClientError('refused', { code: 'creator-only', name: group.creator })
     }
-    expectValid(group, { promote, demote, allow, restrict })
-    expectTrusted(transaction, promote)
+    assertValidRoleChange(group, { promote, demote, allow, restrict })
+    assertKeysTrusted(transaction, promote)
     // Any member can invite a name with a device that it does not list. That device must not get an admin's powers.
-    const newAdmins = group.roles === undefined ? [parts.name, ...promote] : promote
+    const newAdmins = group.roles === undefined ? [deps.name, ...promote] : promote
     for (const { name, deviceKey } of group.members) {
-      if (!newAdmins.includes(name) || parts.nameCache.isListed(name, deviceKey)) continue
+      if (!newAdmins.includes(name) || deps.nameCache.isListed(name, deviceKey)) continue
       throw new ClientError('refused', { code: 'device-being-removed', name })
     }
     const wanted = Object.entries({ promote: newAdmins, demote, allow, restrict }).flatMap(
@@ -97,18 +97,18 @@ export async function changeRoles(
     )
     for (const one of wanted) {
       transaction.remove('wishes', changeKey(group.key, { ...one, want: opposites[one.want] }))
-      putChange(parts, transaction, group.key, one)
+      queueGroupChange(deps, transaction, group.key, one)
     }
     const waiting = transaction.list('wishes').filter((row) => row.group === group.key)
-    if (settingsAfter(group, parts.name, waiting).admins.length === 0) {
+    if (settingsAfter(group, deps.name, waiting).admins.length === 0) {
       throw new ClientError('refused', { code: 'last-admin' })
     }
   })
 }
 
-function expectValid(group: GroupRow, change: Record<keyof RoleChange, readonly string[]>): void {
+function assertValidRoleChange(group: GroupRow, change: Record<keyof RoleChange, readonly string[]>): void {
   const { promote, demote, allow, restrict } = change
-  const stranger = [...promote, ...demote].find((name) => !namesOf(group).includes(name))
+  const stranger = [...promote, ...demote].find((name) => !memberNamesOf(group).includes(name))
   if (stranger !== undefined) {
     throw new ClientError('unknown-name', { code: 'name-not-in-group', name: stranger })
   }
@@ -128,13 +128,13 @@ function expectValid(group: GroupRow, change: Record<keyof RoleChange, readonly 
   }
 }
 
-function settingsAfter(group: GroupRow, ownName: string, changes: readonly Wanted[]): RoleSettings {
+function settingsAfter(group: GroupRow, ownName: string, changes: readonly GroupChange[]): RoleSettings {
   const before = group.roles ?? firstClaim(ownName)
-  const has = (want: Wanted['want'], name: string): boolean =>
+  const has = (want: GroupChange['want'], name: string): boolean =>
     changes.some((change) => change.want === want && change.name === name)
   if (has('succeed', ownName)) return { admins: [ownName], rights: before.rights }
   return {
-    admins: namesOf(group).filter(
+    admins: memberNamesOf(group).filter(
       (name) => has('promote', name) || (before.admins.includes(name) && !has('demote', name)),
     ),
     rights: memberRights.filter(
@@ -144,7 +144,7 @@ function settingsAfter(group: GroupRow, ownName: string, changes: readonly Wante
 }
 
 /** Whether the roles already reflect a change. */
-export function isRoleChangeDone(group: GroupRow, ownName: string, change: Wanted): boolean {
+export function isRoleChangeDone(group: GroupRow, ownName: string, change: GroupChange): boolean {
   if (group.roles === undefined) return false
   return areSameSettings(settingsAfter(group, ownName, [change]), group.roles)
 }
@@ -165,17 +165,17 @@ export function claimOf(
  * warning, because an admin's device makes them.
  * @throws LookupNeeded
  */
-export function keepAllowed(
-  parts: MessengerParts,
+export function filterAllowedChanges(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   changes: readonly GroupChangeRow[],
 ): GroupChangeRow[] {
-  const allowed = changes.filter((change) => isAllowed(parts, transaction, group, change))
+  const allowed = changes.filter((change) => isAllowed(deps, transaction, group, change))
   for (const change of changes.filter((one) => !allowed.includes(one))) {
-    if (isByUser(group, parts.name, change)) {
+    if (isByUser(group, deps.name, change)) {
       giveUpChange(
-        parts,
+        deps,
         transaction,
         change,
         describeReason({ code: 'admins-only', action: 'do that' }),
@@ -195,42 +195,42 @@ function isByUser(group: GroupRow, ownName: string, change: GroupChangeRow): boo
 }
 
 function isAllowed(
-  parts: MessengerParts,
-  reading: Reading,
+  deps: MessengerDeps,
+  reading: RowReader,
   group: GroupRow,
   change: GroupChangeRow,
 ): boolean {
-  const { name: sender } = parts
+  const { name: sender } = deps
   const { want, name, request } = change
   if (want === 'succeed') {
     const commit = { sender, added: [], removed: [], claim: claimOf(group, sender, [change]) }
-    return !may(group, sender, 'manage') && isCommitAllowed(parts, reading, group, commit)
+    return !hasPermission(group, sender, 'manage') && isCommitAllowed(deps, reading, group, commit)
   }
-  if (may(group, sender, 'manage')) return true
+  if (hasPermission(group, sender, 'manage')) return true
   if (isRoleChange(change)) return false
   if (name === sender) return true
   if (want === 'renew') return request !== undefined
-  return want === 'add' && may(group, sender, 'invite') && !namesOf(group).includes(name)
+  return want === 'add' && hasPermission(group, sender, 'invite') && !memberNamesOf(group).includes(name)
 }
 
 /** Returns the groups in which we appear to be the successor of the admins. The commit looks their registrations up again. */
-export function dueSuccessions({ transactions, mail, name: ownName }: MessengerParts): WorkQueue[] {
+export function dueAdminSuccessions({ transactions, mail, name: ownName }: MessengerDeps): WorkQueue[] {
   const isUnlisted = ({ name, deviceKey }: Device): boolean => {
     const answer = mail.remembered(name)
     return answer !== undefined && !hasKey(answer.addressee?.devices ?? [], deviceKey)
   }
-  return livingGroups(transactions)
-    .filter((group) => !may(group, ownName, 'manage'))
+  return activeGroups(transactions)
+    .filter((group) => !hasPermission(group, ownName, 'manage'))
     .filter(
       ({ key }) =>
         transactions.find('wishes', changeKey(key, { want: 'succeed', name: ownName })) ===
         undefined,
     )
-    .filter((group) => successorOf(transactions, group, isUnlisted) === ownName)
+    .filter((group) => adminSuccessorOf(transactions, group, isUnlisted) === ownName)
     .map(({ key }) => ({ queue: key, dueAtMs: 0 }))
 }
 
-export function runSuccessions(parts: MessengerParts, key: string): Promise<void> {
-  const wanted = { want: 'succeed', name: parts.name, delayMs: successionMs } as const
-  return parts.transactions.step(async (transaction) => putChange(parts, transaction, key, wanted))
+export function runAdminSuccession(deps: MessengerDeps, key: string): Promise<void> {
+  const wanted = { want: 'succeed', name: deps.name, delayMs: successionDelayMs } as const
+  return deps.transactions.step(async (transaction) => queueGroupChange(deps, transaction, key, wanted))
 }

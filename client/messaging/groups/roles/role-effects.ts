@@ -3,20 +3,20 @@
 import { describeReason } from '../../../../proto/reasons.js'
 import { putNote } from '../../conversations/history.js'
 import type { Member } from '../../mls/group.js'
-import type { Commit } from '../../mls/messages.js'
+import type { ReceivedCommit } from '../../mls/messages.js'
 import { memberRights } from '../../mls/roles.js'
-import { changesOfGroupMax } from '../../runtime/limits.js'
-import type { MessengerParts } from '../../runtime/messenger-parts.js'
+import { changesPerGroupMax } from '../../runtime/limits.js'
+import type { MessengerDeps } from '../../runtime/messenger-parts.js'
 import type { GroupRow } from '../../store/message-store.js'
 import type { Transaction } from '../../store/transactions.js'
-import { hasKey, namesOf } from '../group-states.js'
-import { followRegistration, putChange } from '../pending-changes.js'
+import { hasKey, memberNamesOf } from '../group-states.js'
+import { syncGroupsWithRegistration, queueGroupChange } from '../pending-changes.js'
 import { removedAtMs } from '../removed-senders.js'
 import { isAdmin } from './permissions.js'
 
 /** Adds notes about changed roles. A new admin catches up on the changes that only admins may make. */
-export function followRoles(
-  parts: MessengerParts,
+export function applyRoleEffects(
+  deps: MessengerDeps,
   transaction: Transaction,
   sender: string,
   before: GroupRow,
@@ -24,23 +24,23 @@ export function followRoles(
 ): void {
   const { roles, conversation } = after
   if (roles === undefined) return
-  const changed = namesOf(after).filter((name) => isAdmin(before, name) !== isAdmin(after, name))
+  const changed = memberNamesOf(after).filter((name) => isAdmin(before, name) !== isAdmin(after, name))
   for (const note of ['promoted', 'demoted'] as const) {
     const names = changed.filter((name) => isAdmin(after, name) === (note === 'promoted'))
-    if (names.length > 0) putNote(parts, transaction, { conversation, note, sender, names })
+    if (names.length > 0) putNote(deps, transaction, { conversation, note, sender, names })
   }
   const text = roles.rights.join()
   if (text !== (before.roles?.rights ?? memberRights).join()) {
-    putNote(parts, transaction, { conversation, note: 'rights', sender, text })
+    putNote(deps, transaction, { conversation, note: 'rights', sender, text })
   }
-  if (!changed.includes(parts.name) || !isAdmin(after, parts.name)) return
+  if (!changed.includes(deps.name) || !isAdmin(after, deps.name)) return
   for (const member of after.members) {
     if (removedAtMs(transaction, after, member) === undefined) continue
-    putChange(parts, transaction, after.key, { want: 'remove', name: member.name })
+    queueGroupChange(deps, transaction, after.key, { want: 'remove', name: member.name })
   }
-  for (const name of namesOf(after)) {
+  for (const name of memberNamesOf(after)) {
     const contact = transaction.find('contacts', name)
-    if (contact !== undefined) followRegistration(parts, transaction, contact)
+    if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
   }
 }
 
@@ -49,52 +49,52 @@ export function followRoles(
  * added. An admin re-adds those of them that can enforce roles, because an admin's Welcome carries the roles.
  */
 export function sendMissedRoles(
-  parts: MessengerParts,
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
-  { committer, added, summary }: Commit,
+  { committer, added, summary }: ReceivedCommit,
 ): void {
   if (summary.claim !== undefined) return
-  const isAble = ({ deviceKey }: Member): boolean => !hasKey(group.olderDevices ?? [], deviceKey)
-  renew(parts, transaction, group, [committer, ...added].filter(isAble))
+  const supportsRoles = ({ deviceKey }: Member): boolean => !hasKey(group.olderDevices ?? [], deviceKey)
+  queueReadditions(deps, transaction, group, [committer, ...added].filter(supportsRoles))
 }
 
 /**
  * Handles a commit that we have refused. Older clients follow it, and so leave our branch of the group. An admin advances the
  * epoch past theirs and then adds them again: they accept a Welcome only for a later epoch than their own.
  */
-export function noteRefusedCommit(
-  parts: MessengerParts,
+export function handleRefusedCommit(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
-  { committer, summary }: Commit,
+  { committer, summary }: ReceivedCommit,
 ): void {
   const { conversation, olderDevices = [] } = group
   const sentence = describeReason({ code: 'change-needs-admin', name: committer.name })
   transaction.tell({ kind: 'warning', code: 'change-undone', sentence, conversation })
   const unaware = [...olderDevices, ...(summary.claim === undefined ? [committer.deviceKey] : [])]
-  if (unaware.length === 0 || !isAdmin(group, parts.name)) return
-  putChange(parts, transaction, group.key, { want: 'refresh', name: parts.name })
-  renew(
-    parts,
+  if (unaware.length === 0 || !isAdmin(group, deps.name)) return
+  queueGroupChange(deps, transaction, group.key, { want: 'refresh', name: deps.name })
+  queueReadditions(
+    deps,
     transaction,
     group,
     group.members.filter(({ deviceKey }) => hasKey(unaware, deviceKey)),
   )
 }
 
-function renew(
-  parts: MessengerParts,
+function queueReadditions(
+  deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   devices: readonly Member[],
 ): void {
-  if (!isAdmin(group, parts.name)) return
+  if (!isAdmin(group, deps.name)) return
   const waiting = transaction.list('wishes').filter((change) => change.group === group.key)
   // Half of the queue stays free for the admin's own changes. The other devices ask by themselves when they fall behind.
-  const free = Math.max(0, changesOfGroupMax / 2 - waiting.length)
+  const free = Math.max(0, changesPerGroupMax / 2 - waiting.length)
   for (const { name, deviceKey } of devices.slice(0, free)) {
-    const delayMs = parts.timings.turnMs
-    putChange(parts, transaction, group.key, { want: 'renew', name, deviceKey, delayMs })
+    const delayMs = deps.timings.turnMs
+    queueGroupChange(deps, transaction, group.key, { want: 'renew', name, deviceKey, delayMs })
   }
 }

@@ -6,7 +6,7 @@ import { type Signal, signal } from '@preact/signals'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import {
   type BrowserHome,
-  type CarrierState,
+  type TransportState,
   ClientError,
   type ConnectionOptions,
   type Invite,
@@ -17,7 +17,7 @@ import {
   type Vault,
 } from '../../../library/browser.js'
 import { secretScryptCost } from './home-secret.js'
-import { type Reach, ReachWatch } from './reach.js'
+import { type ConnectionStatus, ConnectionMonitor } from './reach.js'
 import type { PageTraffic } from './traffic.js'
 
 export interface AccountOptions {
@@ -29,18 +29,18 @@ export interface AccountOptions {
   readonly traffic: PageTraffic
 }
 
-const delays = { firstMs: 1_000, longestMs: 60_000 }
-const connectMs = 60_000
+const reconnectDelays = { firstMs: 1_000, longestMs: 60_000 }
+const connectTimeoutMs = 60_000
 
 /** A promise of a Rookery instance that is not available yet, together with the function that resolves it. */
-interface Coming {
+interface DeferredRookery {
   readonly rookery: Promise<Rookery>
   /** Resolves the promise. Further calls have no effect. */
   readonly tell: (rookery: Rookery) => void
   readonly isHere: () => boolean
 }
 
-function coming(): Coming {
+function createDeferredRookery(): DeferredRookery {
   let isHere = false
   let resolve = (_rookery: Rookery) => {}
   const rookery = new Promise<Rookery>((take) => {
@@ -54,9 +54,9 @@ function coming(): Coming {
 }
 
 export class Account {
-  readonly reach: Signal<Reach>
+  readonly reach: Signal<ConnectionStatus>
   /** True if this browser was removed from the name's devices. It can then only read its stored messages. */
-  readonly isDropped = signal(false)
+  readonly isDeviceRemoved = signal(false)
   /** The active name, if any. */
   readonly name: Signal<string | undefined> = signal(undefined)
   /** Incremented when an owner key replacement that began in an earlier visit has completed. */
@@ -71,16 +71,16 @@ export class Account {
   readonly vault: Vault
   readonly #options: AccountOptions
   /** The name from which this browser was removed, if the browser has no other name. */
-  readonly #former: string | undefined
-  readonly #watch: ReachWatch
+  readonly #removedFromName: string | undefined
+  readonly #monitor: ConnectionMonitor
   readonly #home: BrowserHome
   readonly #closing = new AbortController()
   #current: Promise<Rookery>
-  #online = coming()
+  #online = createDeferredRookery()
   /** Resolves once the account is online and the name lists this browser as a device. */
-  #listed = coming()
+  #listed = createDeferredRookery()
   /** The callbacks that end the current retry delays early. */
-  readonly #pauses = new Set<() => void>()
+  readonly #retryWakers = new Set<() => void>()
   readonly #connecting: Promise<void>
 
   /**
@@ -98,8 +98,8 @@ export class Account {
     const requests = await devices.requests()
     // If this browser has only asked to become a device of the name, the name is not shown until the request is
     // approved.
-    const isOnlyAsked = former === undefined && requests.some((one) => one.name === name)
-    if (!isOnlyAsked) account.name.value = name
+    const isAwaitingApproval = former === undefined && requests.some((one) => one.name === name)
+    if (!isAwaitingApproval) account.name.value = name
     return account
   }
 
@@ -110,29 +110,29 @@ export class Account {
     former: string | undefined,
   ) {
     this.#options = options
-    this.#former = former
+    this.#removedFromName = former
     this.#home = home
     this.vault = vault
     this.onEvent = home.onEvent
-    this.#watch = new ReachWatch({
+    this.#monitor = new ConnectionMonitor({
       isDeviceOffline: () => !navigator.onLine,
       ping: async () => (await this.#current).client?.ping(),
     })
-    this.reach = this.#watch.reach
+    this.reach = this.#monitor.reach
     this.onEvent((event) => {
       if (event.kind !== 'home-state') return
-      this.#watch.heedHomes(event.homes)
+      this.#monitor.handleHomeStates(event.homes)
       // Home nodes accept logins only from devices that the name lists, so their state shows whether this one is
       // listed.
       const isLive = event.homes.some(({ state }) => state === 'live')
       const isRefused = event.homes.some(({ state }) => state === 'refused')
       // Wakes `#awaitListing`, so that it checks the device list at once.
-      if (isLive && this.isDropped.value) this.hurry()
-      if (isLive) this.isDropped.value = false
-      else if (isRefused) void this.#lookWhetherDropped().catch(() => {})
+      if (isLive && this.isDeviceRemoved.value) this.hurry()
+      if (isLive) this.isDeviceRemoved.value = false
+      else if (isRefused) void this.#checkWhetherRemoved().catch(() => {})
     })
-    addEventListener('online', this.#heedDevice)
-    addEventListener('offline', this.#heedDevice)
+    addEventListener('online', this.#handleNetworkChange)
+    addEventListener('offline', this.#handleNetworkChange)
     this.#current = this.#open(undefined)
     this.#connecting = this.#stayConnected()
   }
@@ -162,7 +162,7 @@ export class Account {
 
   /** Ends the current retry delays, so that the next attempt starts at once. */
   hurry(): void {
-    for (const end of [...this.#pauses]) end()
+    for (const end of [...this.#retryWakers]) end()
   }
 
   /**
@@ -202,9 +202,9 @@ export class Account {
   async close(): Promise<void> {
     if (this.#closing.signal.aborted) return
     this.#closing.abort()
-    removeEventListener('online', this.#heedDevice)
-    removeEventListener('offline', this.#heedDevice)
-    this.#watch.close()
+    removeEventListener('online', this.#handleNetworkChange)
+    removeEventListener('offline', this.#handleNetworkChange)
+    this.#monitor.close()
     this.hurry()
     const last = await this.#current.catch(() => undefined)
     await last?.close()
@@ -212,7 +212,7 @@ export class Account {
     await this.#home.close()
   }
 
-  readonly #heedDevice = (): void => void this.#watch.heedDevice()
+  readonly #handleNetworkChange = (): void => void this.#monitor.handleNetworkChange()
 
   #open(connection: ConnectionOptions | undefined): Promise<Rookery> {
     const { invite, mixnet, isDirect } = this.#options
@@ -222,8 +222,8 @@ export class Account {
       connection,
       isDirect,
       fetchesPictures: true,
-      name: this.#former,
-      timeoutMs: connectMs,
+      name: this.#removedFromName,
+      timeoutMs: connectTimeoutMs,
       signal: this.#closing.signal,
     })
   }
@@ -231,16 +231,16 @@ export class Account {
   async #stayConnected(): Promise<void> {
     const { signal: closed } = this.#closing
     for (let attempt = 0; !closed.aborted; attempt++) {
-      this.#watch.begin()
+      this.#monitor.begin()
       try {
-        await this.#beOnline(() => {
+        await this.#runConnection(() => {
           attempt = 0
         })
       } catch (error) {
         if (closed.aborted) return
-        this.#watch.failed((error as Error).message)
+        this.#monitor.failed((error as Error).message)
       }
-      await this.#pause(retryDelayMs(attempt, delays))
+      await this.#waitBeforeRetry(retryDelayMs(attempt, reconnectDelays))
     }
   }
 
@@ -248,28 +248,28 @@ export class Account {
    * Connects, and runs until the connection fails for good or the account is closed.
    * @throws ClientError
    */
-  async #beOnline(onOnline: () => void): Promise<void> {
+  async #runConnection(onOnline: () => void): Promise<void> {
     let onFailed = (_reason: string | undefined) => {}
     const failed = new Promise<string | undefined>((resolve) => {
       onFailed = resolve
     })
-    const onState = (state: CarrierState, reason?: string) => {
+    const onState = (state: TransportState, reason?: string) => {
       if (state === 'failed' || state === 'closed') onFailed(reason)
-      else this.#watch.heedCarrier(state, reason)
+      else this.#monitor.handleTransportState(state, reason)
     }
     const online = await this.#open({ trafficControl: this.#options.traffic.control, onState })
-    const isListed = await this.#change(online)
+    const isListed = await this.#switchInstance(online)
     onOnline()
-    this.isDropped.value = !isListed
-    this.#watch.opened()
+    this.isDeviceRemoved.value = !isListed
+    this.#monitor.opened()
     this.#online.tell(online)
     if (isListed) this.#listed.tell(online)
     else void this.#awaitListing(online)
     const reason = await failed
-    this.#online = coming()
-    if (this.#listed.isHere()) this.#listed = coming()
+    this.#online = createDeferredRookery()
+    if (this.#listed.isHere()) this.#listed = createDeferredRookery()
     if (this.#closing.signal.aborted) return
-    await this.#change(undefined)
+    await this.#switchInstance(undefined)
     throw new ClientError('unreachable', reason ?? 'The connection has ended.')
   }
 
@@ -281,13 +281,13 @@ export class Account {
    *   if it has the owner key.
    * @throws ClientError if the new messenger cannot start for another reason. The account then continues offline.
    */
-  async #change(next: Rookery | undefined): Promise<boolean> {
+  async #switchInstance(next: Rookery | undefined): Promise<boolean> {
     const former = this.#current
     const changing = (async () => {
       await (await former).close()
       if (next === undefined) return { rookery: await this.#open(undefined) }
       try {
-        await this.#speak(next)
+        await this.#startMessenger(next)
         return { rookery: next }
       } catch (error) {
         if (isNotOwner(error)) return { rookery: next, isListed: false }
@@ -306,9 +306,9 @@ export class Account {
    * Completes any pending key or device replacement, then starts the messenger.
    * @throws ClientError `not-owner` if the name does not list this browser.
    */
-  #speak(next: Rookery): Promise<void> {
+  #startMessenger(next: Rookery): Promise<void> {
     return this.#home.resume(next, {
-      timeoutMs: connectMs,
+      timeoutMs: connectTimeoutMs,
       signal: this.#closing.signal,
       onKeyReplaced: () => {
         this.keysFinished.value += 1
@@ -319,12 +319,12 @@ export class Account {
   /** Polls until the name lists this browser. The user may add it on another device, or here with the owner key. */
   async #awaitListing(online: Rookery): Promise<void> {
     for (let attempt = 0; ; attempt++) {
-      await this.#pause(retryDelayMs(attempt, delays))
+      await this.#waitBeforeRetry(retryDelayMs(attempt, reconnectDelays))
       if (this.#closing.signal.aborted || (await this.#current) !== online) return
-      const isListed = await this.#isListedNow(online).catch(() => false)
+      const isListed = await this.#startIfListed(online).catch(() => false)
       if (isListed) break
     }
-    this.isDropped.value = false
+    this.isDeviceRemoved.value = false
     this.turn.value += 1
     this.#listed.tell(online)
   }
@@ -333,32 +333,32 @@ export class Account {
    * Returns whether the name lists this browser, and starts the messenger if so.
    * @throws ClientError
    */
-  async #isListedNow(online: Rookery): Promise<boolean> {
+  async #startIfListed(online: Rookery): Promise<boolean> {
     const devices = await online.devices.list()
     if (!devices.some(({ isHere }) => isHere)) return false
     await online.start()
     return true
   }
 
-  async #lookWhetherDropped(): Promise<void> {
+  async #checkWhetherRemoved(): Promise<void> {
     const devices = await (await this.#current).devices.list()
-    this.isDropped.value = !devices.some(({ isHere }) => isHere)
+    this.isDeviceRemoved.value = !devices.some(({ isHere }) => isHere)
   }
 
   #isRestored(name: string | undefined): boolean {
     return name !== undefined && this.#home.isRestored(name)
   }
 
-  #pause(ms: number): Promise<void> {
+  #waitBeforeRetry(ms: number): Promise<void> {
     return new Promise((resolve) => {
       const end = () => {
         clearTimeout(timer)
         removeEventListener('online', end)
-        this.#pauses.delete(end)
+        this.#retryWakers.delete(end)
         resolve()
       }
       const timer = setTimeout(end, ms)
-      this.#pauses.add(end)
+      this.#retryWakers.add(end)
       addEventListener('online', end)
     })
   }

@@ -10,36 +10,36 @@
 import type { Account } from './account.js'
 
 /** The part of `Account` that `syncOnVisibilityChange` uses. */
-export type AttendingAccount = Pick<Account, 'turn' | 'rookery'>
+export type VisibilitySyncAccount = Pick<Account, 'turn' | 'rookery'>
 
 /**
  * Asks for message copies when the page is shown, and flushes them when it is hidden.
  * @returns A function that stops this.
  */
-export function followAttention(account: AttendingAccount): () => void {
+export function syncOnVisibilityChange(account: VisibilitySyncAccount): () => void {
   /** True if the page has become visible and has not yet been able to ask the other devices. */
-  let isToAsk = document.visibilityState === 'visible'
-  const tell = async () => {
+  let isRequestDue = document.visibilityState === 'visible'
+  const sync = async () => {
     const rookery = await account.rookery()
     if (rookery.client === undefined || rookery.name === undefined) return
     await rookery.start()
     if (document.visibilityState !== 'visible') return rookery.flush()
-    if (!isToAsk) return
+    if (!isRequestDue) return
     await rookery.requestCopies()
-    isToAsk = false
+    isRequestDue = false
   }
-  const heed = () => {
+  const trySync = () => {
     // After a failure, the next connection or visibility change tries again.
-    tell().catch(() => {})
+    sync().catch(() => {})
   }
-  const look = () => {
-    isToAsk = document.visibilityState === 'visible'
-    heed()
+  const handleVisibilityChange = () => {
+    isRequestDue = document.visibilityState === 'visible'
+    trySync()
   }
-  const stop = account.turn.subscribe(heed)
-  document.addEventListener('visibilitychange', look)
+  const stop = account.turn.subscribe(trySync)
+  document.addEventListener('visibilitychange', handleVisibilityChange)
   return () => {
     stop()
-    document.removeEventListener('visibilitychange', look)
+    document.removeEventListener('visibilitychange', handleVisibilityChange)
   }
 }

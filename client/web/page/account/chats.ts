@@ -9,8 +9,8 @@ import type {
   RookeryEvent,
 } from '../../../library/browser.js'
 import type { Account } from './account.js'
-import { takeFormerMarks } from './former-marks.js'
-import type { SealedNotes } from './sealed-notes.js'
+import { migrateChatMarks } from './former-marks.js'
+import type { EncryptedLocalStorage } from './sealed-notes.js'
 
 export interface Chat {
   readonly conversation: Conversation
@@ -26,7 +26,7 @@ export class Chats {
   readonly isRead = signal(false)
   /** The chats, with the most recent message first. */
   readonly ordered: ReadonlySignal<readonly Chat[]> = computed(() =>
-    [...this.byKey.value.values()].sort((a, b) => placeOf(b) - placeOf(a)),
+    [...this.byKey.value.values()].sort((a, b) => lastPositionOf(b) - lastPositionOf(a)),
   )
   /**
    * The total number of unread messages in accepted chats. Muted chats are left out, so that they do not disturb the
@@ -39,18 +39,18 @@ export class Chats {
       .reduce((sum, chat) => sum + chat.unread, 0),
   )
   readonly #account: Account
-  readonly #notes: SealedNotes
+  readonly #localEntries: EncryptedLocalStorage
   readonly #stop: () => void
-  #reading: Promise<void> = Promise.resolve()
+  #loading: Promise<void> = Promise.resolve()
 
-  constructor(account: Account, notes: SealedNotes) {
+  constructor(account: Account, localEntries: EncryptedLocalStorage) {
     this.#account = account
-    this.#notes = notes
-    const stopReading = account.turn.subscribe(() => this.#read())
-    const stopHearing = account.onEvent((event) => this.#follow(event))
+    this.#localEntries = localEntries
+    const unsubscribeReload = account.turn.subscribe(() => this.#reload())
+    const unsubscribeEvents = account.onEvent((event) => this.#handleEvent(event))
     this.#stop = () => {
-      stopReading()
-      stopHearing()
+      unsubscribeReload()
+      unsubscribeEvents()
     }
   }
 
@@ -64,20 +64,20 @@ export class Chats {
 
   /** Marks the incoming messages as read, for this page and every other client that uses the same home. */
   async markRead(messages: readonly Message[]): Promise<void> {
-    const foreign = messages.filter(({ direction }) => direction === 'in')
-    if (foreign.length === 0) return
+    const incoming = messages.filter(({ direction }) => direction === 'in')
+    if (incoming.length === 0) return
     const rookery = await this.#account.rookery()
-    await rookery.markRead(foreign)
-    for (const key of new Set(foreign.map(({ conversation }) => conversation))) {
+    await rookery.markRead(incoming)
+    for (const key of new Set(incoming.map(({ conversation }) => conversation))) {
       const unread = await rookery.unread(key)
-      this.#change(key, (chat) => ({ ...chat, unread }))
+      this.#updateChat(key, (chat) => ({ ...chat, unread }))
     }
   }
 
   /** Archives or unarchives a chat. An archived chat returns with the next message, unless it is muted. */
-  async archive(key: string, isWanted: boolean): Promise<void> {
+  async archive(key: string, isArchived: boolean): Promise<void> {
     const rookery = await this.#account.rookery()
-    await (isWanted ? rookery.archive(key) : rookery.unarchive(key))
+    await (isArchived ? rookery.archive(key) : rookery.unarchive(key))
     await this.refresh(key)
   }
 
@@ -94,7 +94,7 @@ export class Chats {
 
   /** Shows a message request as accepted. Replying to a stranger accepts the request, but no event reports that. */
   answered(key: string): void {
-    this.#change(key, (chat) => {
+    this.#updateChat(key, (chat) => {
       const { conversation } = chat
       if (conversation.standing !== 'request') return chat
       return { ...chat, conversation: { ...conversation, standing: 'open' } }
@@ -114,41 +114,41 @@ export class Chats {
   async refresh(key: string): Promise<void> {
     const rookery = await this.#account.rookery()
     const conversation = (await rookery.conversations()).find((one) => one.key === key)
-    const chat = conversation && (await chatOf(rookery, conversation))
+    const chat = conversation && (await loadChat(rookery, conversation))
     // The map is copied only after the awaits, because other chats may have been updated in the meantime.
     const chats = new Map(this.byKey.value)
     if (chat === undefined) chats.delete(key)
     else chats.set(key, chat)
     this.byKey.value = chats
-    await this.#readContacts()
+    await this.#loadContacts()
   }
 
-  async #readContacts(): Promise<void> {
+  async #loadContacts(): Promise<void> {
     const contacts = await (await this.#account.rookery()).contacts.list()
     this.contacts.value = new Map(contacts.map((one) => [one.name, one]))
   }
 
-  #read(): void {
-    this.#reading = this.#reading.then(async () => {
+  #reload(): void {
+    this.#loading = this.#loading.then(async () => {
       if (this.#account.name.value === undefined) return
       const rookery = await this.#account.rookery()
       if (rookery.name === undefined) return
-      await takeFormerMarks(this.#notes, rookery).catch(() => {})
+      await migrateChatMarks(this.#localEntries, rookery).catch(() => {})
       const conversations = await rookery.conversations()
-      const chats = await Promise.all(conversations.map((one) => chatOf(rookery, one)))
+      const chats = await Promise.all(conversations.map((one) => loadChat(rookery, one)))
       this.byKey.value = new Map(chats.map((chat) => [chat.conversation.key, chat]))
-      await this.#readContacts()
+      await this.#loadContacts()
       this.isRead.value = true
     })
     // If the Rookery instance closes during the load, its successor triggers another load.
-    this.#reading = this.#reading.catch(() => {})
+    this.#loading = this.#loading.catch(() => {})
   }
 
-  #follow(event: RookeryEvent): void {
-    if (event.kind === 'message') this.#took(event.message)
+  #handleEvent(event: RookeryEvent): void {
+    if (event.kind === 'message') this.#handleMessage(event.message)
     else if (event.kind === 'state-change' || event.kind === 'message-changed') {
       const { message } = event
-      this.#change(message.conversation, (chat) =>
+      this.#updateChat(message.conversation, (chat) =>
         chat.last?.key === message.key ? { ...chat, last: message } : chat,
       )
       // The deleted message may have been unread, so the count is reloaded.
@@ -157,9 +157,9 @@ export class Chats {
       const { conversation } = event
       const known = this.byKey.value.get(conversation.key)
       if (known === undefined) void this.refresh(conversation.key).catch(() => {})
-      else this.#change(conversation.key, (chat) => ({ ...chat, conversation }))
+      else this.#updateChat(conversation.key, (chat) => ({ ...chat, conversation }))
     } else if (event.kind === 'history-progress') {
-      if (event.direction === 'in') this.#read()
+      if (event.direction === 'in') this.#reload()
     } else if (event.kind === 'message-removed') {
       const last = this.byKey.value.get(event.conversation)
       if (last?.last?.key === event.key || last?.unread)
@@ -171,37 +171,37 @@ export class Chats {
       this.contacts.value = new Map(this.contacts.value).set(contact.name, contact)
       // Another of the user's devices may have dismissed this contact's message request.
       const key = `@${contact.name}`
-      const isAsked = this.byKey.value.get(key)?.conversation.standing === 'request'
-      if (isAsked) void this.refresh(key).catch(() => {})
+      const isRequest = this.byKey.value.get(key)?.conversation.standing === 'request'
+      if (isRequest) void this.refresh(key).catch(() => {})
     }
   }
 
-  #took(message: Message): void {
+  #handleMessage(message: Message): void {
     const { conversation: key, direction } = message
     // In a direct conversation, the contact is the other party, regardless of who sent the message.
     const name = key.startsWith('@') ? key.slice(1) : message.sender
     const isKnown = name === this.#account.name.value || this.contacts.value.has(name)
-    if (!isKnown) void this.#readContacts().catch(() => {})
+    if (!isKnown) void this.#loadContacts().catch(() => {})
     if (!this.byKey.value.has(key)) {
       void this.refresh(key).catch(() => {})
       return
     }
-    const isNews = direction === 'in'
-    this.#change(key, (chat) => ({
+    const isUnread = direction === 'in'
+    this.#updateChat(key, (chat) => ({
       ...chat,
       last: (chat.last?.place ?? 0) > message.place ? chat.last : message,
-      unread: chat.unread + (isNews ? 1 : 0),
+      unread: chat.unread + (isUnread ? 1 : 0),
     }))
   }
 
-  #change(key: string, change: (chat: Chat) => Chat): void {
+  #updateChat(key: string, change: (chat: Chat) => Chat): void {
     const chat = this.byKey.value.get(key)
     if (chat === undefined) return
     this.byKey.value = new Map(this.byKey.value).set(key, change(chat))
   }
 }
 
-async function chatOf(rookery: Rookery, conversation: Conversation): Promise<Chat> {
+async function loadChat(rookery: Rookery, conversation: Conversation): Promise<Chat> {
   const [[last], unread] = await Promise.all([
     rookery.history(conversation.key, { limit: 1 }),
     rookery.unread(conversation.key),
@@ -209,6 +209,6 @@ async function chatOf(rookery: Rookery, conversation: Conversation): Promise<Cha
   return { conversation, last, unread }
 }
 
-function placeOf({ last }: Chat): number {
+function lastPositionOf({ last }: Chat): number {
   return last?.place ?? 0
 }

@@ -1,15 +1,15 @@
 import { signal } from '@preact/signals'
-import { onRoom } from '../../../library/browser-storage.js'
+import { onStorageFullChange } from '../../../library/browser-storage.js'
 
 /** Whether the most recent write failed because storage was full. */
 export const isDiskFull = signal(false)
 
-onRoom((isFull) => {
+onStorageFullChange((isFull) => {
   isDiskFull.value = isFull
 })
 
 /** Writes a non-essential value to local storage, and ignores failure. */
-export function keepNote(key: string, value: string): void {
+export function trySaveLocally(key: string, value: string): void {
   try {
     localStorage.setItem(key, value)
   } catch {

@@ -6,15 +6,15 @@
 import type { Signal } from '@preact/signals'
 import { base64 } from '@scure/base'
 import type { Message, RookeryEvent } from '../../../library/browser.js'
-import { type NotedKind, notedSignal } from './noted-signal.js'
-import { factsNamed, forgetFact } from './page-facts.js'
-import { type SealedNotes, sealedKey } from './sealed-notes.js'
+import { type ValueCodec, persistedSignal } from './noted-signal.js'
+import { pageValuesWithPrefix, deletePageValue } from './page-facts.js'
+import { type EncryptedLocalStorage, localStorageKeyOf } from './sealed-notes.js'
 
 /** The fields of a message that the composer shows while the user replies to it. */
-export type Answered = Pick<Message, 'id' | 'direction' | 'sender' | 'text'>
+export type ReplyTarget = Pick<Message, 'id' | 'direction' | 'sender' | 'text'>
 
 /** One of the user's own messages that is being edited. */
-export interface Edited {
+export interface EditTarget {
   /** The key of the message. */
   readonly key: string
   /** The message's text before the edit. */
@@ -24,21 +24,21 @@ export interface Edited {
 }
 
 /** The number of characters stored of a message being replied to: enough to recognise it. */
-const shownMax = 200
+const excerptLengthMax = 200
 
-const typedText: NotedKind<string> = { none: '', parse: (note) => note, format: (text) => text }
+const textCodec: ValueCodec<string> = { none: '', parse: (note) => note, format: (text) => text }
 
-const answeredMessage: NotedKind<Answered | undefined> = {
+const replyTargetCodec: ValueCodec<ReplyTarget | undefined> = {
   none: undefined,
   parse: (note) => JSON.parse(note),
   format: (answered) => {
     if (answered === undefined) return ''
     const { id, direction, sender, text } = answered
-    return JSON.stringify({ id, direction, sender, text: text.slice(0, shownMax) })
+    return JSON.stringify({ id, direction, sender, text: text.slice(0, excerptLengthMax) })
   },
 }
 
-const editedMessage: NotedKind<Edited | undefined> = {
+const editTargetCodec: ValueCodec<EditTarget | undefined> = {
   none: undefined,
   parse: (note) => JSON.parse(note),
   format: (edited) => JSON.stringify(edited),
@@ -48,37 +48,37 @@ const editedMessage: NotedKind<Edited | undefined> = {
 export class Draft {
   /** The text of the new message. */
   readonly text: Signal<string>
-  readonly #notes: SealedNotes
+  readonly #localEntries: EncryptedLocalStorage
   readonly #conversation: string
-  #answered: Signal<Answered | undefined> | undefined
-  #edited: Signal<Edited | undefined> | undefined
-  #words: Signal<string> | undefined
+  #replyTarget: Signal<ReplyTarget | undefined> | undefined
+  #editTarget: Signal<EditTarget | undefined> | undefined
+  #editText: Signal<string> | undefined
 
-  constructor(notes: SealedNotes, conversation: string) {
-    this.#notes = notes
+  constructor(localEntries: EncryptedLocalStorage, conversation: string) {
+    this.#localEntries = localEntries
     this.#conversation = conversation
-    this.text = notedSignal(notes, conversation, typedText)
+    this.text = persistedSignal(localEntries, conversation, textCodec)
   }
 
   /** The message that the new message replies to. */
-  get answered(): Signal<Answered | undefined> {
-    this.#answered ??= notedSignal(this.#notes, answerOf(this.#conversation), answeredMessage)
-    return this.#answered
+  get answered(): Signal<ReplyTarget | undefined> {
+    this.#replyTarget ??= persistedSignal(this.#localEntries, replyEntryName(this.#conversation), replyTargetCodec)
+    return this.#replyTarget
   }
 
-  get edited(): Signal<Edited | undefined> {
-    this.#edited ??= notedSignal(this.#notes, `edit ${this.#conversation}`, editedMessage)
-    return this.#edited
+  get edited(): Signal<EditTarget | undefined> {
+    this.#editTarget ??= persistedSignal(this.#localEntries, `edit ${this.#conversation}`, editTargetCodec)
+    return this.#editTarget
   }
 
   /** The new text for the message being edited. */
   get words(): Signal<string> {
-    this.#words ??= notedSignal(this.#notes, `edited words ${this.#conversation}`, typedText)
-    return this.#words
+    this.#editText ??= persistedSignal(this.#localEntries, `edited words ${this.#conversation}`, textCodec)
+    return this.#editText
   }
 
   /** Appends text to the draft, on a new line. */
-  takeUp(text: string): void {
+  append(text: string): void {
     this.text.value = [this.text.peek(), text].filter(Boolean).join('\n')
   }
 
@@ -91,7 +91,7 @@ export class Draft {
   }
 
   /** Drops references to a message that has expired, including any unsaved edit of it. */
-  forgetRemoved({ id, key }: Pick<Message, 'id' | 'key'>): void {
+  handleExpired({ id, key }: Pick<Message, 'id' | 'key'>): void {
     if (this.answered.peek()?.id === id) this.answered.value = undefined
     if (this.edited.peek()?.key !== key) return
     this.edited.value = undefined
@@ -106,18 +106,18 @@ export class Draft {
     if (this.answered.peek()?.id === id) this.answered.value = undefined
     const edited = this.edited.peek()
     if (edited?.key !== key) return
-    if (this.words.peek() !== edited.text) this.takeUp(this.words.peek())
+    if (this.words.peek() !== edited.text) this.append(this.words.peek())
     this.edited.value = undefined
     this.words.value = ''
   }
 }
 
 export class Drafts {
-  readonly #notes: SealedNotes
+  readonly #notes: EncryptedLocalStorage
   readonly #all = new Map<string, Draft>()
 
-  constructor(notes: SealedNotes) {
-    this.#notes = notes
+  constructor(localEntries: EncryptedLocalStorage) {
+    this.#notes = localEntries
   }
 
   of(conversation: string): Draft {
@@ -128,30 +128,30 @@ export class Drafts {
     return draft
   }
 
-  heed(event: RookeryEvent): void {
+  handleEvent(event: RookeryEvent): void {
     if (event.kind === 'conversation-deleted') this.of(event.conversation).forgetAll()
-    if (event.kind === 'message-removed') this.of(event.conversation).forgetRemoved(event)
+    if (event.kind === 'message-removed') this.of(event.conversation).handleExpired(event)
     if (event.kind !== 'message-changed' || event.message.note !== 'deleted') return
     this.of(event.conversation).forget(event.message)
   }
 }
 
-const answerOf = (conversation: string) => `answer ${conversation}`
+const replyEntryName = (conversation: string) => `answer ${conversation}`
 
 /** Returns the names of the local storage entries that may hold a conversation's draft and reply target. */
-export function draftNames(conversation: string): readonly string[] {
-  return [conversation, answerOf(conversation)]
+export function draftEntryNames(conversation: string): readonly string[] {
+  return [conversation, replyEntryName(conversation)]
 }
 
-const formerDraft = 'draft '
+const legacyDraftPrefix = 'draft '
 
 /** Moves drafts from the page store, where older versions kept them, to local storage. The encryption is the same. */
-export async function takeFormerDrafts(): Promise<void> {
-  for (const { name, content } of await factsNamed(formerDraft)) {
-    const key = sealedKey(name.slice(formerDraft.length))
+export async function migrateDrafts(): Promise<void> {
+  for (const { name, content } of await pageValuesWithPrefix(legacyDraftPrefix)) {
+    const key = localStorageKeyOf(name.slice(legacyDraftPrefix.length))
     if (localStorage.getItem(key) === null) {
       localStorage.setItem(key, base64.encode(content as Uint8Array))
     }
-    await forgetFact(name)
+    await deletePageValue(name)
   }
 }

@@ -2,9 +2,9 @@
  * Migrates the lists of pinned and muted chats from local storage, where older pages kept them, to the home database.
  */
 import type { Rookery } from '../../../library/browser.js'
-import type { SealedNotes } from './sealed-notes.js'
+import type { EncryptedLocalStorage } from './sealed-notes.js'
 
-const marksByNote = [
+const marksByEntry = [
   ['pinned chats', { isPinned: true }],
   ['muted chats', { isMuted: true }],
 ] as const
@@ -13,14 +13,14 @@ const marksByNote = [
  * Applies the old lists to the conversations, then deletes the lists.
  * @throws ClientError `memory` if saving fails. The lists then remain for the next attempt.
  */
-export async function takeFormerMarks(notes: SealedNotes, rookery: Rookery): Promise<void> {
-  for (const [name, marks] of marksByNote) {
-    const note = notes.read(name)
+export async function migrateChatMarks(localEntries: EncryptedLocalStorage, rookery: Rookery): Promise<void> {
+  for (const [name, marks] of marksByEntry) {
+    const note = localEntries.read(name)
     if (note === undefined) continue
     const keys: readonly string[] = JSON.parse(note)
     for (const { key } of await rookery.conversations()) {
       if (keys.includes(key)) await rookery.mark(key, marks)
     }
-    notes.remove(name)
+    localEntries.remove(name)
   }
 }

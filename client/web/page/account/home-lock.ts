@@ -6,15 +6,15 @@
  */
 
 import { type CopiedHome, copyHome, listHomes } from '../../../library/browser.js'
-import { homeFact, newHomeName } from './current-home.js'
-import { draftNames, takeFormerDrafts } from './drafts.js'
-import { newSecret, type SealedSecret, secretFact, secretScryptCost } from './home-secret.js'
-import { moveFacts, saveFact } from './page-facts.js'
-import { namesNote, SealedNotes } from './sealed-notes.js'
-import { changingHomes, noteStrayHomes, removeHomes, superfluousFact } from './superfluous-homes.js'
-import { unsentNote } from './unsent-texts.js'
+import { currentHomeKey, newHomeName } from './current-home.js'
+import { draftEntryNames, migrateDrafts } from './drafts.js'
+import { newSecret, type SealedSecret, homeSecretKey, secretScryptCost } from './home-secret.js'
+import { moveToNewPageStore, savePageValue } from './page-facts.js'
+import { indexEntryName, EncryptedLocalStorage } from './sealed-notes.js'
+import { withHomesLock, markStrayHomes, removeMarkedHomes, removalMarkKey } from './superfluous-homes.js'
+import { unsentEntryName } from './unsent-texts.js'
 
-export interface OpenedHome {
+export interface HomeCredentials {
   readonly home: string
   readonly secret: string
 }
@@ -25,51 +25,51 @@ export interface OpenedHome {
  * @returns what takes its place
  * @throws what `copyHome` does; then nothing has changed
  */
-export async function lockHome(
+export async function lockWithPassphrase(
   federation: string,
-  former: OpenedHome,
+  former: HomeCredentials,
   seal: (secret: string) => Promise<SealedSecret>,
   onProgress?: (share: number) => void,
-): Promise<OpenedHome> {
-  return changingHomes(() => replaceHome(federation, former, seal, onProgress))
+): Promise<HomeCredentials> {
+  return withHomesLock(() => replaceWithLockedCopy(federation, former, seal, onProgress))
 }
 
-async function replaceHome(
+async function replaceWithLockedCopy(
   federation: string,
-  { home, secret }: OpenedHome,
+  { home, secret }: HomeCredentials,
   seal: (secret: string) => Promise<SealedSecret>,
   onProgress: ((share: number) => void) | undefined,
-): Promise<OpenedHome> {
-  const locked: OpenedHome = { home: newHomeName(federation), secret: newSecret() }
-  await takeFormerDrafts()
+): Promise<HomeCredentials> {
+  const locked: HomeCredentials = { home: newHomeName(federation), secret: newSecret() }
+  await migrateDrafts()
   const sealed = await seal(locked.secret)
-  await saveFact(superfluousFact(locked.home), [])
+  await savePageValue(removalMarkKey(locked.home), [])
   try {
     await copyHome({
       from: { home, passphrase: secret },
       to: { home: locked.home, passphrase: locked.secret, scryptCost: secretScryptCost },
       onProgress,
       async onCopied(copied) {
-        const notes = await copyNotes(locked.home, copied)
+        const notes = await copyLocalEntries(locked.home, copied)
         const stored = await listHomes()
-        await moveFacts((facts) => {
-          for (const [name, content] of [...facts]) {
+        await moveToNewPageStore((values) => {
+          for (const [name, content] of [...values]) {
             // Values that belong to the home, such as the time of its last backup, move to the new home's name.
             if (!name.endsWith(` ${home}`)) continue
-            facts.delete(name)
-            facts.set(name.slice(0, -home.length) + locked.home, content)
+            values.delete(name)
+            values.set(name.slice(0, -home.length) + locked.home, content)
           }
-          facts.set(homeFact(federation), locked.home)
-          facts.set(secretFact(locked.home), sealed)
-          facts.delete(superfluousFact(locked.home))
-          facts.set(superfluousFact(home), notes)
-          noteStrayHomes(facts, stored)
+          values.set(currentHomeKey(federation), locked.home)
+          values.set(homeSecretKey(locked.home), sealed)
+          values.delete(removalMarkKey(locked.home))
+          values.set(removalMarkKey(home), notes)
+          markStrayHomes(values, stored)
         })
       },
     })
   } finally {
     // Removes whichever home is obsolete: the old one, or an incomplete copy.
-    await removeHomes().catch(() => {})
+    await removeMarkedHomes().catch(() => {})
   }
   return locked
 }
@@ -78,19 +78,19 @@ async function replaceHome(
  * Re-encrypts drafts and unsent messages for the copied home.
  * @returns The local storage keys of the old home's entries.
  */
-async function copyNotes(
+async function copyLocalEntries(
   home: string,
   { fromVault, toVault, conversations }: CopiedHome,
 ): Promise<readonly string[]> {
-  const from = new SealedNotes(fromVault)
-  const to = new SealedNotes(toVault)
-  const all = from.all([unsentNote, ...conversations.flatMap(draftNames)])
-  await saveFact(
-    superfluousFact(home),
+  const from = new EncryptedLocalStorage(fromVault)
+  const to = new EncryptedLocalStorage(toVault)
+  const all = from.all([unsentEntryName, ...conversations.flatMap(draftEntryNames)])
+  await savePageValue(
+    removalMarkKey(home),
     all.map(({ name, number }) => to.keyOf(name, number)),
   )
   for (const { name, number } of all) {
-    if (name === namesNote) continue
+    if (name === indexEntryName) continue
     const text = from.read(name, number)
     if (text !== undefined && !to.write(name, text, number)) {
       throw new DOMException('There is no room for what is not sent yet.', 'QuotaExceededError')

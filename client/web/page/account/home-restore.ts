@@ -2,15 +2,15 @@
  * Replaces the current home database with one restored from a backup. If the page closes midway, exactly one of the two
  * remains.
  */
-import { currentHome, homeFact, newHomeName } from './current-home.js'
-import type { OpenedHome } from './home-lock.js'
-import { plainSecret } from './home-secret.js'
-import { changeFacts, saveFact } from './page-facts.js'
-import { changingHomes, removeHomes, superfluousFact } from './superfluous-homes.js'
+import { currentHome, currentHomeKey, newHomeName } from './current-home.js'
+import type { HomeCredentials } from './home-lock.js'
+import { loadOrCreateSecret } from './home-secret.js'
+import { updatePageValues, savePageValue } from './page-facts.js'
+import { withHomesLock, removeMarkedHomes, removalMarkKey } from './superfluous-homes.js'
 
-export interface Replacing {
+export interface ReplaceHomeSteps {
   /** Creates the complete new home, or throws. */
-  readonly make: (opened: OpenedHome) => Promise<void>
+  readonly make: (opened: HomeCredentials) => Promise<void>
   /** Closes the old home, if it is open. */
   readonly leave: () => Promise<void>
 }
@@ -19,22 +19,22 @@ export interface Replacing {
  * Creates a new home, makes it the federation's current one, and removes the old one.
  * @throws Any error of `make`. Nothing has changed in that case.
  */
-export function replaceHomeBy(federation: string, { make, leave }: Replacing): Promise<OpenedHome> {
-  return changingHomes(async () => {
+export function replaceCurrentHome(federation: string, { make, leave }: ReplaceHomeSteps): Promise<HomeCredentials> {
+  return withHomesLock(async () => {
     const former = await currentHome(federation)
     const home = newHomeName(federation)
-    await saveFact(superfluousFact(home), [])
+    await savePageValue(removalMarkKey(home), [])
     try {
-      const opened: OpenedHome = { home, secret: await plainSecret(home) }
+      const opened: HomeCredentials = { home, secret: await loadOrCreateSecret(home) }
       await make(opened)
       await leave()
-      await changeFacts({ [homeFact(federation)]: home, [superfluousFact(former)]: [] }, [
-        superfluousFact(home),
+      await updatePageValues({ [currentHomeKey(federation)]: home, [removalMarkKey(former)]: [] }, [
+        removalMarkKey(home),
       ])
       return opened
     } finally {
       // Removes whichever home is obsolete: the old one, or an incomplete new one.
-      await removeHomes().catch(() => {})
+      await removeMarkedHomes().catch(() => {})
     }
   })
 }

@@ -10,7 +10,7 @@ import {
   sealWithPassphrase,
   unsealWithPassphrase,
 } from '../../../library/browser.js'
-import { loadFact, saveFact } from './page-facts.js'
+import { loadPageValue, savePageValue } from './page-facts.js'
 
 /** The secret of a locked home, encrypted with the user's passphrase. */
 export interface SealedSecret extends PassphraseSealed {
@@ -18,28 +18,28 @@ export interface SealedSecret extends PassphraseSealed {
   readonly wasNeverPlain?: true
 }
 
-type SecretFact = { readonly plain: Uint8Array } | SealedSecret
+type StoredSecret = { readonly plain: Uint8Array } | SealedSecret
 
 /** A minimal scrypt cost. It is sufficient because 32 random bytes cannot be guessed, however cheap each attempt is. */
 export const secretScryptCost: ScryptCost = { costLog2: 4, blockSize: 8, parallelism: 1 }
 
 const secretBytes = 32
 const label = 'rookery home secret'
-export const secretFact = (home: string) => `secret ${home}`
+export const homeSecretKey = (home: string) => `secret ${home}`
 
 /** Returns whether a passphrase protects the home, or undefined if this browser has no such home. */
 export async function isLocked(home: string): Promise<boolean | undefined> {
-  const fact = await loadFact<SecretFact>(secretFact(home))
-  return fact && 'sealed' in fact
+  const stored = await loadPageValue<StoredSecret>(homeSecretKey(home))
+  return stored && 'sealed' in stored
 }
 
 /** Returns the secret of a home that has no passphrase, and creates one if there is none. */
-export async function plainSecret(home: string): Promise<string> {
-  const fact = await loadFact<SecretFact>(secretFact(home))
-  if (fact !== undefined && 'plain' in fact) return bytesToHex(fact.plain)
-  if (fact !== undefined) throw new HomeError('passphrase', 'The home is locked.')
+export async function loadOrCreateSecret(home: string): Promise<string> {
+  const stored = await loadPageValue<StoredSecret>(homeSecretKey(home))
+  if (stored !== undefined && 'plain' in stored) return bytesToHex(stored.plain)
+  if (stored !== undefined) throw new HomeError('passphrase', 'The home is locked.')
   const plain = crypto.getRandomValues(new Uint8Array(secretBytes))
-  await saveFact(secretFact(home), { plain } satisfies SecretFact)
+  await savePageValue(homeSecretKey(home), { plain } satisfies StoredSecret)
   return bytesToHex(plain)
 }
 
@@ -47,23 +47,23 @@ export async function plainSecret(home: string): Promise<string> {
  * Decrypts the home's secret with the passphrase.
  * @throws HomeError `passphrase` if the passphrase is wrong.
  */
-export async function unlockedSecret(home: string, passphrase: string): Promise<string> {
-  const fact = await loadFact<SecretFact>(secretFact(home))
-  if (fact === undefined || 'plain' in fact) return plainSecret(home)
-  const secret = await unsealWithPassphrase(passphrase, fact, label)
+export async function unlockSecret(home: string, passphrase: string): Promise<string> {
+  const stored = await loadPageValue<StoredSecret>(homeSecretKey(home))
+  if (stored === undefined || 'plain' in stored) return loadOrCreateSecret(home)
+  const secret = await unsealWithPassphrase(passphrase, stored, label)
   if (secret === undefined) throw new HomeError('passphrase', 'Wrong passphrase.')
   return bytesToHex(secret)
 }
 
 /** Returns whether an older version locked the home, in which case its secret was once on disk in plain text. */
-export async function wasPlain(home: string): Promise<boolean> {
-  const fact = await loadFact<SecretFact>(secretFact(home))
-  return fact !== undefined && 'sealed' in fact && fact.wasNeverPlain !== true
+export async function wasSecretStoredPlain(home: string): Promise<boolean> {
+  const stored = await loadPageValue<StoredSecret>(homeSecretKey(home))
+  return stored !== undefined && 'sealed' in stored && stored.wasNeverPlain !== true
 }
 
 /** Stores the secret unencrypted, so that the page no longer asks for a passphrase. */
 export async function savePlainSecret(home: string, secret: string): Promise<void> {
-  await saveFact(secretFact(home), { plain: hexToBytes(secret) } satisfies SecretFact)
+  await savePageValue(homeSecretKey(home), { plain: hexToBytes(secret) } satisfies StoredSecret)
 }
 
 export function newSecret(): string {
@@ -74,7 +74,7 @@ export function newSecret(): string {
  * Encrypts a home's secret with a passphrase.
  * @param secret A secret that has never been stored in any other form.
  */
-export async function sealedSecret(
+export async function sealSecret(
   secret: string,
   passphrase: string,
   cost?: ScryptCost,

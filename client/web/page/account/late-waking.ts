@@ -1,37 +1,37 @@
 /** Loads the code for push notifications on demand, because few users turn them on. */
-import { loadFact } from './page-facts.js'
-import { rungFact } from './rung-pages.js'
-import type { Waking, WakingAccount } from './waking.js'
+import { loadPageValue } from './page-facts.js'
+import { pushRegistrationKey } from './rung-pages.js'
+import type { PushNotifications, PushAccount } from './waking.js'
 
-export class LateWaking {
-  readonly #account: WakingAccount
+export class LazyPushNotifications {
+  readonly #account: PushAccount
   readonly #home: string
-  #waking: Promise<Waking> | undefined
+  #loading: Promise<PushNotifications> | undefined
   #isClosed = false
 
-  constructor(account: WakingAccount, home: string) {
+  constructor(account: PushAccount, home: string) {
     this.#account = account
     this.#home = home
-    void this.#goOn().catch(() => {})
+    void this.#resumeIfEnabled().catch(() => {})
   }
 
   /**
    * Loads the push notification module, once.
    * @throws TypeError if its script cannot be fetched.
    */
-  open(): Promise<Waking> {
-    this.#waking ??= this.#open().catch((error: unknown) => {
-      this.#waking = undefined
+  open(): Promise<PushNotifications> {
+    this.#loading ??= this.#load().catch((error: unknown) => {
+      this.#loading = undefined
       throw error
     })
-    return this.#waking
+    return this.#loading
   }
 
   close(): void {
     this.#isClosed = true
     // A failed load is reported to the caller of `open`.
-    void this.#waking?.then(
-      (waking) => waking.close(),
+    void this.#loading?.then(
+      (push) => push.close(),
       () => {},
     )
   }
@@ -40,15 +40,15 @@ export class LateWaking {
    * Loads the module if push notifications were turned on in an earlier visit, because the subscription must be
    * renewed.
    */
-  async #goOn(): Promise<void> {
-    const isWanted = (await loadFact(rungFact(this.#home))) !== undefined
-    if (isWanted && !this.#isClosed) await this.open()
+  async #resumeIfEnabled(): Promise<void> {
+    const isEnabled = (await loadPageValue(pushRegistrationKey(this.#home))) !== undefined
+    if (isEnabled && !this.#isClosed) await this.open()
   }
 
-  async #open(): Promise<Waking> {
-    const { Waking } = await import('./waking.js')
-    const waking = new Waking(this.#account, this.#home)
-    if (this.#isClosed) waking.close()
-    return waking
+  async #load(): Promise<PushNotifications> {
+    const { PushNotifications: Waking } = await import('./waking.js')
+    const push = new Waking(this.#account, this.#home)
+    if (this.#isClosed) push.close()
+    return push
   }
 }

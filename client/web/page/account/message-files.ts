@@ -3,10 +3,10 @@ import { type ReadonlySignal, type Signal, signal } from '@preact/signals'
 import type { FileProgress, RookeryEvent } from '../../../library/browser.js'
 import type { Account } from './account.js'
 
-export type FileParts = Uint8Array<ArrayBuffer>[]
+export type FileDeps = Uint8Array<ArrayBuffer>[]
 
-interface Coming {
-  readonly content: Promise<FileParts>
+interface Download {
+  readonly content: Promise<FileDeps>
   readonly stopping: AbortController
 }
 
@@ -15,23 +15,23 @@ export class MessageFiles {
   readonly #stop: () => void
   /** The progress of each transfer, by message key. */
   readonly #progress = new Map<string, Signal<FileProgress | undefined>>()
-  readonly #coming = new Map<string, Coming>()
+  readonly #downloads = new Map<string, Download>()
   /** The keys of messages whose file is being read from local storage only. */
-  readonly #lookedFor = new Set<string>()
+  readonly #localReads = new Set<string>()
 
   constructor(account: Account) {
     this.#account = account
-    const stopHearing = account.onEvent((event) => this.#follow(event))
-    const stopReading = account.turn.subscribe(() => void this.#read().catch(() => {}))
+    const unsubscribeEvents = account.onEvent((event) => this.#handleEvent(event))
+    const unsubscribeReload = account.turn.subscribe(() => void this.#reloadProgress().catch(() => {}))
     this.#stop = () => {
-      stopHearing()
-      stopReading()
+      unsubscribeEvents()
+      unsubscribeReload()
     }
   }
 
   close(): void {
     this.#stop()
-    for (const { stopping } of this.#coming.values()) stopping.abort()
+    for (const { stopping } of this.#downloads.values()) stopping.abort()
   }
 
   /**
@@ -45,29 +45,29 @@ export class MessageFiles {
   /**
    * Reads a file from local storage without contacting a node. Returns undefined if the file is missing or incomplete.
    */
-  async here(key: string): Promise<FileParts | undefined> {
-    if (this.#signalOf(key).peek()?.direction === 'down' || this.#lookedFor.has(key))
+  async here(key: string): Promise<FileDeps | undefined> {
+    if (this.#signalOf(key).peek()?.direction === 'down' || this.#localReads.has(key))
       return undefined
-    this.#lookedFor.add(key)
+    this.#localReads.add(key)
     try {
       for (;;) {
-        const asked = this.#account.rookery()
+        const instance = this.#account.rookery()
         const stopping = new AbortController()
         // The library emits a download event before it contacts a node, so aborting here prevents the request.
-        const stopHearing = this.#account.onEvent((event) => {
-          if (isComingFile(event) && event.message === key) stopping.abort()
+        const unsubscribeEvents = this.#account.onEvent((event) => {
+          if (isDownloadEvent(event) && event.message === key) stopping.abort()
         })
         try {
-          return await allOf((await asked).fileOf(key, { signal: stopping.signal }))
+          return await collectChunks((await instance).fileOf(key, { signal: stopping.signal }))
         } catch {
           // If the Rookery instance was replaced in the meantime, the loop tries again with the new one.
-          if (stopping.signal.aborted || asked === this.#account.rookery()) return undefined
+          if (stopping.signal.aborted || instance === this.#account.rookery()) return undefined
         } finally {
-          stopHearing()
+          unsubscribeEvents()
         }
       }
     } finally {
-      this.#lookedFor.delete(key)
+      this.#localReads.delete(key)
     }
   }
 
@@ -75,19 +75,19 @@ export class MessageFiles {
    * Returns a file from local storage, or downloads it once nodes are reachable.
    * @throws ClientError, also if the download was stopped.
    */
-  fetch(key: string): Promise<FileParts> {
-    const known = this.#coming.get(key)
+  fetch(key: string): Promise<FileDeps> {
+    const known = this.#downloads.get(key)
     if (known !== undefined) return known.content
     const stopping = new AbortController()
-    const content = this.#take(key, stopping.signal).finally(() => this.#coming.delete(key))
-    this.#coming.set(key, { content, stopping })
+    const content = this.#download(key, stopping.signal).finally(() => this.#downloads.delete(key))
+    this.#downloads.set(key, { content, stopping })
     return content
   }
 
   /** Stops the download or upload of a message's file. */
   async stop(key: string): Promise<void> {
-    const coming = this.#coming.get(key)
-    if (coming !== undefined) coming.stopping.abort()
+    const download = this.#downloads.get(key)
+    if (download !== undefined) download.stopping.abort()
     else await (await this.#account.rookery()).stopFile(key)
   }
 
@@ -99,17 +99,17 @@ export class MessageFiles {
     await (await this.#account.speaking()).retryFile(key)
   }
 
-  async #take(key: string, signal: AbortSignal): Promise<FileParts> {
+  async #download(key: string, signal: AbortSignal): Promise<FileDeps> {
     const stopped = new Promise<never>((_, reject) => {
       signal.addEventListener('abort', () => reject(signal.reason), { once: true })
     })
     for (;;) {
-      const asked = this.#account.online()
-      const rookery = await Promise.race([asked, stopped])
+      const instance = this.#account.online()
+      const rookery = await Promise.race([instance, stopped])
       try {
-        return await allOf(rookery.fileOf(key, { signal }))
+        return await collectChunks(rookery.fileOf(key, { signal }))
       } catch (error) {
-        if (signal.aborted || asked === this.#account.online()) throw error
+        if (signal.aborted || instance === this.#account.online()) throw error
       }
     }
   }
@@ -122,14 +122,14 @@ export class MessageFiles {
     return made
   }
 
-  #follow(event: RookeryEvent): void {
+  #handleEvent(event: RookeryEvent): void {
     if (event.kind !== 'file-progress') return
-    if (event.direction === 'down' && this.#lookedFor.has(event.message)) return
+    if (event.direction === 'down' && this.#localReads.has(event.message)) return
     const isUnderWay = event.state === 'waiting' || event.state === 'going'
     this.#signalOf(event.message).value = isUnderWay ? event : undefined
   }
 
-  async #read(): Promise<void> {
+  async #reloadProgress(): Promise<void> {
     const all = await (await this.#account.rookery()).filesUnderWay()
     const byMessage = new Map(all.map((one) => [one.message, one]))
     for (const [key, progress] of this.#progress) progress.value = byMessage.get(key)
@@ -137,12 +137,12 @@ export class MessageFiles {
   }
 }
 
-function isComingFile(event: RookeryEvent): event is FileProgress {
+function isDownloadEvent(event: RookeryEvent): event is FileProgress {
   return event.kind === 'file-progress' && event.direction === 'down'
 }
 
-async function allOf(content: AsyncIterable<Uint8Array<ArrayBuffer>>): Promise<FileParts> {
-  const parts: FileParts = []
+async function collectChunks(content: AsyncIterable<Uint8Array<ArrayBuffer>>): Promise<FileDeps> {
+  const parts: FileDeps = []
   for await (const part of content) parts.push(part)
   return parts
 }

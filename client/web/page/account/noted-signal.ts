@@ -1,8 +1,8 @@
 /** Signals that survive a reload: each change is written at once to encrypted local storage. */
 import { type Signal, signal } from '@preact/signals'
-import type { SealedNotes } from './sealed-notes.js'
+import type { EncryptedLocalStorage } from './sealed-notes.js'
 
-export interface NotedKind<Value> {
+export interface ValueCodec<Value> {
   /** The value when nothing is stored. Setting the signal to it removes the entry. */
   readonly none: Value
   readonly parse: (note: string) => Value
@@ -13,19 +13,19 @@ export interface NotedKind<Value> {
  * Returns a signal that is loaded from and saved to the entry `name`. If storage is full, the value is kept in memory
  * only.
  */
-export function notedSignal<Value>(
-  notes: SealedNotes,
+export function persistedSignal<Value>(
+  localEntries: EncryptedLocalStorage,
   name: string,
-  { none, parse, format }: NotedKind<Value>,
+  { none, parse, format }: ValueCodec<Value>,
 ): Signal<Value> {
-  const saved = notes.read(name)
+  const saved = localEntries.read(name)
   const value = signal(saved === undefined ? none : parse(saved))
-  let noted = value.peek()
-  value.subscribe((now) => {
-    if (now === noted) return
-    noted = now
-    if (now === none) notes.remove(name)
-    else notes.write(name, format(now))
+  let persisted = value.peek()
+  value.subscribe((current) => {
+    if (current === persisted) return
+    persisted = current
+    if (current === none) localEntries.remove(name)
+    else localEntries.write(name, format(current))
   })
   return value
 }

@@ -4,7 +4,7 @@ import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { HistoryProgress } from '../../../library/browser.js'
 import type { Account } from './account.js'
 
-export class OldMessages {
+export class HistoryTransfers {
   /** The progress of all transfers in both directions, including finished ones. */
   readonly transfers: Signal<readonly HistoryProgress[]> = signal([])
   readonly #account: Account
@@ -12,14 +12,14 @@ export class OldMessages {
 
   constructor(account: Account) {
     this.#account = account
-    const read = () => void this.#read().catch(() => {})
-    const stopHearing = account.onEvent(({ kind }) => {
+    const read = () => void this.#reload().catch(() => {})
+    const unsubscribeEvents = account.onEvent(({ kind }) => {
       if (kind === 'history-progress') read()
     })
-    const stopReading = account.turn.subscribe(read)
+    const unsubscribeReload = account.turn.subscribe(read)
     this.#stop = () => {
-      stopHearing()
-      stopReading()
+      unsubscribeEvents()
+      unsubscribeReload()
     }
   }
 
@@ -30,17 +30,17 @@ export class OldMessages {
   /** Returns the transfer from this browser to `device`, or undefined if there has never been one. */
   to(device: Uint8Array): HistoryProgress | undefined {
     const key = bytesToHex(device)
-    return this.transfers.value.find((one) => {
-      return one.direction === 'out' && bytesToHex(one.device) === key
+    return this.transfers.value.find((transfer) => {
+      return transfer.direction === 'out' && bytesToHex(transfer.device) === key
     })
   }
 
-  async #read(): Promise<void> {
+  async #reload(): Promise<void> {
     if (this.#account.name.value === undefined) return
     this.transfers.value = await (await this.#account.rookery()).devices.bringing()
   }
 }
 
-export function isUnderWay({ state }: HistoryProgress): boolean {
+export function isTransferActive({ state }: HistoryProgress): boolean {
   return state === 'waiting' || state === 'going'
 }

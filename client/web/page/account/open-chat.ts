@@ -6,13 +6,13 @@ import type { Account } from './account.js'
 
 const pageLength = 100
 /** The page size while the user scrolls up. It is smaller because each page is rendered between two frames. */
-const olderLength = 40
+const olderPageLength = 40
 /** A message's position (`place`) is a time in microseconds. */
-const placesPerMs = 1_000
+const positionsPerMs = 1_000
 const hourMs = 3_600_000
 /** The backoff for asking home nodes about the delivery state of sent messages. */
-const asking = { firstMs: 1_000, longestMs: 300_000 }
-const underWay: readonly (DeliveryState | undefined)[] = ['sent', 'queued', 'stored']
+const deliveryCheckDelays = { firstMs: 1_000, longestMs: 300_000 }
+const undeliveredStates: readonly (DeliveryState | undefined)[] = ['sent', 'queued', 'stored']
 
 export class OpenChat {
   readonly key: string
@@ -25,25 +25,25 @@ export class OpenChat {
   readonly isRead = signal(false)
   readonly #account: Account
   readonly #stop: () => void
-  #reading: Promise<void> = Promise.resolve()
-  #nextQuestion: ReturnType<typeof setTimeout> | undefined
+  #loading: Promise<void> = Promise.resolve()
+  #deliveryCheckTimer: ReturnType<typeof setTimeout> | undefined
   #isClosed = false
 
   /** @param at The position of the message to show first. If it is undefined, the newest messages are shown. */
   constructor(account: Account, key: string, at?: number) {
     this.#account = account
     this.key = key
-    const stopHearing = account.onEvent((event) => this.#follow(event))
-    const stopReading = account.turn.subscribe(() => {
-      this.#inTurn(() =>
-        at === undefined || this.isRead.peek() ? this.#readNewest() : this.#readAround(at),
+    const unsubscribeEvents = account.onEvent((event) => this.#handleEvent(event))
+    const unsubscribeReload = account.turn.subscribe(() => {
+      this.#enqueue(() =>
+        at === undefined || this.isRead.peek() ? this.#loadNewest() : this.#loadAround(at),
       )
     })
     this.#stop = () => {
       this.#isClosed = true
-      stopHearing()
-      stopReading()
-      clearTimeout(this.#nextQuestion)
+      unsubscribeEvents()
+      unsubscribeReload()
+      clearTimeout(this.#deliveryCheckTimer)
     }
   }
 
@@ -52,14 +52,14 @@ export class OpenChat {
   }
 
   older(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const [oldest] = this.messages.value
       if (oldest === undefined) return
-      const page = await this.#page(oldest.place, olderLength)
+      const page = await this.#loadPage(oldest.place, olderPageLength)
       // The list changed while the page was loading, so the page no longer directly precedes it.
       if (this.messages.value[0]?.key !== oldest.key) return
       this.messages.value = [...page, ...this.messages.value]
-      this.hasOlder.value = page.length === olderLength
+      this.hasOlder.value = page.length === olderPageLength
     })
   }
 
@@ -71,10 +71,10 @@ export class OpenChat {
   }
 
   newest(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       this.messages.value = []
       this.hasNewer.value = false
-      await this.#readNewest()
+      await this.#loadNewest()
     })
   }
 
@@ -86,32 +86,32 @@ export class OpenChat {
     if (message.conversation !== this.key || this.hasNewer.value) return
     const others = this.messages.value.filter(({ key }) => key !== message.key)
     this.messages.value = [...others, message].sort((a, b) => a.place - b.place)
-    if (message.direction === 'out') this.#askLater(0)
+    if (message.direction === 'out') this.#scheduleDeliveryCheck(0)
   }
 
   /** Schedules the next delivery check. Checks repeat with backoff while any sent message is undelivered. */
-  #askLater(asked: number): void {
-    clearTimeout(this.#nextQuestion)
+  #scheduleDeliveryCheck(attempt: number): void {
+    clearTimeout(this.#deliveryCheckTimer)
     // A load that started before `close` may finish after it.
     if (this.#isClosed) return
-    this.#nextQuestion = setTimeout(
+    this.#deliveryCheckTimer = setTimeout(
       async () => {
-        if (!this.messages.value.some(isUnderWay)) return
+        if (!this.messages.value.some(isUndelivered)) return
         // A failed check is repeated at the next interval.
-        await this.#ask().catch(() => {})
-        this.#askLater(asked + 1)
+        await this.#checkDeliveries().catch(() => {})
+        this.#scheduleDeliveryCheck(attempt + 1)
       },
-      retryDelayMs(asked, asking),
+      retryDelayMs(attempt, deliveryCheckDelays),
     )
   }
 
-  async #ask(): Promise<void> {
+  async #checkDeliveries(): Promise<void> {
     await (await this.#account.rookery()).checkDeliveries(this.key)
   }
 
-  async #readNewest(): Promise<void> {
+  async #loadNewest(): Promise<void> {
     if (this.hasNewer.value) return
-    const page = await this.#page(undefined)
+    const page = await this.#loadPage(undefined)
     const [first] = page
     // Older messages that the user has scrolled up to stay loaded.
     const older = this.messages.value.filter(
@@ -120,14 +120,14 @@ export class OpenChat {
     this.messages.value = [...older, ...page]
     if (older.length === 0) this.hasOlder.value = page.length === pageLength
     this.isRead.value = true
-    this.#askLater(0)
+    this.#scheduleDeliveryCheck(0)
   }
 
   /** Loads the page around a position, with as many later messages as fit while the target is still on the page. */
-  async #readAround(place: number): Promise<void> {
-    let found = await this.#page(place + 1)
+  async #loadAround(place: number): Promise<void> {
+    let found = await this.#loadPage(place + 1)
     for (let afterMs = hourMs; afterMs < 1e12; afterMs *= 4) {
-      const page = await this.#page(place + afterMs * placesPerMs)
+      const page = await this.#loadPage(place + afterMs * positionsPerMs)
       if (page.findIndex((message) => message.place === place) < pageLength / 4) {
         if (page.some((message) => message.place === place)) found = page
         break
@@ -141,7 +141,7 @@ export class OpenChat {
     this.isRead.value = true
   }
 
-  #page(before: number | undefined, limit = pageLength): Promise<readonly Message[]> {
+  #loadPage(before: number | undefined, limit = pageLength): Promise<readonly Message[]> {
     return this.#history({ limit, ...(before !== undefined && { before }) })
   }
 
@@ -150,7 +150,7 @@ export class OpenChat {
     return rookery.history(this.key, options)
   }
 
-  #follow(event: RookeryEvent): void {
+  #handleEvent(event: RookeryEvent): void {
     if (event.kind === 'message') this.add(event.message)
     else if (event.kind === 'message-removed') {
       const { key } = event
@@ -168,23 +168,23 @@ export class OpenChat {
       )
     } else if (event.kind === 'history-progress' && event.direction === 'in') {
       // A history transfer has added older messages, which may precede the loaded ones.
-      this.#inTurn(async () => {
-        await this.#readNewest()
+      this.#enqueue(async () => {
+        await this.#loadNewest()
         const [oldest] = this.messages.value
         if (this.hasOlder.value || oldest === undefined) return
-        this.hasOlder.value = (await this.#page(oldest.place, 1)).length > 0
+        this.hasOlder.value = (await this.#loadPage(oldest.place, 1)).length > 0
       })
     }
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const done = this.#reading.then(work)
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    const done = this.#loading.then(work)
     // If the Rookery instance closes during a load, its successor triggers another load.
-    this.#reading = done.catch(() => {})
-    return this.#reading
+    this.#loading = done.catch(() => {})
+    return this.#loading
   }
 }
 
-function isUnderWay({ state, edited }: Message): boolean {
-  return underWay.includes(state) || underWay.includes(edited?.state)
+function isUndelivered({ state, edited }: Message): boolean {
+  return undeliveredStates.includes(state) || undeliveredStates.includes(edited?.state)
 }

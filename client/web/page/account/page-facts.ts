@@ -6,44 +6,44 @@
 import { type KeyValueStore, openKeyValueStore } from '../../../library/browser-storage.js'
 
 /** The name of the first database. Its successors have a number appended, and the highest number is the current one. */
-const firstName = 'rookery-page'
+const firstDatabaseName = 'rookery-page'
 /** An IndexedDB version so high that no version of the page can open a database that has it. */
-const shutVersion = 1_000
+const blockedVersion = 1_000
 
 /** Runs `work` under the lock that all tabs share. Moving the values to a new database takes the lock exclusively. */
-async function together<Result>(
+async function withStoreLock<Result>(
   mode: 'shared' | 'exclusive',
   work: () => Promise<Result>,
 ): Promise<Result> {
   // Without Web Locks no home can be opened either, so there is nothing to protect.
   if (navigator.locks === undefined) return work()
-  return navigator.locks.request(firstName, { mode }, work)
+  return navigator.locks.request(firstDatabaseName, { mode }, work)
 }
 
-const nameOf = (number: number) => (number === 1 ? firstName : `${firstName}-${number}`)
+const databaseNameOf = (number: number) => (number === 1 ? firstDatabaseName : `${firstDatabaseName}-${number}`)
 
 /** Returns the numbers of the existing databases in ascending order. The last one is current. */
 async function databaseNumbers(): Promise<readonly number[]> {
   const all = await indexedDB.databases()
   const numbers = all.flatMap(({ name = '', version }) => {
-    if (name === firstName) return version === shutVersion ? [] : [1]
-    return name.startsWith(`${firstName}-`) ? [Number(name.slice(firstName.length + 1))] : []
+    if (name === firstDatabaseName) return version === blockedVersion ? [] : [1]
+    return name.startsWith(`${firstDatabaseName}-`) ? [Number(name.slice(firstDatabaseName.length + 1))] : []
   })
   return numbers.sort((a, b) => a - b)
 }
 
-async function lastNumber(): Promise<number> {
-  return (await databaseNumbers()).at(-1) ?? ((await isFirstShut()) ? 2 : 1)
+async function currentDatabaseNumber(): Promise<number> {
+  return (await databaseNumbers()).at(-1) ?? ((await isFirstDatabaseBlocked()) ? 2 : 1)
 }
 
-async function isFirstShut(): Promise<boolean> {
+async function isFirstDatabaseBlocked(): Promise<boolean> {
   const all = await indexedDB.databases()
-  return all.some(({ name, version }) => name === firstName && version === shutVersion)
+  return all.some(({ name, version }) => name === firstDatabaseName && version === blockedVersion)
 }
 
 /** Runs `work` on the current database and closes it at once, so that it never blocks another tab from deleting it. */
-async function use<Result>(work: (store: KeyValueStore) => Promise<Result>): Promise<Result> {
-  const store = await openKeyValueStore(nameOf(await lastNumber()))
+async function withDatabase<Result>(work: (store: KeyValueStore) => Promise<Result>): Promise<Result> {
+  const store = await openKeyValueStore(databaseNameOf(await currentDatabaseNumber()))
   try {
     return await work(store)
   } finally {
@@ -51,46 +51,46 @@ async function use<Result>(work: (store: KeyValueStore) => Promise<Result>): Pro
   }
 }
 
-export async function loadFact<Content>(name: string): Promise<Content | undefined> {
-  return (await together('shared', () => use((store) => store.get(name)))) as Content | undefined
+export async function loadPageValue<Content>(name: string): Promise<Content | undefined> {
+  return (await withStoreLock('shared', () => withDatabase((store) => store.get(name)))) as Content | undefined
 }
 
 /** Returns all rows whose name starts with `prefix`. */
-export async function factsNamed(
-  begin: string,
+export async function pageValuesWithPrefix(
+  prefix: string,
 ): Promise<readonly { readonly name: string; readonly content: unknown }[]> {
-  const facts = await together('shared', () => use((store) => store.entries(begin)))
-  return [...facts].map(([name, content]) => ({ name, content }))
+  const values = await withStoreLock('shared', () => withDatabase((store) => store.entries(prefix)))
+  return [...values].map(([name, content]) => ({ name, content }))
 }
 
-export function saveFact(name: string, content: unknown): Promise<void> {
-  return changeFacts({ [name]: content }, [])
+export function savePageValue(name: string, content: unknown): Promise<void> {
+  return updatePageValues({ [name]: content }, [])
 }
 
-export function forgetFact(name: string): Promise<void> {
-  return changeFacts({}, [name])
+export function deletePageValue(name: string): Promise<void> {
+  return updatePageValues({}, [name])
 }
 
 /**
  * Writes and deletes several values in one transaction.
  * @param saved The values to write, by name.
  */
-export function changeFacts(
+export function updatePageValues(
   saved: Readonly<Record<string, unknown>>,
-  forgotten: readonly string[],
+  deleted: readonly string[],
 ): Promise<void> {
-  return together('shared', () => use((store) => store.update(saved, forgotten)))
+  return withStoreLock('shared', () => withDatabase((store) => store.update(saved, deleted)))
 }
 
 /**
  * Applies `change` atomically and writes the result to a new database, because browsers keep overwritten data on disk
  * as long as its database exists. `removeOldPageStores` deletes the old database.
  */
-export async function moveFacts(change: (facts: Map<string, unknown>) => void): Promise<void> {
-  await together('exclusive', async () => {
-    const facts = await use((store) => store.entries())
-    change(facts)
-    const moved = await openKeyValueStore(nameOf((await lastNumber()) + 1), facts)
+export async function moveToNewPageStore(change: (values: Map<string, unknown>) => void): Promise<void> {
+  await withStoreLock('exclusive', async () => {
+    const values = await withDatabase((store) => store.entries())
+    change(values)
+    const moved = await openKeyValueStore(databaseNameOf((await currentDatabaseNumber()) + 1), values)
     moved.close()
   })
 }
@@ -99,24 +99,24 @@ export async function moveFacts(change: (facts: Map<string, unknown>) => void): 
  * The key of a marker that is set when old databases are deleted. It makes the next visit repeat the cleanup once, when
  * the browser has finished its own deferred work.
  */
-const areMoved = 'moved'
+const movedMarkerKey = 'moved'
 
 /** Deletes the databases that `moveToNewPageStore` has replaced. Does nothing if no cleanup is due. */
-export async function removeFormerFacts(): Promise<void> {
-  await together('exclusive', async () => {
+export async function removeOldPageStores(): Promise<void> {
+  await withStoreLock('exclusive', async () => {
     const former = (await databaseNumbers()).slice(0, -1)
-    const isAgain = former.length === 0
-    if (isAgain && (await use((store) => store.get(areMoved))) === undefined) return
+    const isRepeat = former.length === 0
+    if (isRepeat && (await withDatabase((store) => store.get(movedMarkerKey))) === undefined) return
     // Once this write is on disk, so is everything that was written before it.
-    await use((store) =>
-      isAgain ? store.update({}, [areMoved]) : store.update({ [areMoved]: true }),
+    await withDatabase((store) =>
+      isRepeat ? store.update({}, [movedMarkerKey]) : store.update({ [movedMarkerKey]: true }),
     )
     for (const number of former) {
       // A tab still has the database open. The deletion completes when that tab closes.
-      if (!(await isRemoved(nameOf(number)))) return
+      if (!(await tryDeleteDatabase(databaseNameOf(number)))) return
     }
-    if (!(await isFirstShut())) await shutFirst()
-    await rinse()
+    if (!(await isFirstDatabaseBlocked())) await blockFirstDatabase()
+    await forceCompaction()
   })
 }
 
@@ -125,19 +125,19 @@ export async function removeFormerFacts(): Promise<void> {
  * which deleting a database triggers. In experiments, two deletions were enough for all data that was searched for
  * afterwards.
  */
-async function rinse(): Promise<void> {
-  for (let times = 0; times < rinsesCount; times++) {
-    const database = await openKeyValueStore(rinsedName, new Map([['x', true]]))
+async function forceCompaction(): Promise<void> {
+  for (let times = 0; times < compactionRounds; times++) {
+    const database = await openKeyValueStore(scratchDatabaseName, new Map([['x', true]]))
     database.close()
-    await isRemoved(rinsedName)
+    await tryDeleteDatabase(scratchDatabaseName)
   }
 }
 
-const rinsedName = 'rookery rinsing'
-const rinsesCount = 5
+const scratchDatabaseName = 'rookery rinsing'
+const compactionRounds = 5
 
 /** Deletes a database. Returns false if a tab with an older version of the page has it open. */
-function isRemoved(name: string): Promise<boolean> {
+function tryDeleteDatabase(name: string): Promise<boolean> {
   const request = indexedDB.deleteDatabase(name)
   return new Promise((resolve, reject) => {
     request.onblocked = () => resolve(false)
@@ -150,8 +150,8 @@ function isRemoved(name: string): Promise<boolean> {
  * Recreates the first database with a version that no page can open. Otherwise an older version of the page would find
  * it empty and conclude that the browser had deleted everything.
  */
-function shutFirst(): Promise<void> {
-  const request = indexedDB.open(firstName, shutVersion)
+function blockFirstDatabase(): Promise<void> {
+  const request = indexedDB.open(firstDatabaseName, blockedVersion)
   return new Promise((resolve, reject) => {
     request.onerror = () => reject(request.error)
     request.onsuccess = () => {

@@ -4,7 +4,7 @@ import type { Profile, RookeryEvent } from '../../../library/browser.js'
 import type { Account } from './account.js'
 
 /** The debounce delay for reloading. Many events can arrive at once, for example when the page opens. */
-const togetherMs = 50
+const debounceMs = 50
 
 interface ShownPicture {
   readonly version: string
@@ -20,18 +20,18 @@ export class Profiles {
 
   constructor(account: Account) {
     this.#account = account
-    const stopReading = account.turn.subscribe(() => this.#read())
-    const stopHearing = account.onEvent((event) => this.#follow(event))
+    const unsubscribeReload = account.turn.subscribe(() => this.#scheduleReload())
+    const unsubscribeEvents = account.onEvent((event) => this.#handleEvent(event))
     this.#stop = () => {
-      stopReading()
-      stopHearing()
+      unsubscribeReload()
+      unsubscribeEvents()
     }
   }
 
   close(): void {
     this.#stop()
     clearTimeout(this.#timer)
-    for (const name of this.#pictures.keys()) this.#forget(name)
+    for (const name of this.#pictures.keys()) this.#releasePicture(name)
   }
 
   /**
@@ -43,14 +43,14 @@ export class Profiles {
     if (version === undefined) return undefined
     const known = this.#pictures.get(name)
     if (known?.version === version) return known.url
-    this.#forget(name)
+    this.#releasePicture(name)
     const url = signal<string | undefined>(undefined)
     this.#pictures.set(name, { version, url })
-    void this.#show(name, url).catch(() => {})
+    void this.#loadPicture(name, url).catch(() => {})
     return url
   }
 
-  async #show(name: string, url: Signal<string | undefined>): Promise<void> {
+  async #loadPicture(name: string, url: Signal<string | undefined>): Promise<void> {
     const content = await (await this.#account.rookery()).profiles.picture(name)
     if (content === undefined) return
     // The picture was validated when it arrived: it is a small JPEG and nothing else.
@@ -61,25 +61,25 @@ export class Profiles {
     if (this.#pictures.get(name)?.url === url) url.value = URL.createObjectURL(picture)
   }
 
-  #forget(name: string): void {
+  #releasePicture(name: string): void {
     const url = this.#pictures.get(name)?.url.peek()
     if (url !== undefined) URL.revokeObjectURL(url)
     this.#pictures.delete(name)
   }
 
-  #follow({ kind }: RookeryEvent): void {
+  #handleEvent({ kind }: RookeryEvent): void {
     // Accepting or blocking a contact also changes how the profile is shown.
-    if (['profile-changed', 'contact-changed', 'group-changed'].includes(kind)) this.#read()
+    if (['profile-changed', 'contact-changed', 'group-changed'].includes(kind)) this.#scheduleReload()
   }
 
-  #read(): void {
+  #scheduleReload(): void {
     const read = async () => {
       const { name, profiles } = await this.#account.rookery()
       const all = name === undefined ? [] : await profiles.list()
-      this.byName.value = new Map(all.map((one) => [one.name, one]))
+      this.byName.value = new Map(all.map((profile) => [profile.name, profile]))
     }
     clearTimeout(this.#timer)
     // If the Rookery instance closes during the load, its successor triggers another load.
-    this.#timer = setTimeout(() => void read().catch(() => {}), togetherMs)
+    this.#timer = setTimeout(() => void read().catch(() => {}), debounceMs)
   }
 }

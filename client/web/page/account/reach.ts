@@ -1,8 +1,8 @@
 /** Derives the connection status from the state of the browser's network, the transport and the home nodes. */
 import { type Signal, signal } from '@preact/signals'
-import type { CarrierState, HomeState } from '../../../library/browser.js'
+import type { TransportState, HomeState } from '../../../library/browser.js'
 
-export interface Reach {
+export interface ConnectionStatus {
   /** While the state is `offline`, the account retries automatically. */
   readonly state: 'connecting' | 'online' | 'offline'
   /** The reason why the nodes are unreachable. */
@@ -11,7 +11,7 @@ export interface Reach {
   readonly isPausing?: boolean
 }
 
-export interface ReachParts {
+export interface ReachDeps {
   /** Returns whether the browser reports the device as offline. */
   readonly isDeviceOffline: () => boolean
   /** Resolves when a node has responded. */
@@ -20,98 +20,98 @@ export interface ReachParts {
 
 const pingEveryMs = 5_000
 
-type Home = Pick<HomeState, 'state' | 'reason'>
+type HomeNodeState = Pick<HomeState, 'state' | 'reason'>
 
-export class ReachWatch {
-  readonly reach: Signal<Reach> = signal({ state: 'connecting' })
-  readonly #parts: ReachParts
+export class ConnectionMonitor {
+  readonly reach: Signal<ConnectionStatus> = signal({ state: 'connecting' })
+  readonly #deps: ReachDeps
   #isOpen = false
   /** The status to report while no connection is open. */
-  #trouble: Reach = { state: 'connecting' }
-  #carrier: { readonly state: CarrierState; readonly reason: string | undefined } | undefined
+  #statusWhileClosed: ConnectionStatus = { state: 'connecting' }
+  #transport: { readonly state: TransportState; readonly reason: string | undefined } | undefined
   /** The states of the home nodes. Empty until there is a name. */
-  #homes: readonly Home[] = []
+  #homes: readonly HomeNodeState[] = []
   /** Incremented on each network change, so that only the latest ping loop keeps running. */
-  #doubts = 0
-  #isDoubtful = false
+  #networkChanges = 0
+  #isUnconfirmed = false
 
-  constructor(parts: ReachParts) {
-    this.#parts = parts
+  constructor(deps: ReachDeps) {
+    this.#deps = deps
   }
 
   /** Records that a connection attempt has started. */
   begin(): void {
     this.#isOpen = false
     this.#homes = []
-    this.#trouble = { ...this.#trouble, state: 'connecting', isPausing: false }
-    this.#tell()
+    this.#statusWhileClosed = { ...this.#statusWhileClosed, state: 'connecting', isPausing: false }
+    this.#publish()
   }
 
   failed(reason: string): void {
     this.#isOpen = false
-    this.#trouble = { state: 'offline', reason, isPausing: true }
-    this.#tell()
+    this.#statusWhileClosed = { state: 'offline', reason, isPausing: true }
+    this.#publish()
   }
 
   /** Records that the connection is open, because a node has responded. */
   opened(): void {
     this.#isOpen = true
-    this.#isDoubtful = false
-    this.#trouble = { state: 'connecting' }
-    this.#tell()
+    this.#isUnconfirmed = false
+    this.#statusWhileClosed = { state: 'connecting' }
+    this.#publish()
   }
 
-  heedCarrier(state: CarrierState, reason: string | undefined): void {
-    this.#carrier = { state, reason }
-    this.#tell()
+  handleTransportState(state: TransportState, reason: string | undefined): void {
+    this.#transport = { state, reason }
+    this.#publish()
   }
 
-  heedHomes(homes: readonly Home[]): void {
+  handleHomeStates(homes: readonly HomeNodeState[]): void {
     this.#homes = homes
-    this.#tell()
+    this.#publish()
   }
 
   /**
    * Pings until a node responds, after the device has lost or regained its network. Existing connections may be dead
    * although they look alive.
    */
-  async heedDevice(): Promise<void> {
-    const doubt = ++this.#doubts
-    this.#isDoubtful = true
-    this.#tell()
-    while (doubt === this.#doubts && this.#isDoubtful) {
-      const isAnswered = await this.#parts.ping().then(
+  async handleNetworkChange(): Promise<void> {
+    const change = ++this.#networkChanges
+    this.#isUnconfirmed = true
+    this.#publish()
+    while (change === this.#networkChanges && this.#isUnconfirmed) {
+      const isAnswered = await this.#deps.ping().then(
         () => true,
         () => false,
       )
-      if (doubt !== this.#doubts) return
-      if (isAnswered) this.#isDoubtful = false
+      if (change !== this.#networkChanges) return
+      if (isAnswered) this.#isUnconfirmed = false
       else await new Promise((resolve) => setTimeout(resolve, pingEveryMs))
     }
-    this.#tell()
+    this.#publish()
   }
 
   close(): void {
-    this.#doubts += 1
+    this.#networkChanges += 1
   }
 
-  #tell(): void {
-    const reach = this.#known()
+  #publish(): void {
+    const reach = this.#currentStatus()
     const { state, reason, isPausing = false } = this.reach.value
     const isSame = reach.state === state && reach.reason === reason
     if (!isSame || (reach.isPausing ?? false) !== isPausing) this.reach.value = reach
   }
 
-  #known(): Reach {
-    const isDeviceOffline = this.#parts.isDeviceOffline()
+  #currentStatus(): ConnectionStatus {
+    const isDeviceOffline = this.#deps.isDeviceOffline()
     if (!this.#isOpen)
-      return isDeviceOffline ? { ...this.#trouble, state: 'offline' } : this.#trouble
-    if (this.#carrier !== undefined && this.#carrier.state !== 'connected') {
-      return { state: 'offline', reason: this.#carrier.reason }
+      return isDeviceOffline ? { ...this.#statusWhileClosed, state: 'offline' } : this.#statusWhileClosed
+    if (this.#transport !== undefined && this.#transport.state !== 'connected') {
+      return { state: 'offline', reason: this.#transport.reason }
     }
     // Some browsers wrongly report the device as offline, so their report counts only until a ping succeeds.
-    if (this.#isDoubtful) return { state: isDeviceOffline ? 'offline' : 'connecting' }
-    const isAt = (wanted: Home['state']) => this.#homes.some(({ state }) => state === wanted)
+    if (this.#isUnconfirmed) return { state: isDeviceOffline ? 'offline' : 'connecting' }
+    const isAt = (wanted: HomeNodeState['state']) => this.#homes.some(({ state }) => state === wanted)
     if (this.#homes.length === 0 || isAt('live')) return { state: 'online' }
     if (isAt('connecting')) return { state: 'connecting' }
     return { state: 'offline', reason: this.#homes.find(({ reason }) => reason)?.reason }

@@ -7,33 +7,33 @@
  * The message that the service worker posts to pages on a push (`ring`). A page replies on the transferred port once it
  * has fetched.
  */
-export interface RingMessage {
+export interface PushMessageToPage {
   readonly kind: 'ring'
 }
 
-export interface RungPage {
+export interface PushTargetPage {
   readonly visibilityState: DocumentVisibilityState
-  postMessage(message: RingMessage, ports: Transferable[]): void
+  postMessage(message: PushMessageToPage, ports: Transferable[]): void
 }
 
 /** Returns the page store key of the record of this browser's push registration. */
-export const rungFact = (home: string) => `rung ${home}`
+export const pushRegistrationKey = (home: string) => `rung ${home}`
 
 /** The tag of notifications that do not name a chat. */
-export const unnamedTag = 'news'
+export const genericNotificationTag = 'news'
 
 /** The time to wait for a page to fetch. Pages that the browser has frozen never reply. */
-const fetchMsMax = 10_000
+const fetchTimeoutMs = 10_000
 
 /**
  * Asks all open pages to fetch their messages.
  * @returns Whether a page is visible or has fetched. That page then notifies the user itself.
  */
-export async function havePagesFetch(
-  pages: readonly RungPage[],
-  msMax = fetchMsMax,
+export async function askPagesToFetch(
+  pages: readonly PushTargetPage[],
+  timeoutMs = fetchTimeoutMs,
 ): Promise<boolean> {
-  const isSeen = pages.some(({ visibilityState }) => visibilityState === 'visible')
+  const isVisible = pages.some(({ visibilityState }) => visibilityState === 'visible')
   return new Promise((resolve) => {
     const channels = pages.map(() => new MessageChannel())
     const end = (haveFetched: boolean) => {
@@ -41,11 +41,11 @@ export async function havePagesFetch(
       for (const { port1 } of channels) port1.close()
       resolve(haveFetched)
     }
-    const timer = setTimeout(() => end(false), msMax)
+    const timer = setTimeout(() => end(false), timeoutMs)
     for (const [i, { port1, port2 }] of channels.entries()) {
       port1.onmessage = () => end(true)
       pages[i]?.postMessage({ kind: 'ring' }, [port2])
     }
-    if (isSeen || pages.length === 0) end(isSeen)
+    if (isVisible || pages.length === 0) end(isVisible)
   })
 }

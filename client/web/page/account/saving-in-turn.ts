@@ -1,7 +1,7 @@
 /** A queue that saves pending items one at a time, and retries the failed ones with backoff. */
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 
-export interface SavingParts<Item> {
+export interface SavingDeps<Item> {
   /** Returns the items that are still to be saved, in order. */
   readonly left: () => readonly Item[]
   /** Saves an item. On success it must remove the item from the pending ones. */
@@ -9,16 +9,16 @@ export interface SavingParts<Item> {
   readonly tryDelays: { readonly firstMs: number; readonly longestMs: number }
 }
 
-export class SavingInTurn<Item extends { readonly number: number }> {
-  readonly #parts: SavingParts<Item>
+export class SaveQueue<Item extends { readonly number: number }> {
+  readonly #deps: SavingDeps<Item>
   #isSaving = false
   #isClosed = false
   /** The number of consecutive passes that left items unsaved. */
   #failures = 0
-  #nextTry: ReturnType<typeof setTimeout> | undefined
+  #retryTimer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(parts: SavingParts<Item>) {
-    this.#parts = parts
+  constructor(deps: SavingDeps<Item>) {
+    this.#deps = deps
   }
 
   get isClosed(): boolean {
@@ -27,18 +27,18 @@ export class SavingInTurn<Item extends { readonly number: number }> {
 
   close(): void {
     this.#isClosed = true
-    clearTimeout(this.#nextTry)
+    clearTimeout(this.#retryTimer)
   }
 
   retry(): void {
-    if (this.#isSaving || this.#parts.left().length === 0) return
+    if (this.#isSaving || this.#deps.left().length === 0) return
     this.#isSaving = true
-    clearTimeout(this.#nextTry)
+    clearTimeout(this.#retryTimer)
     void this.#saveAll()
   }
 
   async #saveAll(): Promise<void> {
-    const { left, save, tryDelays } = this.#parts
+    const { left, save, tryDelays } = this.#deps
     const tried = new Set<number>()
     while (!this.#isClosed) {
       const next = left().find(({ number }) => !tried.has(number))
@@ -49,6 +49,6 @@ export class SavingInTurn<Item extends { readonly number: number }> {
     this.#isSaving = false
     if (this.#isClosed) return
     if (left().length === 0) this.#failures = 0
-    else this.#nextTry = setTimeout(() => this.retry(), retryDelayMs(this.#failures++, tryDelays))
+    else this.#retryTimer = setTimeout(() => this.retry(), retryDelayMs(this.#failures++, tryDelays))
   }
 }

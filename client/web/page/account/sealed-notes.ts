@@ -12,16 +12,16 @@ const prefix = 'rookery sealed '
  * The entry that lists the names of all other entries, which cannot be recovered from their blinded keys. `write`
  * maintains it.
  */
-export const namesNote = 'names'
+export const indexEntryName = 'names'
 
 /** Identifies an entry, and gives its key in local storage. */
-export interface StoredNote {
+export interface LocalEntry {
   readonly name: string
   readonly number: number | undefined
   readonly key: string
 }
 
-export class SealedNotes {
+export class EncryptedLocalStorage {
   readonly #vault: Vault
   readonly #storage: Storage
   readonly #names: Set<string>
@@ -29,7 +29,7 @@ export class SealedNotes {
   constructor(vault: Vault, storage: Storage = localStorage) {
     this.#vault = vault
     this.#storage = storage
-    this.#names = new Set(JSON.parse(this.read(namesNote) ?? '[]'))
+    this.#names = new Set(JSON.parse(this.read(indexEntryName) ?? '[]'))
   }
 
   /** Returns the decrypted entry, or undefined if it is missing or damaged. */
@@ -46,9 +46,9 @@ export class SealedNotes {
 
   /** Encrypts and stores an entry. Returns false if local storage is full. */
   write(name: string, text: string, number?: number): boolean {
-    if (name !== namesNote && !this.#names.has(name)) {
+    if (name !== indexEntryName && !this.#names.has(name)) {
       const names = [...this.#names, name]
-      if (this.write(namesNote, JSON.stringify(names))) this.#names.add(name)
+      if (this.write(indexEntryName, JSON.stringify(names))) this.#names.add(name)
     }
     const sealed = this.#vault.seal(new TextEncoder().encode(text), labelOf(name))
     try {
@@ -65,10 +65,10 @@ export class SealedNotes {
 
   /** Returns the numbers of all entries with this name, in ascending order. */
   numbers(name: string): readonly number[] {
-    const begin = this.keyOf(name, undefined)
+    const baseKey = this.keyOf(name, undefined)
     return Object.keys(this.#storage)
-      .filter((key) => key.startsWith(`${begin} `))
-      .map((key) => Number(key.slice(begin.length + 1)))
+      .filter((key) => key.startsWith(`${baseKey} `))
+      .map((key) => Number(key.slice(baseKey.length + 1)))
       .sort((a, b) => a - b)
   }
 
@@ -76,8 +76,8 @@ export class SealedNotes {
    * Lists all stored entries.
    * @param others Further names to look for, because older versions kept no list of names.
    */
-  all(others: readonly string[]): readonly StoredNote[] {
-    const names = new Set([...this.#names, ...others, namesNote])
+  all(others: readonly string[]): readonly LocalEntry[] {
+    const names = new Set([...this.#names, ...others, indexEntryName])
     return [...names].flatMap((name) =>
       [undefined, ...this.numbers(name)]
         .map((number) => ({ name, number, key: this.keyOf(name, number) }))
@@ -86,13 +86,13 @@ export class SealedNotes {
   }
 
   keyOf(name: string, number: number | undefined): string {
-    const key = sealedKey(bytesToHex(this.#vault.blind(`page ${name}`)))
+    const key = localStorageKeyOf(bytesToHex(this.#vault.blind(`page ${name}`)))
     return number === undefined ? key : `${key} ${number}`
   }
 }
 
 /** Returns the local storage key for a blinded entry name. */
-export function sealedKey(blinded: string): string {
+export function localStorageKeyOf(blinded: string): string {
   return prefix + blinded
 }
 

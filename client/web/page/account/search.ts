@@ -1,17 +1,17 @@
 /** The matching rules of message search: the minimum query, text normalisation, and keeping results up to date. */
 import type { Message, RookeryEvent } from '../../../library/browser.js'
-import { goneBy } from './gone-messages.js'
+import { messagesRemovedBy } from './gone-messages.js'
 
 /**
  * Returns whether a query is long enough. A single letter would match nearly every message, but a single CJK character
  * or emoji can be a word.
  */
-export function isSearchable(typed: string): boolean {
-  const [first, ...more] = typed.trim()
-  return first !== undefined && (more.length > 0 || sign.test(first))
+export function isSearchable(query: string): boolean {
+  const [first, ...more] = query.trim()
+  return first !== undefined && (more.length > 0 || singleCharacterWord.test(first))
 }
 
-const sign =
+const singleCharacterWord =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u
 
 /**
@@ -24,7 +24,7 @@ const optionalMarks =
 const ascii = /^\p{ASCII}*$/u
 
 /** Normalises text for comparison, so that letter case and accents are ignored. */
-export function folded(text: string): string {
+export function foldForSearch(text: string): string {
   if (ascii.test(text)) return text.toLowerCase()
   const plain = text.normalize('NFKD').replace(optionalMarks, '')
   // Converting to upper case first turns ß into ss. The final sigma is then mapped to the ordinary σ.
@@ -32,26 +32,26 @@ export function folded(text: string): string {
 }
 
 /** Returns the words that a message must all contain to be found. */
-export function searchWords(typed: string): string[] {
-  return folded(typed)
+export function searchWords(query: string): string[] {
+  return foldForSearch(query)
     .split(/\s+/)
     .filter((word) => word !== '')
 }
 
 /** Updates search results: drops messages that are gone or no longer match, and shows edited ones as they are now. */
-export function resultsAfter(
+export function applyEventToResults(
   results: readonly Message[],
   event: RookeryEvent,
-  typed: string,
+  query: string,
 ): readonly Message[] {
-  const gone = goneBy(event)
-  if (gone !== undefined) {
+  const removed = messagesRemovedBy(event)
+  if (removed !== undefined) {
     return results.filter(({ conversation, key }) => {
-      return gone.key === undefined ? conversation !== gone.conversation : key !== gone.key
+      return removed.key === undefined ? conversation !== removed.conversation : key !== removed.key
     })
   }
   if (event.kind !== 'message-changed') return results
   const { message } = event
-  const isMatch = searchWords(typed).every((word) => folded(message.text).includes(word))
+  const isMatch = searchWords(query).every((word) => foldForSearch(message.text).includes(word))
   return results.flatMap((one) => (one.key !== message.key ? [one] : isMatch ? [message] : []))
 }

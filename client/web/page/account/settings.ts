@@ -1,8 +1,8 @@
 /** The user's settings in this browser. */
 import { type Signal, signal } from '@preact/signals'
 import type { TrafficMode } from '../../../library/browser.js'
-import { isNoRoom } from '../../../library/browser-storage.js'
-import { loadFact, saveFact } from './page-facts.js'
+import { isQuotaExceeded } from '../../../library/browser-storage.js'
+import { loadPageValue, savePageValue } from './page-facts.js'
 
 export interface Settings {
   /** The language tag. If it is absent, the browser's language is used. */
@@ -14,18 +14,18 @@ export interface Settings {
   readonly trafficMode?: TrafficMode
 }
 
-const fact = 'settings'
+const settingsKey = 'settings'
 
 export const settings: Signal<Settings> = signal({ notifications: 'off', isDirect: false })
 
 export async function loadSettings(): Promise<void> {
-  settings.value = { ...settings.value, ...(await loadFact<Partial<Settings>>(fact)) }
+  settings.value = { ...settings.value, ...(await loadPageValue<Partial<Settings>>(settingsKey)) }
 }
 
 export async function changeSettings(changed: Partial<Settings>): Promise<void> {
   settings.value = { ...settings.value, ...changed }
-  await saveFact(fact, settings.value).catch((error: unknown) => {
+  await savePageValue(settingsKey, settings.value).catch((error: unknown) => {
     // If the disk is full, the settings apply until the page closes. The page shows its own warning about the disk.
-    if (!isNoRoom(error)) throw error
+    if (!isQuotaExceeded(error)) throw error
   })
 }

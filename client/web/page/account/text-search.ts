@@ -9,24 +9,24 @@ import {
   type RookeryEvent,
 } from '../../../library/browser.js'
 import type { Account } from './account.js'
-import { folded, searchWords } from './search.js'
+import { foldForSearch, searchWords } from './search.js'
 
 /** The interval at which partial results are reported during a search. */
-const showEveryMs = 150
+const reportIntervalMs = 150
 
-interface KnownText {
+interface CachedText {
   readonly place: number
   readonly folded: string
 }
 
 /** A batch of cached texts, by message key. */
-type KnownPage = Map<string, KnownText>
+type CachedPage = Map<string, CachedText>
 
 /** The cached texts of one conversation. */
-interface KnownChat {
+interface CachedChat {
   readonly key: string
   /** The batches read so far, newest first. */
-  readonly pages: KnownPage[]
+  readonly pages: CachedPage[]
   /** All messages from this position on are cached. Zero means that the whole conversation is cached. */
   from: number
   reading: Promise<void> | undefined
@@ -41,9 +41,9 @@ export interface SearchOptions {
   readonly onFound?: (messages: readonly Message[]) => void
 }
 
-export class TextSearch {
+export class MessageSearch {
   readonly #account: Pick<Account, 'rookery'>
-  readonly #chats = new Map<string, KnownChat>()
+  readonly #chats = new Map<string, CachedChat>()
   /**
    * The Rookery instance from which the cache was filled. Another instance may have made changes that no event
    * reported.
@@ -53,7 +53,7 @@ export class TextSearch {
 
   constructor(account: Pick<Account, 'rookery' | 'onEvent'>) {
     this.#account = account
-    this.#stop = account.onEvent((event) => this.#follow(event))
+    this.#stop = account.onEvent((event) => this.#handleEvent(event))
   }
 
   close(): void {
@@ -65,8 +65,8 @@ export class TextSearch {
    * Returns the messages that contain every word of the query, newest first. If the page goes online or offline
    * meanwhile, another Rookery instance takes over and the search restarts.
    */
-  async find(typed: string, options: SearchOptions): Promise<readonly Message[]> {
-    const words = searchWords(typed)
+  async find(query: string, options: SearchOptions): Promise<readonly Message[]> {
+    const words = searchWords(query)
     for (;;) {
       const rookery = await this.#account.rookery()
       try {
@@ -91,37 +91,37 @@ export class TextSearch {
     }))
     const messages = new Map<string, Message | undefined>()
     let found: { readonly key: string; readonly place: number }[] = []
-    let shownAtMs = performance.now() - showEveryMs
-    let isMore = false
+    let shownAtMs = performance.now() - reportIntervalMs
+    let hasNewResults = false
     for (;;) {
-      for (const one of chats) {
-        for (const page of one.chat.pages.slice(one.pagesSeen)) {
+      for (const cursor of chats) {
+        for (const page of cursor.chat.pages.slice(cursor.pagesSeen)) {
           for (const [key, { place, folded }] of page) {
             if (!words.every((word) => folded.includes(word))) continue
             found.push({ key, place })
-            isMore = true
+            hasNewResults = true
           }
         }
-        one.pagesSeen = one.chat.pages.length
+        cursor.pagesSeen = cursor.chat.pages.length
       }
       found = found.sort((a, b) => b.place - a.place).slice(0, countMax)
       const unread = chats.map(({ chat }) => chat).filter(({ from }) => from > 0)
       const [next] = unread.sort((a, b) => b.from - a.from)
       // The search can stop if the results are full and every message not yet read is older than all of them.
       const isEnough = found.length === countMax && (found.at(-1)?.place ?? 0) >= (next?.from ?? 0)
-      if (next === undefined || isEnough) return messagesOf(rookery, found, messages)
+      if (next === undefined || isEnough) return loadMessages(rookery, found, messages)
       if (signal.aborted) return []
-      if (isMore && onFound !== undefined && performance.now() - shownAtMs >= showEveryMs) {
-        onFound(await messagesOf(rookery, found, messages))
+      if (hasNewResults && onFound !== undefined && performance.now() - shownAtMs >= reportIntervalMs) {
+        onFound(await loadMessages(rookery, found, messages))
         shownAtMs = performance.now()
-        isMore = false
+        hasNewResults = false
         continue
       }
-      await this.#read(rookery, next)
+      await this.#readMore(rookery, next)
     }
   }
 
-  #chatOf(key: string): KnownChat {
+  #chatOf(key: string): CachedChat {
     const chat = this.#chats.get(key) ?? {
       key,
       pages: [],
@@ -133,30 +133,30 @@ export class TextSearch {
   }
 
   /** Reads one more batch of a conversation. Concurrent searches share the read. */
-  #read(rookery: Rookery, chat: KnownChat): Promise<void> {
+  #readMore(rookery: Rookery, chat: CachedChat): Promise<void> {
     chat.reading ??= this.#readPage(rookery, chat).finally(() => {
       chat.reading = undefined
     })
     return chat.reading
   }
 
-  async #readPage(rookery: Rookery, chat: KnownChat): Promise<void> {
+  async #readPage(rookery: Rookery, chat: CachedChat): Promise<void> {
     const { texts, from } = await rookery.texts(chat.key, { before: chat.from })
-    const page: KnownPage = new Map()
-    for (const { key, place, text } of texts) page.set(key, { place, folded: folded(text) })
+    const page: CachedPage = new Map()
+    for (const { key, place, text } of texts) page.set(key, { place, folded: foldForSearch(text) })
     chat.pages.push(page)
     chat.from = from
   }
 
-  #follow(event: RookeryEvent): void {
+  #handleEvent(event: RookeryEvent): void {
     if (event.kind === 'message' || event.kind === 'message-changed') {
       const { message } = event
-      this.#change(message.conversation, message.key, (chat) => {
+      this.#replaceCached(message.conversation, message.key, (chat) => {
         const [newest] = chat.pages
-        if (newest !== undefined && message.place >= chat.from) takeInto(newest, message)
+        if (newest !== undefined && message.place >= chat.from) addToCache(newest, message)
       })
     } else if (event.kind === 'message-removed') {
-      this.#change(event.conversation, event.key, () => {})
+      this.#replaceCached(event.conversation, event.key, () => {})
     } else if (event.kind === 'conversation-deleted') {
       this.#chats.delete(event.conversation)
     } else if (event.kind === 'history-progress' && event.direction === 'in') {
@@ -166,7 +166,7 @@ export class TextSearch {
   }
 
   /** Removes a message from the cache, then lets `putAgain` insert its current version. */
-  #change(conversation: string, key: string, putAgain: (chat: KnownChat) => void): void {
+  #replaceCached(conversation: string, key: string, putAgain: (chat: CachedChat) => void): void {
     const chat = this.#chats.get(conversation)
     if (chat === undefined) return
     const change = () => {
@@ -179,15 +179,15 @@ export class TextSearch {
   }
 }
 
-function takeInto(page: KnownPage, { key, kind, text, place }: Message): void {
-  if (kind === 'text' && text !== '') page.set(key, { place, folded: folded(text) })
+function addToCache(page: CachedPage, { key, kind, text, place }: Message): void {
+  if (kind === 'text' && text !== '') page.set(key, { place, folded: foldForSearch(text) })
 }
 
 /**
  * Loads the current versions of the matching messages.
  * @param known The messages loaded earlier. Newly loaded ones are added to it.
  */
-async function messagesOf(
+async function loadMessages(
   rookery: Rookery,
   found: readonly { readonly key: string }[],
   known: Map<string, Message | undefined>,

@@ -9,8 +9,8 @@ import {
   TrafficControl,
   type TrafficMode,
 } from '../../../library/browser.js'
-import { isSameDay, lookAtClock, today } from '../today.js'
-import { keepNote } from './disk.js'
+import { isSameDay, updateToday, today } from '../today.js'
+import { trySaveLocally } from './disk.js'
 import { settings } from './settings.js'
 
 interface Usage {
@@ -35,7 +35,7 @@ export class PageTraffic {
   readonly mode: ReadonlySignal<TrafficMode>
   /** The bytes sent and received since local midnight, including those before a reload. */
   readonly bytesToday: ReadonlySignal<number>
-  readonly #usage = signal(storedUsage())
+  readonly #usage = signal(loadUsage())
   readonly #closing = new AbortController()
   #countedBytes = 0
   #stopCover: (() => void) | undefined
@@ -58,7 +58,7 @@ export class PageTraffic {
   }
 
   /** Reports user input and page visibility to the transport, until `close` is called. */
-  followUser(): void {
+  trackUserActivity(): void {
     const options = { capture: true, passive: true, signal: this.#closing.signal }
     const noteActivity = (): void => this.control.noteActivity()
     const noteVisibility = (): void => {
@@ -81,9 +81,9 @@ export class PageTraffic {
     const addedBytes = sentBytes + receivedBytes - this.#countedBytes
     this.#countedBytes += addedBytes
     const dayMs = Date.now()
-    lookAtClock(dayMs)
+    updateToday(dayMs)
     this.#usage.value = { dayMs, bytes: bytesOn(this.#usage.peek(), dayMs) + addedBytes }
-    keepNote(usageKey, `${new Date(dayMs).setHours(12, 0, 0, 0)} ${this.#usage.peek().bytes}`)
+    trySaveLocally(usageKey, `${new Date(dayMs).setHours(12, 0, 0, 0)} ${this.#usage.peek().bytes}`)
   }
 }
 
@@ -95,7 +95,7 @@ function bytesOn({ dayMs, bytes }: Usage, nowMs: number): number {
  * Loads the usage from local storage. The entry is not encrypted, so it holds noon of its day instead of the time of
  * last use.
  */
-function storedUsage(): Usage {
+function loadUsage(): Usage {
   const [, dayMs = 0, bytes = 0] = /^(\d+) (\d+)$/.exec(localStorage.getItem(usageKey) ?? '') ?? []
   return { dayMs: Number(dayMs), bytes: Number(bytes) }
 }

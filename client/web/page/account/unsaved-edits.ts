@@ -4,9 +4,9 @@
  */
 import { type Signal, signal } from '@preact/signals'
 import type { Rookery } from '../../../library/browser.js'
-import { SavingInTurn } from './saving-in-turn.js'
-import type { SealedNotes } from './sealed-notes.js'
-import { codeOf } from './unsent-texts.js'
+import { SaveQueue } from './saving-in-turn.js'
+import type { EncryptedLocalStorage } from './sealed-notes.js'
+import { errorCodeOf } from './unsent-texts.js'
 
 export interface UnsavedEdit {
   /** An increasing sequence number that orders the edits. */
@@ -19,7 +19,7 @@ export interface UnsavedEdit {
   readonly problem?: unknown
 }
 
-const editsNote = 'unsaved edits'
+const editsEntryName = 'unsaved edits'
 /** The backoff between attempts to save, for example while the disk is full. */
 const tryDelays = { firstMs: 1_000, longestMs: 60_000 }
 
@@ -27,9 +27,9 @@ export class UnsavedEdits {
   /** The pending edits in order, at most one per message. */
   readonly all: Signal<readonly UnsavedEdit[]>
   readonly #account: { speaking(): Promise<Rookery> }
-  readonly #notes: SealedNotes
-  readonly #onGone: (conversation: string, text: string) => void
-  readonly #saving = new SavingInTurn<UnsavedEdit>({
+  readonly #localEntries: EncryptedLocalStorage
+  readonly #onMessageDeleted: (conversation: string, text: string) => void
+  readonly #queue = new SaveQueue<UnsavedEdit>({
     left: () => this.all.peek(),
     save: (edit) => this.#saveOne(edit),
     tryDelays,
@@ -38,14 +38,14 @@ export class UnsavedEdits {
   /** @param onMessageDeleted Receives the text of an edit whose message was deleted in the meantime. */
   constructor(
     account: { speaking(): Promise<Rookery> },
-    notes: SealedNotes,
-    onGone: (conversation: string, text: string) => void,
+    localEntries: EncryptedLocalStorage,
+    onMessageDeleted: (conversation: string, text: string) => void,
   ) {
     this.#account = account
-    this.#notes = notes
-    this.#onGone = onGone
-    const found = notes.numbers(editsNote).flatMap((number) => {
-      const note = notes.read(editsNote, number)
+    this.#localEntries = localEntries
+    this.#onMessageDeleted = onMessageDeleted
+    const found = localEntries.numbers(editsEntryName).flatMap((number) => {
+      const note = localEntries.read(editsEntryName, number)
       return note === undefined ? [] : [JSON.parse(note) as UnsavedEdit]
     })
     this.all = signal(found)
@@ -54,16 +54,16 @@ export class UnsavedEdits {
 
   /** Stops saving. Pending edits stay in local storage. */
   close(): void {
-    this.#saving.close()
+    this.#queue.close()
   }
 
   add(conversation: string, key: string, text: string): void {
     const former = this.of(key)
-    const last = Math.max(0, ...this.#notes.numbers(editsNote), this.all.peek().at(-1)?.number ?? 0)
+    const last = Math.max(0, ...this.#localEntries.numbers(editsEntryName), this.all.peek().at(-1)?.number ?? 0)
     const edit = { number: Math.max(Date.now(), last + 1), conversation, key, text }
-    this.#notes.write(editsNote, JSON.stringify(edit), edit.number)
+    this.#localEntries.write(editsEntryName, JSON.stringify(edit), edit.number)
     this.all.value = [...this.all.peek(), edit]
-    if (former !== undefined) this.#forget(former)
+    if (former !== undefined) this.#remove(former)
     this.retry()
   }
 
@@ -73,30 +73,30 @@ export class UnsavedEdits {
   }
 
   retry(): void {
-    this.#saving.retry()
+    this.#queue.retry()
   }
 
   async #saveOne(edit: UnsavedEdit): Promise<void> {
     const { number, conversation, key, text } = edit
-    const asked = this.#account.speaking()
+    const instance = this.#account.speaking()
     try {
-      await (await asked).edit(key, text)
+      await (await instance).edit(key, text)
     } catch (problem) {
       // If the Rookery instance was replaced meanwhile, the error is ignored and the edit is retried with the new one.
-      if (this.#saving.isClosed || asked !== this.#account.speaking()) return
-      if (codeOf(problem) !== 'unknown-name') {
+      if (this.#queue.isClosed || instance !== this.#account.speaking()) return
+      if (errorCodeOf(problem) !== 'unknown-name') {
         this.all.value = this.all
           .peek()
           .map((one) => (one.number === number ? { ...one, problem } : one))
         return
       }
-      this.#onGone(conversation, text)
+      this.#onMessageDeleted(conversation, text)
     }
-    this.#forget(edit)
+    this.#remove(edit)
   }
 
-  #forget({ number }: UnsavedEdit): void {
-    this.#notes.remove(editsNote, number)
+  #remove({ number }: UnsavedEdit): void {
+    this.#localEntries.remove(editsEntryName, number)
     this.all.value = this.all.peek().filter((one) => one.number !== number)
   }
 }

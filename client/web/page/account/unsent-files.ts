@@ -13,12 +13,12 @@ import {
   sealWithKey,
   unsealWithKey,
 } from '../../../library/browser.js'
-import { factsNamed, forgetFact, loadFact, saveFact } from './page-facts.js'
-import { SavingInTurn } from './saving-in-turn.js'
-import type { SealedNotes } from './sealed-notes.js'
+import { pageValuesWithPrefix, deletePageValue, loadPageValue, savePageValue } from './page-facts.js'
+import { SaveQueue } from './saving-in-turn.js'
+import type { EncryptedLocalStorage } from './sealed-notes.js'
 
 /** The metadata that is sent with a file. */
-export type FileFacts = Pick<
+export type FileMetadata = Pick<
   SendFileOptions,
   'preview' | 'width' | 'height' | 'durationMs' | 'replyTo'
 > & {
@@ -28,7 +28,7 @@ export type FileFacts = Pick<
   readonly text: string
 }
 
-export interface UnsentFile extends FileFacts {
+export interface UnsentFile extends FileMetadata {
   /** An increasing sequence number that identifies and orders the files. */
   readonly number: number
   readonly conversation: string
@@ -40,12 +40,12 @@ export interface UnsentFile extends FileFacts {
 }
 
 /** An unsent file as it is kept in local storage, with the key that encrypts its content. */
-interface Note extends Omit<UnsentFile, 'preview'> {
+interface StoredFileEntry extends Omit<UnsentFile, 'preview'> {
   readonly preview?: string
   readonly key: string
 }
 
-const noteName = 'unsent files'
+const entryName = 'unsent files'
 const label = 'rookery unsent file'
 const keyBytes = 32
 const tryDelays = { firstMs: 2_000, longestMs: 60_000 }
@@ -53,14 +53,14 @@ const tryDelays = { firstMs: 2_000, longestMs: 60_000 }
  * The number of recent messages that are checked for a file whose earlier attempt may have succeeded. If it is not
  * among them, it counts as unsaved.
  */
-const lookedThrough = 200
+const recentMessagesChecked = 200
 
 /**
  * The prefix of the page store keys of file contents. Each key ends with the home's name, so that `lockWithPassphrase`
  * can move it to the new home.
  */
-const factBegin = 'unsent file '
-const factName = (number: number, home: string) => `${factBegin}${number} ${home}`
+const contentKeyPrefix = 'unsent file '
+const contentKeyOf = (number: number, home: string) => `${contentKeyPrefix}${number} ${home}`
 
 export class UnsentFiles {
   /** The pending files, in order. */
@@ -68,12 +68,12 @@ export class UnsentFiles {
   /** The error of each file that could not be saved, by its number. */
   readonly problems: Signal<ReadonlyMap<number, unknown>> = signal(new Map())
   readonly #account: { speaking(): Promise<Rookery> }
-  readonly #notes: SealedNotes
+  readonly #localEntries: EncryptedLocalStorage
   readonly #home: string
   readonly #onSaved: (conversation: string) => void
   #saved: Promise<void> = Promise.resolve()
-  readonly #saving = new SavingInTurn<UnsentFile>({
-    left: () => this.all.peek().filter(isLeaving),
+  readonly #queue = new SaveQueue<UnsentFile>({
+    left: () => this.all.peek().filter(isReadyToSend),
     save: (file) => {
       this.#saved = this.#saveOne(file)
       return this.#saved
@@ -83,35 +83,35 @@ export class UnsentFiles {
 
   constructor(
     account: { speaking(): Promise<Rookery> },
-    notes: SealedNotes,
+    localEntries: EncryptedLocalStorage,
     home: string,
     onSaved: (conversation: string) => void,
   ) {
     this.#account = account
-    this.#notes = notes
+    this.#localEntries = localEntries
     this.#home = home
     this.#onSaved = onSaved
-    const found = notes.numbers(noteName).flatMap((number) => {
-      const note = this.#noteOf(number)
-      return note === undefined ? [] : [fileOf(note)]
+    const found = localEntries.numbers(entryName).flatMap((number) => {
+      const entry = this.#readEntry(number)
+      return entry === undefined ? [] : [fileOf(entry)]
     })
     this.all = signal(found)
-    void this.#removeUnnoted(Date.now()).catch(() => {})
+    void this.#removeOrphanedContents(Date.now()).catch(() => {})
     this.retry()
   }
 
   /** Stops saving. Pending files stay stored for the next page. */
   close(): void {
-    this.#saving.close()
+    this.#queue.close()
   }
 
   /**
    * Queues a file for sending. Resolves once the file is stored durably.
    * @throws DOMException `QuotaExceededError` if storage is full. Nothing of the file is kept then.
    */
-  async add(conversation: string, content: Uint8Array, facts: FileFacts): Promise<void> {
+  async add(conversation: string, content: Uint8Array, metadata: FileMetadata): Promise<void> {
     const number = this.#newNumber()
-    await this.#keep({ ...facts, number, conversation, size: content.length }, content)
+    await this.#store({ ...metadata, number, conversation, size: content.length }, content)
     this.retry()
   }
 
@@ -124,45 +124,45 @@ export class UnsentFiles {
   async hold(
     conversation: string,
     content: Uint8Array,
-    facts: FileFacts,
+    metadata: FileMetadata,
     former?: number,
   ): Promise<number> {
     const number = former ?? this.#newNumber()
     const size = content.length
-    await this.#keep({ ...facts, number, conversation, size, isHeld: true }, content)
+    await this.#store({ ...metadata, number, conversation, size, isHeld: true }, content)
     return number
   }
 
   /** Sends a recording that was stored by `hold`. */
   release({ isHeld: _, ...file }: UnsentFile): void {
-    const note = this.#noteOf(file.number)
-    if (note === undefined) return
-    this.#note(file, note.key)
+    const entry = this.#readEntry(file.number)
+    if (entry === undefined) return
+    this.#writeEntry(file, entry.key)
     this.all.value = this.all.peek().map((one) => (one.number === file.number ? file : one))
     this.retry()
   }
 
   /** Returns the decrypted content of a file, or undefined if it is missing or damaged. */
   async contentOf({ number }: Pick<UnsentFile, 'number'>): Promise<Uint8Array | undefined> {
-    const note = this.#noteOf(number)
-    const sealed = await loadFact<Uint8Array>(factName(number, this.#home))
-    return note && sealed && unsealWithKey(hexToBytes(note.key), sealed, label)
+    const entry = this.#readEntry(number)
+    const sealed = await loadPageValue<Uint8Array>(contentKeyOf(number, this.#home))
+    return entry && sealed && unsealWithKey(hexToBytes(entry.key), sealed, label)
   }
 
   #newNumber(): number {
-    const last = Math.max(0, ...this.#notes.numbers(noteName), this.all.peek().at(-1)?.number ?? 0)
+    const last = Math.max(0, ...this.#localEntries.numbers(entryName), this.all.peek().at(-1)?.number ?? 0)
     return Math.max(Date.now(), last + 1)
   }
 
-  async #keep(file: UnsentFile, content: Uint8Array): Promise<void> {
+  async #store(file: UnsentFile, content: Uint8Array): Promise<void> {
     const { number } = file
-    const name = factName(number, this.#home)
-    const former = this.#noteOf(number)
+    const name = contentKeyOf(number, this.#home)
+    const former = this.#readEntry(number)
     // An update reuses the key, so that the stored key decrypts the stored content whenever the page closes.
     const key = former?.key ?? bytesToHex(crypto.getRandomValues(new Uint8Array(keyBytes)))
-    await saveFact(name, sealWithKey(hexToBytes(key), content, label))
-    if (!this.#note(file, key)) {
-      if (former === undefined) await forgetFact(name)
+    await savePageValue(name, sealWithKey(hexToBytes(key), content, label))
+    if (!this.#writeEntry(file, key)) {
+      if (former === undefined) await deletePageValue(name)
       throw new DOMException('There is no room to note a file.', 'QuotaExceededError')
     }
     const others = this.all.peek().filter((one) => one.number !== number)
@@ -170,7 +170,7 @@ export class UnsentFiles {
   }
 
   retry(): void {
-    this.#saving.retry()
+    this.#queue.retry()
   }
 
   /**
@@ -178,44 +178,44 @@ export class UnsentFiles {
    */
   async discard(file: Pick<UnsentFile, 'number'>): Promise<void> {
     await this.#saved
-    await this.#forget(file)
+    await this.#remove(file)
   }
 
   /** Removes all pending files of a conversation that is being deleted, without sending them. */
   async discardAll(conversation: string): Promise<void> {
     const all = this.all.peek().filter((file) => file.conversation === conversation)
-    await Promise.all(all.map((file) => this.#forget(file)))
+    await Promise.all(all.map((file) => this.#remove(file)))
   }
 
   async #saveOne(file: UnsentFile): Promise<void> {
     const { number, conversation } = file
-    const asked = this.#account.speaking()
+    const instance = this.#account.speaking()
     try {
-      await this.#send(await asked, file)
+      await this.#send(await instance, file)
     } catch (problem) {
       // If the Rookery instance was replaced meanwhile, the error is ignored and the file is retried with the new one.
-      if (this.#saving.isClosed || asked !== this.#account.speaking()) return
+      if (this.#queue.isClosed || instance !== this.#account.speaking()) return
       this.problems.value = new Map(this.problems.peek()).set(number, problem)
       return
     }
-    await this.#forget(file)
+    await this.#remove(file)
     this.#onSaved(conversation)
   }
 
   async #send(rookery: Rookery, file: UnsentFile): Promise<void> {
     const { number, conversation, size: _, triedAtMs, ...options } = file
-    const note = this.#noteOf(number)
-    if (note === undefined) return
+    const entry = this.#readEntry(number)
+    if (entry === undefined) return
     // The page may have closed, or the connection failed, just after the home database saved the file. It must not be
     // sent twice.
     if (triedAtMs !== undefined) {
-      const last = await rookery.history(conversation, { limit: lookedThrough })
-      if (last.some((message) => isSentAs(note, message))) return
+      const last = await rookery.history(conversation, { limit: recentMessagesChecked })
+      if (last.some((message) => isSentAs(entry, message))) return
     }
     const content = await this.contentOf(file)
     if (content === undefined) throw new LostFileError()
     const tried: UnsentFile = { ...file, size: content.length, triedAtMs: Date.now() }
-    this.#note(tried, note.key)
+    this.#writeEntry(tried, entry.key)
     this.all.value = this.all.peek().map((one) => (one.number === number ? tried : one))
     // Picture metadata was stripped before the file was stored here. The library must not change the file again,
     // because `isSentAs` recognises it by its size.
@@ -225,46 +225,46 @@ export class UnsentFiles {
     } else await rookery.groups.sendFile(conversation, content, written)
   }
 
-  async #forget({ number }: Pick<UnsentFile, 'number'>): Promise<void> {
-    this.#notes.remove(noteName, number)
+  async #remove({ number }: Pick<UnsentFile, 'number'>): Promise<void> {
+    this.#localEntries.remove(entryName, number)
     this.all.value = this.all.peek().filter((one) => one.number !== number)
     const problems = new Map(this.problems.peek())
     if (problems.delete(number)) this.problems.value = problems
-    await forgetFact(factName(number, this.#home))
+    await deletePageValue(contentKeyOf(number, this.#home))
   }
 
   /**
    * Deletes file contents that have no entry in local storage, as happens if a page closes between the two writes.
    * @param beforeMs Newer files are spared, because this page may be about to write their entry.
    */
-  async #removeUnnoted(beforeMs: number): Promise<void> {
-    for (const { name } of await factsNamed(factBegin)) {
-      const number = Number.parseInt(name.slice(factBegin.length), 10)
-      const isOurs = name === factName(number, this.#home)
-      const isNoted = this.#notes.numbers(noteName).includes(number)
-      if (isOurs && !isNoted && number < beforeMs) await forgetFact(name)
+  async #removeOrphanedContents(beforeMs: number): Promise<void> {
+    for (const { name } of await pageValuesWithPrefix(contentKeyPrefix)) {
+      const number = Number.parseInt(name.slice(contentKeyPrefix.length), 10)
+      const isOurs = name === contentKeyOf(number, this.#home)
+      const hasEntry = this.#localEntries.numbers(entryName).includes(number)
+      if (isOurs && !hasEntry && number < beforeMs) await deletePageValue(name)
     }
   }
 
-  #note({ preview, ...file }: UnsentFile, key: string): boolean {
-    const note: Note = { ...file, key, ...(preview && { preview: base64.encode(preview) }) }
-    return this.#notes.write(noteName, JSON.stringify(note), file.number)
+  #writeEntry({ preview, ...file }: UnsentFile, key: string): boolean {
+    const entry: StoredFileEntry = { ...file, key, ...(preview && { preview: base64.encode(preview) }) }
+    return this.#localEntries.write(entryName, JSON.stringify(entry), file.number)
   }
 
-  #noteOf(number: number): Note | undefined {
-    const text = this.#notes.read(noteName, number)
+  #readEntry(number: number): StoredFileEntry | undefined {
+    const text = this.#localEntries.read(entryName, number)
     return text === undefined ? undefined : JSON.parse(text)
   }
 }
 
-const isLeaving = ({ isHeld }: UnsentFile) => isHeld !== true
+const isReadyToSend = ({ isHeld }: UnsentFile) => isHeld !== true
 
 /** Thrown if the stored content of an unsent file is missing or damaged. */
 class LostFileError extends Error {
   readonly code = 'lost-file'
 }
 
-function fileOf({ key: _, preview, ...file }: Note): UnsentFile {
+function fileOf({ key: _, preview, ...file }: StoredFileEntry): UnsentFile {
   return { ...file, ...(preview !== undefined && { preview: base64.decode(preview) }) }
 }
 

@@ -11,9 +11,9 @@ import {
   type RookeryEvent,
   type SendOptions,
 } from '../../../library/browser.js'
-import type { SealedNotes } from './sealed-notes.js'
+import type { EncryptedLocalStorage } from './sealed-notes.js'
 
-export interface UnsentText {
+export interface UnsentMessage {
   /** An increasing sequence number that orders the messages. */
   readonly number: number
   readonly conversation: string
@@ -29,59 +29,59 @@ export interface SavingAccount {
   readonly onEvent: (listener: (event: RookeryEvent) => void) => () => void
 }
 
-export const unsentNote = 'unsent texts'
+export const unsentEntryName = 'unsent texts'
 /** The backoff between attempts to save a message while the disk is full. */
-const roomDelays = { firstMs: 1_000, longestMs: 15_000 }
+const diskFullDelays = { firstMs: 1_000, longestMs: 15_000 }
 
-export class UnsentTexts {
+export class UnsentMessages {
   /** The pending messages, in order. */
-  readonly all: Signal<readonly UnsentText[]> = signal([])
+  readonly all: Signal<readonly UnsentMessage[]> = signal([])
   /**
    * The error that blocks a conversation's messages, by conversation key. Later messages wait behind the failed one.
    */
   readonly problems: Signal<ReadonlyMap<string, unknown>> = signal(new Map())
   readonly #account: SavingAccount
-  readonly #notes: SealedNotes
+  readonly #localEntries: EncryptedLocalStorage
   readonly #onSaved: (conversation: string) => void
-  readonly #stopHearing: () => void
+  readonly #unsubscribe: () => void
   #isSaving = false
   /** The promise of the running or most recent save. */
   #saved: Promise<void> = Promise.resolve()
   #isClosed = false
   /** The number of consecutive attempts that failed because storage was full. */
-  #refusals = 0
+  #diskFullFailures = 0
   /** Whether a retry is due for a message that failed because storage was full. */
-  #isRoomSought = false
-  #nextSearch: ReturnType<typeof setTimeout> | undefined
+  #isDiskRetryDue = false
+  #retryTimer: ReturnType<typeof setTimeout> | undefined
 
   constructor(
     account: SavingAccount,
-    notes: SealedNotes,
+    localEntries: EncryptedLocalStorage,
     onSaved: (conversation: string) => void = () => {},
   ) {
     this.#account = account
-    this.#notes = notes
+    this.#localEntries = localEntries
     this.#onSaved = onSaved
     // A newly trusted key or a change of the group may have removed the obstacle, so blocked messages are retried.
-    this.#stopHearing = account.onEvent((event) => {
-      if (event.kind === 'contact-changed') this.#tryAll()
-      else if (event.kind === 'group-changed') this.#tryAgain(event.conversation.key)
+    this.#unsubscribe = account.onEvent((event) => {
+      if (event.kind === 'contact-changed') this.#retryAll()
+      else if (event.kind === 'group-changed') this.#retryConversation(event.conversation.key)
     })
-    addEventListener('storage', this.#take)
-    this.#take()
+    addEventListener('storage', this.#loadStored)
+    this.#loadStored()
   }
 
   /** Stops saving. Pending messages stay in local storage. */
   close(): void {
     this.#isClosed = true
-    clearTimeout(this.#nextSearch)
-    this.#stopHearing()
-    removeEventListener('storage', this.#take)
+    clearTimeout(this.#retryTimer)
+    this.#unsubscribe()
+    removeEventListener('storage', this.#loadStored)
   }
 
   add(conversation: string, text: string, replyTo: string | undefined): void {
-    const last = Math.max(0, ...this.#notes.numbers(unsentNote), this.all.value.at(-1)?.number ?? 0)
-    const unsent: UnsentText = {
+    const last = Math.max(0, ...this.#localEntries.numbers(unsentEntryName), this.all.value.at(-1)?.number ?? 0)
+    const unsent: UnsentMessage = {
       // The clock keeps numbers from being reused, even if another tab is still removing the entries that it has saved.
       number: Math.max(Date.now(), last + 1),
       conversation,
@@ -91,24 +91,24 @@ export class UnsentTexts {
       writtenAtMs: Date.now(),
     }
     // If local storage is full, the message exists only in memory until the home database has saved it.
-    this.#notes.write(unsentNote, JSON.stringify(unsent), unsent.number)
+    this.#localEntries.write(unsentEntryName, JSON.stringify(unsent), unsent.number)
     this.all.value = [...this.all.value, unsent]
     this.#save()
   }
 
   retry(conversation: string): void {
-    if (isForRoom(this.problems.value.get(conversation))) this.#tryAll()
-    else this.#tryAgain(conversation)
+    if (isStorageError(this.problems.value.get(conversation))) this.#retryAll()
+    else this.#retryConversation(conversation)
   }
 
   /**
    * Withdraws a pending message, which unblocks the ones behind it.
    * @returns False if the message was sent in the meantime.
    */
-  async takeBack(unsent: UnsentText): Promise<boolean> {
+  async takeBack(unsent: UnsentMessage): Promise<boolean> {
     await this.#saved
     if (!this.all.value.includes(unsent)) return false
-    this.#forget(unsent)
+    this.#remove(unsent)
     this.retry(unsent.conversation)
     return true
   }
@@ -116,35 +116,35 @@ export class UnsentTexts {
   /** Removes all pending messages of a conversation that is being deleted, without sending them. */
   discardAll(conversation: string): void {
     const all = this.all.peek().filter((unsent) => unsent.conversation === conversation)
-    for (const unsent of all) this.#forget(unsent)
+    for (const unsent of all) this.#remove(unsent)
     // The error that blocked the discarded messages must not hold back later ones.
-    this.#tryAgain(conversation)
+    this.#retryConversation(conversation)
   }
 
   /**
    * Loads pending messages from local storage. It also runs on `storage` events, because the previous tab's last write
    * may become visible late.
    */
-  readonly #take = (): void => {
+  readonly #loadStored = (): void => {
     const known = new Set(this.all.value.map(({ number }) => number))
-    const found = this.#notes
-      .numbers(unsentNote)
+    const found = this.#localEntries
+      .numbers(unsentEntryName)
       .filter((number) => !known.has(number))
       .flatMap((number) => {
-        const note = this.#notes.read(unsentNote, number)
-        return note === undefined ? [] : [JSON.parse(note) as UnsentText]
+        const note = this.#localEntries.read(unsentEntryName, number)
+        return note === undefined ? [] : [JSON.parse(note) as UnsentMessage]
       })
     if (found.length === 0) return
     this.all.value = [...this.all.value, ...found].sort((a, b) => a.number - b.number)
     this.#save()
   }
 
-  #tryAll(): void {
+  #retryAll(): void {
     this.problems.value = new Map()
     this.#save()
   }
 
-  #tryAgain(conversation: string): void {
+  #retryConversation(conversation: string): void {
     const problems = new Map(this.problems.value)
     problems.delete(conversation)
     this.problems.value = problems
@@ -165,72 +165,72 @@ export class UnsentTexts {
       await this.#saved
     }
     this.#isSaving = false
-    if (!this.#isClosed && [...this.problems.value.values()].some(isForRoom)) this.#seekRoom()
+    if (!this.#isClosed && [...this.problems.value.values()].some(isStorageError)) this.#scheduleDiskRetry()
   }
 
-  #next(): UnsentText | undefined {
+  #next(): UnsentMessage | undefined {
     const { value: problems } = this.problems
     const free = this.all.value.find(({ conversation }) => !problems.has(conversation))
-    if (free !== undefined || !this.#isRoomSought) return free
-    this.#isRoomSought = false
-    return this.all.value.find(({ conversation }) => isForRoom(problems.get(conversation)))
+    if (free !== undefined || !this.#isDiskRetryDue) return free
+    this.#isDiskRetryDue = false
+    return this.all.value.find(({ conversation }) => isStorageError(problems.get(conversation)))
   }
 
   /** Schedules a retry after a full disk. The error stays on screen until a save succeeds. */
-  #seekRoom(): void {
-    clearTimeout(this.#nextSearch)
-    const search = () => {
-      this.#isRoomSought = true
+  #scheduleDiskRetry(): void {
+    clearTimeout(this.#retryTimer)
+    const retry = () => {
+      this.#isDiskRetryDue = true
       this.#save()
     }
-    this.#nextSearch = setTimeout(search, retryDelayMs(this.#refusals++, roomDelays))
+    this.#retryTimer = setTimeout(retry, retryDelayMs(this.#diskFullFailures++, diskFullDelays))
   }
 
-  #roomFound(): void {
-    this.#refusals = 0
-    const others = [...this.problems.value].filter(([, problem]) => !isForRoom(problem))
+  #clearDiskFullErrors(): void {
+    this.#diskFullFailures = 0
+    const others = [...this.problems.value].filter(([, problem]) => !isStorageError(problem))
     if (others.length < this.problems.value.size) this.problems.value = new Map(others)
   }
 
-  async #saveOne(unsent: UnsentText): Promise<void> {
+  async #saveOne(unsent: UnsentMessage): Promise<void> {
     const { conversation } = unsent
-    const asked = this.#account.speaking()
+    const instance = this.#account.speaking()
     try {
-      const rookery = await asked
+      const rookery = await instance
       // The message may have been discarded while no Rookery instance was available.
       if (!this.all.peek().includes(unsent)) return
-      await write(rookery, unsent)
+      await sendMessage(rookery, unsent)
     } catch (problem) {
       // If the Rookery instance was replaced meanwhile, the error is ignored and the message is retried with the new
       // one.
-      const isOver = this.#isClosed || asked !== this.#account.speaking()
-      if (!isOver) this.problems.value = new Map(this.problems.value).set(conversation, problem)
+      const isStale = this.#isClosed || instance !== this.#account.speaking()
+      if (!isStale) this.problems.value = new Map(this.problems.value).set(conversation, problem)
       return
     }
-    this.#forget(unsent)
-    this.#roomFound()
+    this.#remove(unsent)
+    this.#clearDiskFullErrors()
     this.#onSaved(conversation)
   }
 
-  #forget({ number }: UnsentText): void {
-    this.#notes.remove(unsentNote, number)
+  #remove({ number }: UnsentMessage): void {
+    this.#localEntries.remove(unsentEntryName, number)
     this.all.value = this.all.value.filter((one) => one.number !== number)
   }
 }
 
-async function write(
+async function sendMessage(
   rookery: Rookery,
-  { conversation, text, id, replyTo }: UnsentText,
+  { conversation, text, id, replyTo }: UnsentMessage,
 ): Promise<void> {
   const options: SendOptions = { id, wait: 'written', ...(replyTo !== undefined && { replyTo }) }
   if (conversation.startsWith('@')) await rookery.send(conversation.slice(1), text, options)
   else await rookery.groups.send(conversation, text, options)
 }
 
-function isForRoom(problem: unknown): boolean {
-  return codeOf(problem) === 'memory'
+function isStorageError(problem: unknown): boolean {
+  return errorCodeOf(problem) === 'memory'
 }
 
-export function codeOf(problem: unknown): string | undefined {
+export function errorCodeOf(problem: unknown): string | undefined {
   return problem instanceof Error && 'code' in problem ? String(problem.code) : undefined
 }

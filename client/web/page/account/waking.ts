@@ -14,8 +14,8 @@ import {
   unregisterPush,
 } from '../../../library/browser-push.js'
 import type { Account } from './account.js'
-import { forgetFact, loadFact, saveFact } from './page-facts.js'
-import { type RingMessage, rungFact } from './rung-pages.js'
+import { deletePageValue, loadPageValue, savePageValue } from './page-facts.js'
+import { type PushMessageToPage, pushRegistrationKey } from './rung-pages.js'
 
 interface Rung extends PushRegistration {
   readonly leftAtMs: number
@@ -26,17 +26,17 @@ interface Rung extends PushRegistration {
 /**
  * The reason why push notifications cannot be turned on: no node can act as push relay, or the home nodes lack support.
  */
-export type WakingProblem = 'no-node' | 'old-homes'
+export type PushSetupProblem = 'no-node' | 'old-homes'
 
-export class WakingError extends Error {
-  override readonly name = 'WakingError'
-  constructor(readonly problem: WakingProblem) {
+export class PushSetupError extends Error {
+  override readonly name = 'PushSetupError'
+  constructor(readonly problem: PushSetupProblem) {
     super(problem)
   }
 }
 
 /** The part of `Account` that `PushNotifications` uses. */
-export type WakingAccount = Pick<Account, 'turn' | 'rookery' | 'hurry'>
+export type PushAccount = Pick<Account, 'turn' | 'rookery' | 'hurry'>
 
 /**
  * The interval for renewing the registration. Nodes forget it only after 90 days, but daily renewal soon detects a node
@@ -44,34 +44,34 @@ export type WakingAccount = Pick<Account, 'turn' | 'rookery' | 'hurry'>
  */
 const renewMs = 86_400_000
 const renewDelayMsMax = 180_000
-const askMsMax = 90_000
+const requestTimeoutMs = 90_000
 /** The time to wait for a home node to accept the push token. */
-const homesMsMax = 60_000
+const homeNodeTimeoutMs = 60_000
 
-export class Waking {
+export class PushNotifications {
   /** Whether push notifications are on. Undefined until the stored registration has been loaded. */
   readonly isOn: Signal<boolean | undefined> = signal(undefined)
-  readonly #account: WakingAccount
+  readonly #account: PushAccount
   readonly #home: string
   readonly #closing = new AbortController()
   /** The tail of the queue that runs operations one at a time. */
   #last: Promise<unknown> = Promise.resolve()
-  #renewing: ReturnType<typeof setTimeout> | undefined
+  #renewTimer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(account: WakingAccount, home: string) {
+  constructor(account: PushAccount, home: string) {
     this.#account = account
     this.#home = home
     const { signal } = this.#closing
     // After a failure, the next connection tries again.
     const stop = account.turn.subscribe(
-      () => void this.#inTurn(() => this.#follow()).catch(() => {}),
+      () => void this.#enqueue(() => this.#reconcile()).catch(() => {}),
     )
     signal.addEventListener('abort', stop)
-    navigator.serviceWorker?.addEventListener('message', this.#heedRing, { signal })
+    navigator.serviceWorker?.addEventListener('message', this.#handlePush, { signal })
   }
 
   close(): void {
-    clearTimeout(this.#renewing)
+    clearTimeout(this.#renewTimer)
     this.#closing.abort()
   }
 
@@ -81,75 +81,75 @@ export class Waking {
    * @throws PushSetupError, ClientError, or DOMException if the browser provides no endpoint.
    */
   turnOn(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const rookery = await this.#online()
-      await this.#leave(rookery)
-      if (await this.#isHeeded(rookery)) {
+      await this.#register(rookery)
+      if (await this.#waitForTokenAccepted(rookery)) {
         this.isOn.value = true
         return
       }
-      await this.#end()
-      throw new WakingError('old-homes')
+      await this.#disable()
+      throw new PushSetupError('old-homes')
     })
   }
 
   /** Turns push notifications off. None arrives after this resolves. Nodes are told as soon as they are reachable. */
   turnOff(): Promise<void> {
-    return this.#inTurn(() => this.#end())
+    return this.#enqueue(() => this.#disable())
   }
 
-  async #end(): Promise<void> {
-    const rung = await loadFact<Rung>(rungFact(this.#home))
-    if (rung !== undefined) await saveFact(rungFact(this.#home), { ...rung, isOver: true })
-    await (await subscription())?.unsubscribe()
+  async #disable(): Promise<void> {
+    const registration = await loadPageValue<Rung>(pushRegistrationKey(this.#home))
+    if (registration !== undefined) await savePageValue(pushRegistrationKey(this.#home), { ...registration, isOver: true })
+    await (await currentSubscription())?.unsubscribe()
     this.isOn.value = false
     // If the nodes cannot be told now, the next connection tells them.
-    await this.#follow().catch(() => {})
+    await this.#reconcile().catch(() => {})
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
+  #enqueue(work: () => Promise<void>): Promise<void> {
     const next = this.#last.then(work)
     this.#last = next.catch(() => {})
     return next
   }
 
   /** Applies the stored choice to the current connection: it revokes, replaces or renews the registration as needed. */
-  async #follow(): Promise<void> {
-    const rung = await loadFact<Rung>(rungFact(this.#home))
-    this.isOn.value = rung !== undefined && rung.isOver !== true
-    if (rung === undefined) return
+  async #reconcile(): Promise<void> {
+    const registration = await loadPageValue<Rung>(pushRegistrationKey(this.#home))
+    this.isOn.value = registration !== undefined && registration.isOver !== true
+    if (registration === undefined) return
     const rookery = await this.#online()
     // If the notification permission was withdrawn, the browser has dropped the endpoint too.
-    if (rung.isOver || Notification.permission !== 'granted') return this.#takeBack(rung, rookery)
-    const { endpoint } = (await subscription()) ?? {}
-    const isAtHome = rookery.homes.some(({ node }) => equalBytes(node, rung.node))
-    if (endpoint !== rung.address || isAtHome) return this.#leaveAnew(rung, rookery)
-    await setPushRegistration(rookery, rung)
-    if (Date.now() - rung.leftAtMs > renewMs) this.#renewSoon()
+    if (registration.isOver || Notification.permission !== 'granted') return this.#revoke(registration, rookery)
+    const { endpoint } = (await currentSubscription()) ?? {}
+    const isRelayHomeNode = rookery.homes.some(({ node }) => equalBytes(node, registration.node))
+    if (endpoint !== registration.address || isRelayHomeNode) return this.#reregister(registration, rookery)
+    await setPushRegistration(rookery, registration)
+    if (Date.now() - registration.leftAtMs > renewMs) this.#scheduleRenewal()
   }
 
-  async #takeBack(rung: Rung, rookery: Rookery): Promise<void> {
+  async #revoke(registration: Rung, rookery: Rookery): Promise<void> {
     this.isOn.value = false
     await setPushRegistration(rookery, undefined)
-    await unregisterPush(rookery, rung, this.#callOptions())
-    await forgetFact(rungFact(this.#home))
+    await unregisterPush(rookery, registration, this.#callOptions())
+    await deletePageValue(pushRegistrationKey(this.#home))
   }
 
-  async #leave(rookery: Rookery): Promise<void> {
+  async #register(rookery: Rookery): Promise<void> {
     const left = await registerPush(rookery, subscribe, this.#callOptions())
-    if (left === undefined) throw new WakingError('no-node')
-    const rung: Rung = { ...left, leftAtMs: Date.now() }
-    await saveFact(rungFact(this.#home), rung)
-    await setPushRegistration(rookery, rung)
+    if (left === undefined) throw new PushSetupError('no-node')
+    const registration: Rung = { ...left, leftAtMs: Date.now() }
+    await savePageValue(pushRegistrationKey(this.#home), registration)
+    await setPushRegistration(rookery, registration)
   }
 
   /**
    * Registers again, because the browser's endpoint has changed or the push relay can no longer be used. Push
    * notifications are off until that succeeds, and the next visit tries again.
    */
-  async #leaveAnew(former: Rung, rookery: Rookery): Promise<void> {
+  async #reregister(former: Rung, rookery: Rookery): Promise<void> {
     this.isOn.value = false
-    await this.#leave(rookery)
+    await this.#register(rookery)
     this.isOn.value = true
     // If the old push relay cannot be told, it finds out when it next pushes to the old endpoint.
     await unregisterPush(rookery, former, this.#callOptions()).catch(() => {})
@@ -159,35 +159,35 @@ export class Waking {
    * Renews the registration after a random delay. An immediate renewal would show the push relay when the name comes
    * online.
    */
-  #renewSoon(): void {
-    clearTimeout(this.#renewing)
-    const renew = () => void this.#inTurn(() => this.#renew()).catch(() => {})
-    this.#renewing = setTimeout(renew, Math.random() * renewDelayMsMax)
+  #scheduleRenewal(): void {
+    clearTimeout(this.#renewTimer)
+    const renew = () => void this.#enqueue(() => this.#renew()).catch(() => {})
+    this.#renewTimer = setTimeout(renew, Math.random() * renewDelayMsMax)
   }
 
   async #renew(): Promise<void> {
-    const rung = await loadFact<Rung>(rungFact(this.#home))
-    if (rung === undefined || rung.isOver || this.#closing.signal.aborted) return
+    const registration = await loadPageValue<Rung>(pushRegistrationKey(this.#home))
+    if (registration === undefined || registration.isOver || this.#closing.signal.aborted) return
     const rookery = await this.#online()
-    if (await renewPush(rookery, rung, this.#callOptions())) {
-      await saveFact(rungFact(this.#home), { ...rung, leftAtMs: Date.now() })
-    } else await this.#leaveAnew(rung, rookery)
+    if (await renewPush(rookery, registration, this.#callOptions())) {
+      await savePageValue(pushRegistrationKey(this.#home), { ...registration, leftAtMs: Date.now() })
+    } else await this.#reregister(registration, rookery)
   }
 
   /** Waits until a home node has accepted the push token. Returns false if none does in time. */
-  #isHeeded(rookery: Rookery): Promise<boolean> {
-    const isHeeded = () => rookery.homes.some(({ isRung }) => isRung === true)
+  #waitForTokenAccepted(rookery: Rookery): Promise<boolean> {
+    const isAccepted = () => rookery.homes.some(({ isRung }) => isRung === true)
     return new Promise((resolve) => {
       const end = () => {
         clearTimeout(timer)
         stop()
-        resolve(isHeeded())
+        resolve(isAccepted())
       }
-      const timer = setTimeout(end, homesMsMax)
+      const timer = setTimeout(end, homeNodeTimeoutMs)
       const stop = rookery.onEvent(({ kind }) => {
-        if (kind === 'home-state' && isHeeded()) end()
+        if (kind === 'home-state' && isAccepted()) end()
       })
-      if (isHeeded()) end()
+      if (isAccepted()) end()
     })
   }
 
@@ -202,14 +202,14 @@ export class Waking {
   }
 
   #callOptions(): CallOptions {
-    return { timeoutMs: askMsMax, signal: this.#closing.signal }
+    return { timeoutMs: requestTimeoutMs, signal: this.#closing.signal }
   }
 
   /**
    * Handles a push that the service worker forwards. A background page may have lost its connection unnoticed, so it
    * reconnects and fetches. New messages then cause the usual notifications.
    */
-  readonly #heedRing = ({ data, ports }: MessageEvent<Partial<RingMessage>>): void => {
+  readonly #handlePush = ({ data, ports }: MessageEvent<Partial<PushMessageToPage>>): void => {
     if (data.kind !== 'ring') return
     const fetchNow = async () => {
       this.#account.hurry()
@@ -219,11 +219,11 @@ export class Waking {
     // If the fetch fails, the service worker gets no reply and shows its generic notification.
     fetchNow().catch(() => {})
     // The browser's push endpoint may have changed.
-    void this.#inTurn(() => this.#follow()).catch(() => {})
+    void this.#enqueue(() => this.#reconcile()).catch(() => {})
   }
 }
 
-async function subscription(): Promise<PushSubscription | null | undefined> {
+async function currentSubscription(): Promise<PushSubscription | null | undefined> {
   const registration = await navigator.serviceWorker?.getRegistration()
   return registration?.pushManager.getSubscription()
 }
@@ -233,11 +233,11 @@ async function subscription(): Promise<PushSubscription | null | undefined> {
  * @returns An endpoint that only the holder of the given key can push to.
  * @throws DOMException
  */
-async function subscribe(ringKey: Uint8Array): Promise<string> {
+async function subscribe(relayKey: Uint8Array): Promise<string> {
   // An existing subscription for another node's key would make `subscribe` fail.
-  await (await subscription())?.unsubscribe()
+  await (await currentSubscription())?.unsubscribe()
   const { pushManager } = await navigator.serviceWorker.ready
-  const applicationServerKey = new Uint8Array(ringKey)
+  const applicationServerKey = new Uint8Array(relayKey)
   const { endpoint } = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey })
   return endpoint
 }

@@ -7,11 +7,11 @@ import {
   type Reason,
   type ReasonTranslations,
 } from '../../../library/browser.js'
-import type { WordsFault } from '../../../library/browser-words.js'
+import type { RecoveryPhraseProblem } from '../../../library/browser-words.js'
 import type { Reminder } from '../account/safe-keeping.js'
 
 /** The name of the person who acted, or undefined for the user. */
-export type Who = string | undefined
+export type Actor = string | undefined
 
 const messagesText = (count: string) => (count === '1' ? '1 message' : `${count} messages`)
 
@@ -213,7 +213,7 @@ export const english = {
     more: 'Show more',
     less: 'Show less',
     reply: 'Reply',
-    replying: (who: Who) => (who === undefined ? 'Replying to yourself' : `Replying to ${who}`),
+    replying: (who: Actor) => (who === undefined ? 'Replying to yourself' : `Replying to ${who}`),
     noReply: 'Cancel reply',
     copy: 'Copy',
     react: 'React',
@@ -352,60 +352,60 @@ export const english = {
     /** The pronoun for the user as the object of an action, and after "with". Some languages use different cases. */
     you: 'you',
     youAfterWith: 'you',
-    created: (who: Who) => `${who ?? 'You'} started this chat.`,
-    createdGroup: (who: Who, title: string, whom: string) =>
+    created: (who: Actor) => `${who ?? 'You'} started this chat.`,
+    createdGroup: (who: Actor, title: string, whom: string) =>
       `${who ?? 'You'} created the group “${title}” with ${whom}.`,
-    brought: (who: Who, whom: string) => `${who ?? 'You'} added ${whom}.`,
+    brought: (who: Actor, whom: string) => `${who ?? 'You'} added ${whom}.`,
     byLink: {
-      anybody: (who: Who, whom: string) =>
+      anybody: (who: Actor, whom: string) =>
         `${whom} joined with the group link, through ${who ?? 'you'}.`,
-      known: (who: Who, whom: string) =>
+      known: (who: Actor, whom: string) =>
         `${whom} joined with the group link, as a contact of ${who ?? 'yours'}.`,
-      'by-hand': (who: Who, whom: string) => `${who ?? 'You'} approved the request from ${whom}.`,
+      'by-hand': (who: Actor, whom: string) => `${who ?? 'You'} approved the request from ${whom}.`,
     },
     unknownMembers: 'You have no other chat with anyone in this group.',
     joinedLater:
       'Earlier messages are not on this device. To get them, open the settings on your other device and transfer your chats.',
-    removed: (who: Who, whom: string) => `${who ?? 'You'} removed ${whom}.`,
-    noDevice: (who: Who) =>
+    removed: (who: Actor, whom: string) => `${who ?? 'You'} removed ${whom}.`,
+    noDevice: (who: Actor) =>
       `${who ? `${who} no longer has` : 'You no longer have'} a device in this group.`,
-    left: (who: Who) => `${who ?? 'You'} left.`,
-    renamed: (who: Who, title: string) => `${who ?? 'You'} renamed the group to “${title}”.`,
-    recreated: (who: Who) => `${who ?? 'You'} created this chat again.`,
-    deleted: (who: Who) => `${who ?? 'You'} deleted this message.`,
-    deletedByAdmin: (admin: Who, author: Who) =>
+    left: (who: Actor) => `${who ?? 'You'} left.`,
+    renamed: (who: Actor, title: string) => `${who ?? 'You'} renamed the group to “${title}”.`,
+    recreated: (who: Actor) => `${who ?? 'You'} created this chat again.`,
+    deleted: (who: Actor) => `${who ?? 'You'} deleted this message.`,
+    deletedByAdmin: (admin: Actor, author: Actor) =>
       `${admin ?? 'You'} deleted a message from ${author ?? 'you'}.`,
-    becameAdmin: (who: Who) => `${who ?? 'You'} became an admin.`,
-    steppedDown: (who: Who) => `${who ?? 'You'} stepped down as admin.`,
-    promoted: (who: Who, whom: string, count: number) =>
+    becameAdmin: (who: Actor) => `${who ?? 'You'} became an admin.`,
+    steppedDown: (who: Actor) => `${who ?? 'You'} stepped down as admin.`,
+    promoted: (who: Actor, whom: string, count: number) =>
       `${who ?? 'You'} made ${whom} ${count === 1 ? 'an admin' : 'admins'}.`,
-    demoted: (who: Who, whom: string) => `${who ?? 'You'} dismissed ${whom} as admin.`,
+    demoted: (who: Actor, whom: string) => `${who ?? 'You'} dismissed ${whom} as admin.`,
     /** The rights of members. Each completes a sentence such as "Only admins can …". */
     actions: {
       invite: 'add people',
       rename: 'rename the group',
       timer: 'set disappearing messages',
     },
-    allowed: (who: Who, actions: string) =>
+    allowed: (who: Actor, actions: string) =>
       `${who ?? 'You'} changed the permissions: all members can ${actions}.`,
-    restricted: (who: Who, actions: string) =>
+    restricted: (who: Actor, actions: string) =>
       `${who ?? 'You'} changed the permissions: only admins can ${actions}.`,
     /** @param time The lifetime of new messages, or undefined if they do not disappear. */
-    lifetime: (who: Who, time: string | undefined) =>
+    lifetime: (who: Actor, time: string | undefined) =>
       time === undefined
         ? `${who ?? 'You'} turned off disappearing messages.`
         : `${who ?? 'You'} set new messages to disappear after ${time}.`,
-    lifetimeIs: (time: string | undefined, reporter?: Who) => {
+    lifetimeIs: (time: string | undefined, reporter?: Actor) => {
       const source = reporter === undefined ? '' : `, according to ${reporter}`
       return time === undefined
         ? `Disappearing messages are off${source}.`
         : `New messages disappear after ${time}${source}.`
     },
-    lost: (who: Who) =>
+    lost: (who: Actor) =>
       who === undefined
         ? 'Some messages may be missing here.'
         : `Some messages from ${who} may be missing.`,
-    keyChanged: (who: Who) =>
+    keyChanged: (who: Actor) =>
       who === undefined ? 'Your key has changed.' : `${who}’s key has changed.`,
   },
 
@@ -522,7 +522,7 @@ export const english = {
     words: 'Your 24 words, in order',
     open: 'Get the name back',
     running: 'Creating a new key for your name …',
-    fault(fault: WordsFault): string {
+    fault(fault: RecoveryPhraseProblem): string {
       switch (fault.kind) {
         case 'count':
           return `You entered ${fault.count} words instead of 24.`
@@ -691,4 +691,4 @@ export const english = {
   } as Partial<ReasonTranslations>,
 }
 
-export type Words = typeof english
+export type Translations = typeof english

@@ -30,6 +30,6 @@ const german: typeof english = {
   once: 'Sie gilt für eine Person. Wer sie öffnet, wählt einen Namen und landet im Chat mit dir.',
 }
 
-export const friendWords: ReadonlySignal<typeof english> = computed(() =>
+export const friendTranslations: ReadonlySignal<typeof english> = computed(() =>
   language.value === 'de' ? german : english,
 )

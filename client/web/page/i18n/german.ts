@@ -1,24 +1,24 @@
 /** The page's German texts. */
 import type { ClientErrorCode } from '../../../library/browser.js'
-import type { Who, Words } from './english.js'
+import type { Actor, Translations } from './english.js'
 import { germanReasons } from './german-reasons.js'
 
 /** Each stands for many reasons: `germanReasons` has the usual ones. */
-const kindsOfReasons = {
+const genericErrorTexts = {
   refused: 'Das wurde abgelehnt.',
   'invalid-input': 'Diese Eingabe ist ungültig.',
   'unknown-name': 'Dieser Name oder Chat ist unbekannt.',
 }
-type ManyReasons = keyof typeof kindsOfReasons
+type GenericErrorCode = keyof typeof genericErrorTexts
 
-const did = (who: Who) => (who === undefined ? 'Du hast' : `${who} hat`)
+const subjectWithHaben = (who: Actor) => (who === undefined ? 'Du hast' : `${who} hat`)
 
 const messagesText = (count: string) => (count === '1' ? '1 Nachricht' : `${count} Nachrichten`)
 
 /** Puts a duration into the dative case, as in `nach 2 Tagen`. */
 const dative = (time: string) => time.replace(/Tage$/, 'Tagen')
 
-export const german: Words = {
+export const german: Translations = {
   about:
     'Private, Ende-zu-Ende-verschlüsselte Chats. Ein Mixnet verbirgt auch, wer mit wem schreibt.',
   close: 'Schließen',
@@ -339,43 +339,43 @@ export const german: Words = {
   notes: {
     you: 'dich',
     youAfterWith: 'dir',
-    created: (who) => `${did(who)} diesen Chat begonnen.`,
-    createdGroup: (who, title, whom) => `${did(who)} mit ${whom} die Gruppe „${title}“ erstellt.`,
-    brought: (who, whom) => `${did(who)} ${whom} hinzugefügt.`,
+    created: (who) => `${subjectWithHaben(who)} diesen Chat begonnen.`,
+    createdGroup: (who, title, whom) => `${subjectWithHaben(who)} mit ${whom} die Gruppe „${title}“ erstellt.`,
+    brought: (who, whom) => `${subjectWithHaben(who)} ${whom} hinzugefügt.`,
     byLink: {
       anybody: (who, whom) => `${whom} ist mit dem Gruppenlink beigetreten, über ${who ?? 'dich'}.`,
       known: (who, whom) =>
         `${whom} ist mit dem Gruppenlink beigetreten, als Kontakt von ${who ?? 'dir'}.`,
-      'by-hand': (who, whom) => `${did(who)} der Anfrage von ${whom} zugestimmt.`,
+      'by-hand': (who, whom) => `${subjectWithHaben(who)} der Anfrage von ${whom} zugestimmt.`,
     },
     unknownMembers: 'Du hast sonst mit niemandem aus dieser Gruppe einen Chat.',
     joinedLater:
       'Frühere Nachrichten sind nicht auf diesem Gerät. Um sie zu bekommen, öffne die Einstellungen auf deinem anderen Gerät und übertrage deine Chats.',
-    removed: (who, whom) => `${did(who)} ${whom} entfernt.`,
-    left: (who) => `${did(who)} die Gruppe verlassen.`,
-    renamed: (who, title) => `${did(who)} die Gruppe in „${title}“ umbenannt.`,
-    noDevice: (who) => `${did(who)} kein Gerät mehr in dieser Gruppe.`,
-    recreated: (who) => `${did(who)} diesen Chat neu erstellt.`,
-    deleted: (who) => `${did(who)} diese Nachricht gelöscht.`,
+    removed: (who, whom) => `${subjectWithHaben(who)} ${whom} entfernt.`,
+    left: (who) => `${subjectWithHaben(who)} die Gruppe verlassen.`,
+    renamed: (who, title) => `${subjectWithHaben(who)} die Gruppe in „${title}“ umbenannt.`,
+    noDevice: (who) => `${subjectWithHaben(who)} kein Gerät mehr in dieser Gruppe.`,
+    recreated: (who) => `${subjectWithHaben(who)} diesen Chat neu erstellt.`,
+    deleted: (who) => `${subjectWithHaben(who)} diese Nachricht gelöscht.`,
     deletedByAdmin: (admin, author) =>
-      `${did(admin)} eine Nachricht von ${author ?? 'dir'} gelöscht.`,
+      `${subjectWithHaben(admin)} eine Nachricht von ${author ?? 'dir'} gelöscht.`,
     becameAdmin: (who) => (who === undefined ? 'Du bist jetzt Admin.' : `${who} ist jetzt Admin.`),
-    steppedDown: (who) => `${did(who)} die Adminrolle abgegeben.`,
+    steppedDown: (who) => `${subjectWithHaben(who)} die Adminrolle abgegeben.`,
     promoted: (who, whom, count) =>
-      `${did(who)} ${whom} ${count === 1 ? 'zum Admin' : 'zu Admins'} gemacht.`,
-    demoted: (who, whom) => `${did(who)} ${whom} die Adminrolle entzogen.`,
+      `${subjectWithHaben(who)} ${whom} ${count === 1 ? 'zum Admin' : 'zu Admins'} gemacht.`,
+    demoted: (who, whom) => `${subjectWithHaben(who)} ${whom} die Adminrolle entzogen.`,
     actions: {
       invite: 'Personen hinzufügen',
       rename: 'die Gruppe umbenennen',
       timer: 'verschwindende Nachrichten einstellen',
     },
-    allowed: (who, actions) => `${did(who)} die Berechtigungen geändert: Alle können ${actions}.`,
+    allowed: (who, actions) => `${subjectWithHaben(who)} die Berechtigungen geändert: Alle können ${actions}.`,
     restricted: (who, actions) =>
-      `${did(who)} die Berechtigungen geändert: Nur Admins können ${actions}.`,
+      `${subjectWithHaben(who)} die Berechtigungen geändert: Nur Admins können ${actions}.`,
     lifetime: (who, time) =>
       time === undefined
-        ? `${did(who)} verschwindende Nachrichten ausgeschaltet.`
-        : `${did(who)} eingestellt, dass neue Nachrichten nach ${dative(time)} verschwinden.`,
+        ? `${subjectWithHaben(who)} verschwindende Nachrichten ausgeschaltet.`
+        : `${subjectWithHaben(who)} eingestellt, dass neue Nachrichten nach ${dative(time)} verschwinden.`,
     lifetimeIs: (time, reporter?) => {
       const source = reporter === undefined ? '' : ` laut ${reporter}`
       return time === undefined
@@ -666,9 +666,9 @@ export const german: Words = {
     'invalid-name': 'Das ist kein gültiger Name.',
     aborted: 'Abgebrochen.',
     closed: 'Die Verbindung wurde beendet. Lade die Seite neu.',
-  } satisfies Record<Exclude<ClientErrorCode, ManyReasons>, string> & Words['problems'],
+  } satisfies Record<Exclude<ClientErrorCode, GenericErrorCode>, string> & Translations['problems'],
   otherProblem(code, reason) {
-    const kind = Object.entries(kindsOfReasons).find(([one]) => one === code)
+    const kind = Object.entries(genericErrorTexts).find(([one]) => one === code)
     return kind === undefined ? reason : `${kind[1]} Der Grund auf Englisch: ${reason}`
   },
   reasons: germanReasons,

@@ -63,6 +63,6 @@ const german: typeof english = {
   succession: 'Du bist der einzige Admin. Das Mitglied, das am längsten dabei ist, übernimmt.',
 }
 
-export const groupAdminWords: ReadonlySignal<typeof english> = computed(() =>
+export const groupAdminTranslations: ReadonlySignal<typeof english> = computed(() =>
   language.value === 'de' ? german : english,
 )

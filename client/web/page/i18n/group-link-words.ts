@@ -93,6 +93,6 @@ const german: typeof english = {
     'Dieser Link ist unvollständig oder gehört zu einer anderen Community. Kopiere den ganzen Link.',
 }
 
-export const groupLinkWords: ReadonlySignal<typeof english> = computed(() =>
+export const groupLinkTranslations: ReadonlySignal<typeof english> = computed(() =>
   language.value === 'de' ? german : english,
 )

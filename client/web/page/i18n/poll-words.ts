@@ -218,7 +218,7 @@ const german: typeof english = {
     'Die Knoten haben diese Abstimmung nicht angenommen. Prüfe den letzten Tag, und lass ungewöhnliche Zeichen weg.',
 }
 
-export const pollWords: ReadonlySignal<typeof english> = computed(() =>
+export const pollTranslations: ReadonlySignal<typeof english> = computed(() =>
   language.value === 'de' ? german : english,
 )
 
@@ -226,16 +226,16 @@ export const pollWords: ReadonlySignal<typeof english> = computed(() =>
  * Runs an operation on a secret vote, and rethrows any error with a translated message.
  * @param overrides Messages for this operation only, by error code or by the code of the nodes' refusal.
  */
-export async function explained<Result>(
+export async function withPollErrorText<Result>(
   work: () => Promise<Result>,
-  own: Readonly<Record<string, string>> = {},
+  overrides: Readonly<Record<string, string>> = {},
 ): Promise<Result> {
   try {
     return await work()
   } catch (error) {
     const { code = '', details } = error instanceof ClientError ? error : {}
-    const refusal = own[details?.refusal?.code ?? '']
-    const sentence = refusal ?? own[code] ?? pollWords.value.problems[code] ?? problemText(error)
-    throw new Error(sentence, { cause: error })
+    const refusal = overrides[details?.refusal?.code ?? '']
+    const errorMessage = refusal ?? overrides[code] ?? pollTranslations.value.problems[code] ?? problemText(error)
+    throw new Error(errorMessage, { cause: error })
   }
 }

@@ -45,6 +45,6 @@ const german: typeof english = {
   hidden: (name) => `Der Anzeigename von ${name} ist ausgeblendet, weil er dich täuschen könnte.`,
 }
 
-export const profileWords: ReadonlySignal<typeof english> = computed(() =>
+export const profileTranslations: ReadonlySignal<typeof english> = computed(() =>
   language.value === 'de' ? german : english,
 )

@@ -19,6 +19,6 @@ const german: typeof english = {
   making: 'Deine Heimatknoten werden geprüft …',
 }
 
-export const reportWords: ReadonlySignal<typeof english> = computed(() =>
+export const reportTranslations: ReadonlySignal<typeof english> = computed(() =>
   language.value === 'de' ? german : english,
 )

@@ -52,6 +52,6 @@ const german: typeof english = {
   usedToday: (size) => `Heute verbraucht: ${size}`,
 }
 
-export const trafficWords: ReadonlySignal<typeof english> = computed(() =>
+export const trafficTranslations: ReadonlySignal<typeof english> = computed(() =>
   language.value === 'de' ? german : english,
 )

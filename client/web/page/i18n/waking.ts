@@ -2,18 +2,18 @@
  * Translations for push notifications, used by the page and its service worker. They are separate from the other texts
  * so that they can be loaded on demand.
  */
-import type { WakingProblem } from '../account/waking.js'
+import type { PushSetupProblem } from '../account/waking.js'
 
-interface WakingWords {
+interface PushSettingTranslations {
   readonly label: string
   readonly text: string
   readonly running: string
   /** Shown on devices whose browser delivers pushes only to pages installed on the home screen. */
   readonly install: string
-  readonly problems: Readonly<Record<WakingProblem, string>>
+  readonly problems: Readonly<Record<PushSetupProblem, string>>
 }
 
-export const wakingWords: Readonly<Record<string, WakingWords>> = {
+export const pushSettingTranslations: Readonly<Record<string, PushSettingTranslations>> = {
   en: {
     label: 'Also notify me when this page is closed',
     text: 'The maker of your browser will see when something arrives for this device, but not your name here or who sent it.',
@@ -42,14 +42,14 @@ export const wakingWords: Readonly<Record<string, WakingWords>> = {
 }
 
 /** The texts of the notifications that the service worker shows while the page is closed. */
-export interface RingWords {
+export interface PushNotificationTexts {
   /** Shown after a push, when no page could fetch the messages. */
   readonly ring: string
   /** Shown when the push subscription has changed, so that no more pushes arrive until the page is opened. */
   readonly renew: string
 }
 
-export const ringWords: Readonly<Record<string, RingWords>> = {
+export const pushNotificationTexts: Readonly<Record<string, PushNotificationTexts>> = {
   en: {
     ring: 'You may have new messages.',
     renew: 'Open Rookery once to keep getting notifications.',

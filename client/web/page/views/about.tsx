@@ -1,4 +1,4 @@
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 
 /** The logo and a short description of Rookery, for first-time visitors. */
 export function About() {
@@ -6,7 +6,7 @@ export function About() {
     <header class="about">
       <img src="icon.svg" alt="" />
       <strong>Rookery</strong>
-      <p>{words.value.about}</p>
+      <p>{translations.value.about}</p>
     </header>
   )
 }

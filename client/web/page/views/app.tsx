@@ -1,10 +1,10 @@
 /** The root component, which renders the current screen. */
 import { useEffect } from 'preact/hooks'
-import { language, words } from '../i18n/words.js'
+import { language, translations } from '../i18n/words.js'
 import type { Page } from '../page.js'
-import { Elsewhere, Locked, Locking, Lost, Uninvited } from './before-chat.js'
-import { Begin } from './begin.js'
-import { Chat } from './chat.js'
+import { OtherTabScreen, UnlockScreen, LockingScreen, DataLostScreen, InviteScreen } from './before-chat.js'
+import { RegistrationScreen } from './begin.js'
+import { ChatScreen } from './chat.js'
 
 export function App({ page }: { readonly page: Page }) {
   const screen = page.screen.value
@@ -13,29 +13,29 @@ export function App({ page }: { readonly page: Page }) {
   }, [language.value])
   switch (screen.kind) {
     case 'opening':
-      return <p class="loading">{words.value.opening}</p>
+      return <p class="loading">{translations.value.opening}</p>
     case 'uninvited':
-      return <Uninvited page={page} problem={screen.problem} />
+      return <InviteScreen page={page} problem={screen.problem} />
     case 'elsewhere':
-      return <Elsewhere page={page} />
+      return <OtherTabScreen page={page} />
     case 'locked':
-      return <Locked page={page} isWrong={screen.isWrong} />
+      return <UnlockScreen page={page} isWrong={screen.isWrong} />
     case 'locking':
-      return <Locking share={screen.share} />
+      return <LockingScreen share={screen.share} />
     case 'lost':
-      return <Lost page={page} name={screen.name} />
+      return <DataLostScreen page={page} name={screen.name} />
     case 'broken':
-      return <Broken problem={screen.problem} />
+      return <ErrorScreen problem={screen.problem} />
     case 'open': {
       const { session } = screen
-      if (session.account.name.value === undefined) return <Begin page={page} session={session} />
-      return <Chat page={page} session={session} />
+      if (session.account.name.value === undefined) return <RegistrationScreen page={page} session={session} />
+      return <ChatScreen page={page} session={session} />
     }
   }
 }
 
-function Broken({ problem }: { readonly problem: string }) {
-  const { broken } = words.value
+function ErrorScreen({ problem }: { readonly problem: string }) {
+  const { broken } = translations.value
   return (
     <main class="card">
       <h1>{broken.title}</h1>

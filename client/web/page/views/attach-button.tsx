@@ -1,24 +1,24 @@
 import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { Icon } from './icon.js'
-import { later } from './later.js'
-import type { Spot } from './sheet.js'
-import type { Writing } from './writing.js'
+import { lazyComponent } from './later.js'
+import type { AnchorRect } from './sheet.js'
+import type { ComposerState } from './writing.js'
 
-const AttachMenu = later(async () => (await import('./attach-menu.js')).AttachMenu)
+const AttachMenu = lazyComponent(async () => (await import('./attach-menu.js')).AttachMenu)
 
 interface AttachButtonProps {
-  readonly writing: Writing
+  readonly writing: ComposerState
   readonly onPoll: () => void
 }
 
 /** The button for attaching a file or a poll. On a phone, the file chooser also offers the camera. */
 export function AttachButton({ writing, onPoll }: AttachButtonProps) {
-  const { attach } = words.value.files
+  const { attach } = translations.value.files
   const field = useRef<HTMLInputElement>(null)
   /** The anchor of the menu, or undefined while the menu is closed. */
-  const spot = useSignal<Spot | undefined>(undefined)
+  const anchor = useSignal<AnchorRect | undefined>(undefined)
   return (
     <>
       <button
@@ -27,7 +27,7 @@ export function AttachButton({ writing, onPoll }: AttachButtonProps) {
         aria-label={attach}
         title={attach}
         onClick={({ currentTarget }) => {
-          spot.value = currentTarget.getBoundingClientRect()
+          anchor.value = currentTarget.getBoundingClientRect()
         }}
       >
         <Icon name="attach" />
@@ -43,13 +43,13 @@ export function AttachButton({ writing, onPoll }: AttachButtonProps) {
           currentTarget.value = ''
         }}
       />
-      {spot.value !== undefined && (
+      {anchor.value !== undefined && (
         <AttachMenu
-          spot={spot.value}
+          spot={anchor.value}
           onFile={() => field.current?.click()}
           onPoll={onPoll}
           onClose={() => {
-            spot.value = undefined
+            anchor.value = undefined
           }}
         />
       )}

@@ -1,11 +1,11 @@
 import { useRef } from 'preact/hooks'
-import { pollWords } from '../i18n/poll-words.js'
-import { words } from '../i18n/words.js'
+import { pollTranslations } from '../i18n/poll-words.js'
+import { translations } from '../i18n/words.js'
 import { Icon } from './icon.js'
-import { Sheet, type Spot } from './sheet.js'
+import { Sheet, type AnchorRect } from './sheet.js'
 
 export interface AttachMenuProps {
-  readonly spot: Spot
+  readonly spot: AnchorRect
   readonly onFile: () => void
   readonly onPoll: () => void
   readonly onClose: () => void
@@ -13,20 +13,20 @@ export interface AttachMenuProps {
 
 /** The menu of things to attach: a file or a poll. */
 export function AttachMenu({ spot, onFile, onPoll, onClose }: AttachMenuProps) {
-  const said = pollWords.value
+  const labels = pollTranslations.value
   const dialog = useRef<HTMLDialogElement>(null)
   /** Closes the menu before running the action, so that focus first returns to where it was. */
-  const act = (action: () => void) => {
+  const closeAndRun = (action: () => void) => {
     dialog.current?.close()
     action()
   }
   return (
-    <Sheet dialog={dialog} label={words.value.files.attach} spot={spot} onClose={onClose}>
-      <button type="button" class="item" onClick={() => act(onFile)}>
-        <Icon name="file" /> {said.file}
+    <Sheet dialog={dialog} label={translations.value.files.attach} spot={spot} onClose={onClose}>
+      <button type="button" class="item" onClick={() => closeAndRun(onFile)}>
+        <Icon name="file" /> {labels.file}
       </button>
-      <button type="button" class="item" onClick={() => act(onPoll)}>
-        <Icon name="poll" /> {said.poll}
+      <button type="button" class="item" onClick={() => closeAndRun(onPoll)}>
+        <Icon name="poll" /> {labels.poll}
       </button>
     </Sheet>
   )

@@ -13,14 +13,14 @@ interface AvatarProps {
  */
 export function Avatar({ name, isGroup = false, picture }: AvatarProps) {
   if (picture !== undefined) return <img class="avatar" src={picture} alt="" />
-  const sum = [...name].reduce(
+  const hue = [...name].reduce(
     (total, letter) => (total * 31 + (letter.codePointAt(0) ?? 0)) % 360,
     7,
   )
   const [first = '?'] = [...name]
   return (
     <svg class="avatar" viewBox="0 0 40 40" aria-hidden="true">
-      <rect width="40" height="40" rx={isGroup ? 12 : 20} fill={`hsl(${sum} 45% 42%)`} />
+      <rect width="40" height="40" rx={isGroup ? 12 : 20} fill={`hsl(${hue} 45% 42%)`} />
       <text x="20" y="26" text-anchor="middle" fill="#fff" font-size="18">
         {first.toUpperCase()}
       </text>
@@ -39,15 +39,15 @@ export function PersonAvatar({ session: { profiles }, name }: PersonProps) {
 
 /** A person's display name, always followed by the registered name, which is unique. */
 export function PersonName({ session: { profiles }, name }: PersonProps) {
-  return <BothNames name={name} called={profiles.byName.value.get(name)?.displayName} />
+  return <DisplayAndRegisteredName name={name} called={profiles.byName.value.get(name)?.displayName} />
 }
 
-interface BothNamesProps {
+interface DisplayAndRegisteredNameProps {
   readonly name: string
   readonly called: string | undefined
 }
 
-export function BothNames({ name, called }: BothNamesProps) {
+export function DisplayAndRegisteredName({ name, called }: DisplayAndRegisteredNameProps) {
   if (called === undefined) return <>{name}</>
   return (
     <span class="called">

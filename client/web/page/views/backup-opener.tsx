@@ -2,25 +2,25 @@
  * The form that restores a name, its contacts and its messages from a backup made in a browser or on the command line.
  */
 
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Page } from '../page.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-export function BackupOpener({ page }: { readonly page: Page }) {
-  const { restoring } = words.value
+export function RestoreBackup({ page }: { readonly page: Page }) {
+  const { restoring } = translations.value
   const task = useTask()
-  const open = (form: HTMLFormElement) => {
-    const typed = new FormData(form)
-    const file = typed.get('file')
+  const restore = (form: HTMLFormElement) => {
+    const formData = new FormData(form)
+    const file = formData.get('file')
     if (!(file instanceof File)) return
-    void task.run(() => page.restore(file, String(typed.get('passphrase'))))
+    void task.run(() => page.restore(file, String(formData.get('passphrase'))))
   }
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault()
-        open(event.currentTarget)
+        restore(event.currentTarget)
       }}
     >
       <h2>{restoring.title}</h2>

@@ -1,39 +1,39 @@
 /** Offers a full backup or the recovery phrase. It appears in the settings, and as a dialog that a reminder opens. */
 
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { BackupMaker } from './backup-maker.js'
+import { CreateBackup } from './backup-maker.js'
 import { Modal } from './modal.js'
 import { StorageState } from './storage-state.js'
 
 interface BackupProps {
   readonly session: Session
   /** Opens the dialog that shows the recovery phrase. */
-  readonly onWords: () => void
+  readonly onShowPhrase: () => void
 }
 
-export function Backup({ session, onWords }: BackupProps) {
-  const said = words.value.settings
+export function BackupSection({ session, onShowPhrase: onWords }: BackupProps) {
+  const labels = translations.value.settings
   return (
     <>
       <StorageState />
-      <BackupMaker session={session} />
+      <CreateBackup session={session} />
       <p>
-        {said.wordsText}{' '}
+        {labels.wordsText}{' '}
         <button type="button" class="link" onClick={onWords}>
-          {said.showWords}
+          {labels.showWords}
         </button>
       </p>
     </>
   )
 }
 
-export function BackupWindow(props: BackupProps & { readonly onClose: () => void }) {
-  const { backup } = words.value.settings
+export function BackupDialog(props: BackupProps & { readonly onClose: () => void }) {
+  const { backup } = translations.value.settings
   return (
     <Modal title={backup} onClose={props.onClose}>
       <section aria-label={backup}>
-        <Backup {...props} />
+        <BackupSection {...props} />
       </section>
     </Modal>
   )

@@ -3,28 +3,28 @@
  * is being locked, or the browser has deleted the keys.
  */
 
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Page } from '../page.js'
 import { About } from './about.js'
-import { BackupOpener } from './backup-opener.js'
+import { RestoreBackup } from './backup-opener.js'
 import { ConfirmButton } from './confirm-button.js'
-import { submitted } from './form.js'
+import { submitHandler } from './form.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-export function Uninvited({
+export function InviteScreen({
   page,
   problem,
 }: {
   readonly page: Page
   readonly problem: string | undefined
 }) {
-  const { uninvited } = words.value
+  const { uninvited } = translations.value
   return (
     <main class="card">
       <About />
       <h1>{uninvited.title}</h1>
-      <form onSubmit={submitted(({ invite }) => page.join(invite ?? ''))}>
+      <form onSubmit={submitHandler(({ invite }) => page.join(invite ?? ''))}>
         <label>
           {uninvited.text}
           <textarea
@@ -44,8 +44,8 @@ export function Uninvited({
   )
 }
 
-export function Elsewhere({ page }: { readonly page: Page }) {
-  const { elsewhere } = words.value
+export function OtherTabScreen({ page }: { readonly page: Page }) {
+  const { elsewhere } = translations.value
   return (
     <main class="card">
       <h1>{elsewhere.title}</h1>
@@ -57,19 +57,19 @@ export function Elsewhere({ page }: { readonly page: Page }) {
   )
 }
 
-export function Locked({ page, isWrong }: { readonly page: Page; readonly isWrong: boolean }) {
-  const { locked } = words.value
+export function UnlockScreen({ page, isWrong }: { readonly page: Page; readonly isWrong: boolean }) {
+  const { locked } = translations.value
   const task = useTask()
   return (
     <main class="card">
       <h1>{locked.title}</h1>
-      <form onSubmit={submitted(({ passphrase }) => task.run(() => page.unlock(passphrase ?? '')))}>
+      <form onSubmit={submitHandler(({ passphrase }) => task.run(() => page.unlock(passphrase ?? '')))}>
         <label>
           {locked.passphrase}
           <input type="password" name="passphrase" required autocomplete="current-password" />
         </label>
         {isWrong && !task.isRunning && <p role="alert">{locked.wrong}</p>}
-        {task.isRunning && <p role="status">{words.value.opening}</p>}
+        {task.isRunning && <p role="status">{translations.value.opening}</p>}
         <button type="submit" class="primary" disabled={task.isRunning}>
           {locked.open}
         </button>
@@ -87,8 +87,8 @@ export function Locked({ page, isWrong }: { readonly page: Page; readonly isWron
 }
 
 /** The screen shown while the home is re-encrypted. `share` is the progress, from 0 to 1. */
-export function Locking({ share }: { readonly share: number }) {
-  const { locking } = words.value
+export function LockingScreen({ share }: { readonly share: number }) {
+  const { locking } = translations.value
   return (
     <main class="card">
       <h1>{locking.title}</h1>
@@ -98,17 +98,17 @@ export function Locking({ share }: { readonly share: number }) {
   )
 }
 
-export function Lost({ page, name }: { readonly page: Page; readonly name: string }) {
-  const { lost } = words.value
+export function DataLostScreen({ page, name }: { readonly page: Page; readonly name: string }) {
+  const { lost } = translations.value
   return (
     <main class="card">
       <h1>{lost.title(name)}</h1>
       <p>{lost.text}</p>
-      <BackupOpener page={page} />
-      <button type="button" onClick={() => page.beginAnew(name)}>
+      <RestoreBackup page={page} />
+      <button type="button" onClick={() => page.startOver(name)}>
         {lost.words}
       </button>
-      <button type="button" onClick={() => page.beginAnew()}>
+      <button type="button" onClick={() => page.startOver()}>
         {lost.anew}
       </button>
     </main>

@@ -1,20 +1,20 @@
 /** The screen of the first visit, where the user chooses and registers a name. */
 import { useEffect, useState } from 'preact/hooks'
 import { ClientError, type NameGrammar, type RookeryEvent } from '../../../library/browser.js'
-import { problemText, words } from '../i18n/words.js'
-import { codeOfLink } from '../invitation-link.js'
+import { problemText, translations } from '../i18n/words.js'
+import { invitationCodeOf } from '../invitation-link.js'
 import type { Page, Session } from '../page.js'
 import { route } from '../route.js'
-import { faultOf, faultSoFar, nameIn } from '../typed-names.js'
+import { nameErrorText, partialNameErrorText, parseTypedName } from '../typed-names.js'
 import { About } from './about.js'
-import { submitted } from './form.js'
-import { later } from './later.js'
-import { ReachLine } from './reach-line.js'
+import { submitHandler } from './form.js'
+import { lazyComponent } from './later.js'
+import { ConnectionStatusLine } from './reach-line.js'
 import { useNameGrammar } from './use-name-grammar.js'
 
-const OtherWays = later(async () => (await import('./other-ways.js')).OtherWays)
+const ExistingNameOptions = lazyComponent(async () => (await import('./other-ways.js')).ExistingNameOptions)
 
-type Answer =
+type Availability =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'looking' }
   | { readonly kind: 'free' | 'taken' | 'unknown'; readonly name: string }
@@ -24,41 +24,41 @@ type Answer =
  * The debounce delay for the availability check. Each lookup reveals the input to a node, so only a name at which the
  * user pauses is looked up.
  */
-const askAfterMs = 700
+const lookupDelayMs = 700
 
-export function Begin({ page, session }: { readonly page: Page; readonly session: Session }) {
-  const { begin } = words.value
+export function RegistrationScreen({ page, session }: { readonly page: Page; readonly session: Session }) {
+  const { begin } = translations.value
   const { account } = session
   const grammar = useNameGrammar(account)
   const [typed, setTyped] = useState('')
-  const [answer, setAnswer] = useState<Answer>({ kind: 'nothing' })
+  const [answer, setAnswer] = useState<Availability>({ kind: 'nothing' })
   const [isRegistering, setRegistering] = useState(false)
-  const [areOthersOpen, setOthersOpen] = useState(page.returning.value !== undefined)
-  const name = nameIn(typed)
+  const [areOthersOpen, setOthersOpen] = useState(page.nameToRecover.value !== undefined)
+  const name = parseTypedName(typed)
   useEffect(() => {
-    const sentence = faultSoFar(name, grammar)
+    const sentence = partialNameErrorText(name, grammar)
     if (name === '') return setAnswer({ kind: 'nothing' })
     if (sentence !== undefined) return setAnswer({ kind: 'fault', sentence })
     setAnswer({ kind: 'looking' })
-    let isOver = false
+    let isCancelled = false
     const timer = setTimeout(async () => {
-      const found = await answerFor(session, name, grammar)
-      if (!isOver) setAnswer(found)
-    }, askAfterMs)
+      const found = await checkAvailability(session, name, grammar)
+      if (!isCancelled) setAnswer(found)
+    }, lookupDelayMs)
     return () => {
-      isOver = true
+      isCancelled = true
       clearTimeout(timer)
     }
   }, [session, name, grammar])
   // Takes the name from the submitted form, because the last render may be out of date.
-  const register = async (now: string) => {
-    const sentence = faultOf(now, grammar)
+  const register = async (current: string) => {
+    const sentence = nameErrorText(current, grammar)
     if (sentence !== undefined) return setAnswer({ kind: 'fault', sentence })
     setRegistering(true)
     // The route is read again, because the invitation link may have been pasted after the page opened.
-    const link = codeOfLink(route.peek().invite, session.invite)
+    const link = invitationCodeOf(route.peek().invite, session.invite)
     try {
-      await account.register(now, link.code)
+      await account.register(current, link.code)
     } catch (error) {
       const isUninvited = error instanceof ClientError && error.code === 'not-invited'
       const fault = isUninvited ? link.fault : undefined
@@ -66,13 +66,13 @@ export function Begin({ page, session }: { readonly page: Page; readonly session
       setRegistering(false)
     }
   }
-  if (isRegistering) return <Registering session={session} name={name} />
+  if (isRegistering) return <RegistrationProgress session={session} name={name} />
   return (
     <main class="card">
       <About />
       <h1>{begin.title}</h1>
       <p>{begin.text}</p>
-      <form onSubmit={submitted((typed) => register(nameIn(typed.name ?? '')))}>
+      <form onSubmit={submitHandler((typed) => register(parseTypedName(typed.name ?? '')))}>
         <label>
           {begin.name}
           <input
@@ -88,14 +88,14 @@ export function Begin({ page, session }: { readonly page: Page; readonly session
           />
         </label>
         <p id="name-answer" class={`answer ${answer.kind}`} aria-live="polite">
-          {answerText(answer)}
+          {availabilityText(answer)}
         </p>
         <button type="submit" class="primary" disabled={answer.kind === 'taken'}>
           {begin.register}
         </button>
       </form>
       <p class="data-cost">{begin.dataCost[session.traffic.mode.value]}</p>
-      <ReachLine account={account} />
+      <ConnectionStatusLine account={account} />
       <details
         class="others"
         open={areOthersOpen}
@@ -103,18 +103,18 @@ export function Begin({ page, session }: { readonly page: Page; readonly session
       >
         <summary>{begin.others}</summary>
         <p class="hint">{begin.gone}</p>
-        {areOthersOpen && <OtherWays page={page} session={session} />}
+        {areOthersOpen && <ExistingNameOptions page={page} session={session} />}
       </details>
     </main>
   )
 }
 
-async function answerFor(
+async function checkAvailability(
   { account }: Session,
   name: string,
   grammar: NameGrammar,
-): Promise<Answer> {
-  const sentence = faultOf(name, grammar)
+): Promise<Availability> {
+  const sentence = nameErrorText(name, grammar)
   if (sentence !== undefined) return { kind: 'fault', sentence }
   try {
     const { status } = await (await account.online()).lookup(name)
@@ -125,8 +125,8 @@ async function answerFor(
   }
 }
 
-function answerText(answer: Answer): string {
-  const { begin } = words.value
+function availabilityText(answer: Availability): string {
+  const { begin } = translations.value
   switch (answer.kind) {
     case 'nothing':
       return ''
@@ -147,11 +147,11 @@ type Step = 'connecting' | 'working' | 'sending' | 'deciding' | 'homes'
 const steps: readonly Step[] = ['connecting', 'working', 'sending', 'deciding', 'homes']
 
 /** Shows the steps of a registration, which can take several seconds. */
-function Registering({ session, name }: { readonly session: Session; readonly name: string }) {
-  const { registering } = words.value
+function RegistrationProgress({ session, name }: { readonly session: Session; readonly name: string }) {
+  const { registering } = translations.value
   const [step, setStep] = useState<Step>('connecting')
   useEffect(
-    () => session.account.onEvent((event) => setStep((now) => stepAfter(now, event))),
+    () => session.account.onEvent((event) => setStep((current) => stepAfter(current, event))),
     [session],
   )
   return (
@@ -168,16 +168,16 @@ function Registering({ session, name }: { readonly session: Session; readonly na
           )
         })}
       </ol>
-      <ReachLine account={session.account} />
+      <ConnectionStatusLine account={session.account} />
     </main>
   )
 }
 
-function stepAfter(now: Step, event: RookeryEvent): Step {
+function stepAfter(current: Step, event: RookeryEvent): Step {
   if (event.kind === 'working') return 'working'
   if (event.kind === 'home-state') return 'homes'
-  if (event.kind !== 'stage') return now
+  if (event.kind !== 'stage') return current
   if (event.stage === 'registering') return 'sending'
   if (event.stage === 'waiting-for-decision') return 'deciding'
-  return event.stage === 'working' ? 'working' : now
+  return event.stage === 'working' ? 'working' : current
 }

@@ -1,33 +1,33 @@
 /** The list of blocked contacts, and the controls for blocking and unblocking. */
 
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
 export function BlockedPeople({ session: { account, chats } }: { readonly session: Session }) {
-  const said = words.value.blocked
+  const labels = translations.value.blocked
   const task = useTask()
   const names = [...chats.contacts.value.values()]
     .flatMap(({ name, isBlocked }) => (isBlocked ? [name] : []))
     .sort()
   return (
     <section>
-      <h3>{said.title}</h3>
-      {names.length === 0 && <p class="hint">{said.none}</p>}
+      <h3>{labels.title}</h3>
+      {names.length === 0 && <p class="hint">{labels.none}</p>}
       <ul class="members">
         {names.map((name) => (
           <li key={name}>
             <span>{name}</span>
             <button
               type="button"
-              aria-label={said.unblockOne(name)}
+              aria-label={labels.unblockOne(name)}
               disabled={task.isRunning}
               onClick={() =>
                 task.run(async () => (await account.speaking()).contacts.unblock(name))
               }
             >
-              {said.unblock}
+              {labels.unblock}
             </button>
           </li>
         ))}
@@ -37,22 +37,22 @@ export function BlockedPeople({ session: { account, chats } }: { readonly sessio
   )
 }
 
-interface BlockingProps {
+interface BlockControlProps {
   readonly session: Session
   readonly name: string
 }
 
 /** The button that blocks or unblocks a person. It renders nothing for a name that is not a known contact. */
-export function Blocking({ session: { account, chats }, name }: BlockingProps) {
-  const said = words.value.blocked
+export function BlockControl({ session: { account, chats }, name }: BlockControlProps) {
+  const labels = translations.value.blocked
   const task = useTask()
   const contact = chats.contacts.value.get(name)
   if (contact === undefined) return null
   const { isBlocked } = contact
   return (
     <section>
-      <h3>{words.value.request.block}</h3>
-      <p>{isBlocked ? said.text(name) : said.cardText(name)}</p>
+      <h3>{translations.value.request.block}</h3>
+      <p>{isBlocked ? labels.text(name) : labels.cardText(name)}</p>
       <p class="buttons">
         <button
           type="button"
@@ -65,7 +65,7 @@ export function Blocking({ session: { account, chats }, name }: BlockingProps) {
             })
           }
         >
-          {isBlocked ? said.unblockOne(name) : said.block(name)}
+          {isBlocked ? labels.unblockOne(name) : labels.block(name)}
         </button>
       </p>
       <Problem text={task.problem} />

@@ -1,25 +1,25 @@
 /** Offers to transfer the chat history to another device, and shows the progress of transfers. */
 import { useEffect, useState } from 'preact/hooks'
 import type { HistoryProgress, HistorySize } from '../../../library/browser.js'
-import { isUnderWay } from '../account/old-messages.js'
-import { locale, reasonText, words } from '../i18n/words.js'
+import { isTransferActive } from '../account/old-messages.js'
+import { locale, reasonText, translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-interface BringingProps {
+interface TransferProps {
   readonly session: Session
   /** The public key of the other device. */
   readonly device: Uint8Array
 }
 
-interface OfferProps extends BringingProps {
+interface OfferProps extends TransferProps {
   /** Called once the user has answered. */
   readonly onAnswer: () => void
 }
 
-export function BringOffer({ session: { account }, device, onAnswer }: OfferProps) {
-  const said = words.value.bringing
+export function HistoryTransferOffer({ session: { account }, device, onAnswer }: OfferProps) {
+  const labels = translations.value.bringing
   const [size, setSize] = useState<HistorySize | undefined>(undefined)
   const task = useTask()
   useEffect(() => {
@@ -33,24 +33,24 @@ export function BringOffer({ session: { account }, device, onAnswer }: OfferProp
   if (size.messages === 0) {
     return (
       <p class="hint" role="status">
-        {said.none}
+        {labels.none}
       </p>
     )
   }
-  const bring = async () => {
+  const startTransfer = async () => {
     if (await task.run(async () => (await account.online()).devices.bring(device))) onAnswer()
   }
   return (
-    <section class="banner" aria-label={said.question}>
-      <h3>{said.question}</h3>
-      <p>{said.size(countText(size.messages), minutesText(size.aboutMs))}</p>
+    <section class="banner" aria-label={labels.question}>
+      <h3>{labels.question}</h3>
+      <p>{labels.size(countText(size.messages), minutesText(size.aboutMs))}</p>
       <Problem text={task.problem} />
       <p class="buttons">
-        <button type="button" class="primary" disabled={task.isRunning} onClick={bring}>
-          {said.yes}
+        <button type="button" class="primary" disabled={task.isRunning} onClick={startTransfer}>
+          {labels.yes}
         </button>
         <button type="button" onClick={onAnswer}>
-          {said.later}
+          {labels.later}
         </button>
       </p>
     </section>
@@ -62,17 +62,17 @@ interface ProgressProps {
   readonly progress: HistoryProgress
 }
 
-export function BringingProgress({ session: { account }, progress }: ProgressProps) {
-  const said = words.value.bringing
+export function HistoryTransferProgress({ session: { account }, progress }: ProgressProps) {
+  const labels = translations.value.bringing
   const { direction, state, doneMessages, messages, remainingMs, reason, trouble } = progress
   const task = useTask()
-  const title = said[direction]
-  const why = trouble === undefined ? reason && reasonText(reason) : said.troubles[trouble]
-  if (!isUnderWay(progress)) {
+  const title = labels[direction]
+  const why = trouble === undefined ? reason && reasonText(reason) : labels.troubles[trouble]
+  if (!isTransferActive(progress)) {
     const count = countText(doneMessages)
     return (
       <p class="hint" role="status">
-        {state === 'done' ? said.done(count) : said.ended(count)} {why}
+        {state === 'done' ? labels.done(count) : labels.ended(count)} {why}
       </p>
     )
   }
@@ -81,8 +81,8 @@ export function BringingProgress({ session: { account }, progress }: ProgressPro
       <p>{title}</p>
       <progress max={Math.max(1, messages)} value={doneMessages} aria-label={title} />
       <p class="hint" role="status">
-        {said.far(countText(doneMessages), countText(messages))}
-        {remainingMs !== undefined && ` ${said.left(minutesText(remainingMs))}`}
+        {labels.far(countText(doneMessages), countText(messages))}
+        {remainingMs !== undefined && ` ${labels.left(minutesText(remainingMs))}`}
         {why !== undefined && ` ${why}`}
       </p>
       <Problem text={task.problem} />
@@ -95,7 +95,7 @@ export function BringingProgress({ session: { account }, progress }: ProgressPro
             task.run(async () => (await account.speaking()).devices.stopBringing(progress.device))
           }
         >
-          {said.stop}
+          {labels.stop}
         </button>
       </p>
     </div>
@@ -103,13 +103,13 @@ export function BringingProgress({ session: { account }, progress }: ProgressPro
 }
 
 /** Shows running history transfers above the chat list, on both devices. */
-export function BringingBanner({ session }: Pick<BringingProps, 'session'>) {
-  const all = session.oldMessages.transfers.value.filter(isUnderWay)
+export function HistoryTransferBanner({ session }: Pick<TransferProps, 'session'>) {
+  const all = session.transfers.transfers.value.filter(isTransferActive)
   return (
     <>
       {all.map((progress) => (
         <aside key={`${progress.direction} ${progress.device}`} class="banner">
-          <BringingProgress session={session} progress={progress} />
+          <HistoryTransferProgress session={session} progress={progress} />
         </aside>
       ))}
     </>

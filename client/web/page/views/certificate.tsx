@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { FoundName, ManifestChain, Member } from '../../../library/browser.js'
-import { problemText, words } from '../i18n/words.js'
+import { problemText, translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { dateText } from './titles.js'
 
-interface Vouched {
+interface CertifiedName {
   readonly found: FoundName
   readonly chain: ManifestChain
 }
@@ -17,33 +17,33 @@ export function Certificate({
   readonly session: Session
   readonly name: string
 }) {
-  const { person, start } = words.value
-  const [vouched, setVouched] = useState<Vouched | undefined>(undefined)
+  const { person, start } = translations.value
+  const [certified, setCertified] = useState<CertifiedName | undefined>(undefined)
   const [problem, setProblem] = useState<string | undefined>(undefined)
   const contact = session.chats.contacts.value.get(name)
   useEffect(() => {
-    const look = async () => {
+    const lookUp = async () => {
       const rookery = await session.account.online()
       const found = await rookery.lookup(name)
       const { client } = rookery
       if (found.status === 'held' && client !== undefined) {
-        setVouched({ found, chain: client.manifests })
+        setCertified({ found, chain: client.manifests })
       } else setProblem(start.nobody(name))
     }
-    look().catch((error: unknown) => setProblem(problemText(error)))
+    lookUp().catch((error: unknown) => setProblem(problemText(error)))
   }, [session, name, start])
   if (problem !== undefined) return <p role="alert">{problem}</p>
-  if (vouched === undefined) return <p role="status">{person.asking}</p>
-  const { certificate } = vouched.found
+  if (certified === undefined) return <p role="status">{person.asking}</p>
+  const { certificate } = certified.found
   const { epoch, precommits, registration } = certificate
-  const members = vouched.chain[epoch]?.manifest.members ?? []
+  const members = certified.chain[epoch]?.manifest.members ?? []
   return (
     <section>
       <h3>{person.certificate}</h3>
       <p>{person.certified(precommits.length, members.length)}</p>
       <ul class="members">
         {precommits.map(({ member }) => (
-          <li key={member}>{memberName(members[member])}</li>
+          <li key={member}>{memberLabel(members[member])}</li>
         ))}
       </ul>
       <p>{person.since(dateText(registration.issuedAtMs))}</p>
@@ -62,7 +62,7 @@ export function Certificate({
  * Returns a label for a member. Members have no names, so it is the host, plus a key prefix that distinguishes members
  * on one host.
  */
-function memberName(member: Member | undefined): string {
+function memberLabel(member: Member | undefined): string {
   if (member === undefined) return '?'
   const [address = ''] = member.multiaddrs
   const host = /^\/(?:dns[46]?|ip[46])\/([^/]+)/.exec(address)?.[1]

@@ -1,20 +1,20 @@
 /** Renders the open dialog of the chat screen. This module is loaded when the user first opens a dialog. */
 import type { Page, Session } from '../page.js'
-import { BackupWindow } from './backup-window.js'
+import { BackupDialog } from './backup-window.js'
 import { ChatMenu } from './chat-menu.js'
 import { DeleteChat } from './delete-chat.js'
 import type { Dialog } from './dialogs.js'
-import { GroupCard } from './group-card.js'
+import { GroupDetails } from './group-card.js'
 import { JoinGroup } from './join-group.js'
-import { later } from './later.js'
+import { lazyComponent } from './later.js'
 import { LifetimeDialog } from './lifetime-dialog.js'
 import { NewGroup } from './new-group.js'
-import { PersonCard } from './person-card.js'
+import { ContactDetails } from './person-card.js'
 import { SettingsScreen } from './settings-screen.js'
 import { StartChat } from './start-chat.js'
 
-const PaperWords = later(async () => (await import('./paper-words.js')).PaperWords)
-const WordsCheck = later(async () => (await import('./paper-words.js')).WordsCheck)
+const RecoveryPhraseDialog = lazyComponent(async () => (await import('./paper-words.js')).RecoveryPhraseDialog)
+const RecoveryPhraseCheck = lazyComponent(async () => (await import('./paper-words.js')).RecoveryPhraseCheck)
 
 export interface ChatDialogsProps {
   readonly page: Page
@@ -28,7 +28,7 @@ export interface ChatDialogsProps {
 
 export function ChatDialogs(props: ChatDialogsProps) {
   const { page, session, dialog, onDialog, onClose, onOpen } = props
-  const showWords = () => onDialog({ kind: 'words' })
+  const showPhrase = () => onDialog({ kind: 'words' })
   switch (dialog.kind) {
     case 'start': {
       const showGroup = () => onDialog({ kind: 'new-group' })
@@ -46,15 +46,15 @@ export function ChatDialogs(props: ChatDialogsProps) {
     case 'new-group':
       return <NewGroup session={session} onClose={onClose} onOpen={onOpen} />
     case 'settings':
-      return <SettingsScreen page={page} session={session} onClose={onClose} onWords={showWords} />
+      return <SettingsScreen page={page} session={session} onClose={onClose} onShowPhrase={showPhrase} />
     case 'backup':
-      return <BackupWindow session={session} onClose={onClose} onWords={showWords} />
+      return <BackupDialog session={session} onClose={onClose} onShowPhrase={showPhrase} />
     case 'words':
-      return <PaperWords session={session} onClose={onClose} />
+      return <RecoveryPhraseDialog session={session} onClose={onClose} />
     case 'check-words':
-      return <WordsCheck session={session} onClose={onClose} onWords={showWords} />
+      return <RecoveryPhraseCheck session={session} onClose={onClose} onWords={showPhrase} />
     case 'person':
-      return <PersonCard session={session} name={dialog.name} onClose={onClose} />
+      return <ContactDetails session={session} name={dialog.name} onClose={onClose} />
     case 'join':
       return <JoinGroup session={session} link={dialog.link} onClose={onClose} onOpen={onOpen} />
     case 'chat-menu': {
@@ -79,7 +79,7 @@ export function ChatDialogs(props: ChatDialogsProps) {
     case 'group': {
       const { conversation } = dialog
       return (
-        <GroupCard
+        <GroupDetails
           session={session}
           conversation={conversation}
           onClose={onClose}

@@ -5,20 +5,20 @@
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { OpenChat } from '../account/open-chat.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { later } from './later.js'
+import { lazyComponent } from './later.js'
 import { viewedPicture } from './viewed-picture.js'
-import type { Writing } from './writing.js'
+import type { ComposerState } from './writing.js'
 
-const FileSender = later(async () => (await import('./file-sender.js')).FileSender)
-const PictureViewer = later(async () => (await import('./picture-viewer.js')).PictureViewer)
-const VoiceRecorder = later(async () => (await import('./voice-recorder.js')).VoiceRecorder)
+const SendFileDialog = lazyComponent(async () => (await import('./file-sender.js')).SendFileDialog)
+const PictureViewer = lazyComponent(async () => (await import('./picture-viewer.js')).PictureViewer)
+const VoiceRecorder = lazyComponent(async () => (await import('./voice-recorder.js')).VoiceRecorder)
 
 interface ChatFilesProps {
   readonly session: Session
   readonly conversation: string
-  readonly writing: Writing
+  readonly writing: ComposerState
   readonly isWritable: boolean
 }
 
@@ -27,28 +27,28 @@ export function ChatFiles({ session, conversation, writing, isWritable }: ChatFi
   const held = unsentFiles.all.value.find((file) => {
     return file.isHeld && file.conversation === conversation
   })
-  const isSpoken = writing.recording.value !== 'off' || held !== undefined
-  const isAbove = useDroppedFiles(writing, isWritable)
+  const hasRecording = writing.recording.value !== 'off' || held !== undefined
+  const isDragging = useDroppedFiles(writing, isWritable)
   const { value: files } = writing.files
   const [first] = files
   // This counter is the dialog's key, so that each file gets a new dialog, even if more files are dropped while one
   // closes.
-  const closed = useRef(0)
+  const closedCount = useRef(0)
   return (
     <>
-      {isAbove && <p class="drop">{words.value.files.drop}</p>}
+      {isDragging && <p class="drop">{translations.value.files.drop}</p>}
       {first !== undefined && (
-        <FileSender
-          key={closed.current}
+        <SendFileDialog
+          key={closedCount.current}
           file={first}
           writing={writing}
           onClose={() => {
-            closed.current += 1
+            closedCount.current += 1
             writing.files.value = writing.files.peek().filter((file) => file !== first)
           }}
         />
       )}
-      {isSpoken && isWritable && (
+      {hasRecording && isWritable && (
         <VoiceRecorder
           writing={writing}
           unsentFiles={unsentFiles}
@@ -81,36 +81,36 @@ export function ChatViewer({ open }: { readonly open: OpenChat }) {
  * Queues dropped and pasted files for sending.
  * @returns Whether the user is dragging files over the page.
  */
-function useDroppedFiles(writing: Writing, isWritable: boolean): boolean {
-  const isAbove = useSignal(false)
+function useDroppedFiles(writing: ComposerState, isWritable: boolean): boolean {
+  const isDragging = useSignal(false)
   useEffect(() => {
-    const ending = new AbortController()
-    const { signal } = ending
-    const take = (files: Iterable<File>) => {
-      const isFree = isWritable && document.querySelector('dialog[open]') === null
-      if (isFree) writing.files.value = [...writing.files.peek(), ...files]
+    const controller = new AbortController()
+    const { signal } = controller
+    const addFiles = (files: Iterable<File>) => {
+      const canAccept = isWritable && document.querySelector('dialog[open]') === null
+      if (canAccept) writing.files.value = [...writing.files.peek(), ...files]
     }
-    const hold = (event: DragEvent) => {
+    const handleDrag = (event: DragEvent) => {
       if (!event.dataTransfer?.types.includes('Files')) return
       // Otherwise the browser would replace the page with the dropped file.
       event.preventDefault()
       // A `dragleave` with a related target is only a move between elements within the page.
       const hasLeft = event.type === 'dragleave' && event.relatedTarget === null
-      isAbove.value = isWritable && !hasLeft && event.type !== 'drop'
-      if (event.type === 'drop') take(event.dataTransfer.files)
+      isDragging.value = isWritable && !hasLeft && event.type !== 'drop'
+      if (event.type === 'drop') addFiles(event.dataTransfer.files)
     }
-    const paste = (event: ClipboardEvent) => {
+    const handlePaste = (event: ClipboardEvent) => {
       const { files, types } = event.clipboardData ?? {}
       // Copied text may come with a picture of itself. The text is pasted in that case.
       if (!files?.length || types?.includes('text/plain')) return
       event.preventDefault()
-      take(files)
+      addFiles(files)
     }
-    addEventListener('dragover', hold, { signal })
-    addEventListener('dragleave', hold, { signal })
-    addEventListener('drop', hold, { signal })
-    addEventListener('paste', paste, { signal })
-    return () => ending.abort()
-  }, [writing, isWritable, isAbove])
-  return isAbove.value
+    addEventListener('dragover', handleDrag, { signal })
+    addEventListener('dragleave', handleDrag, { signal })
+    addEventListener('drop', handleDrag, { signal })
+    addEventListener('paste', handlePaste, { signal })
+    return () => controller.abort()
+  }, [writing, isWritable, isDragging])
+  return isDragging.value
 }

@@ -9,44 +9,44 @@ import {
   titleOf,
 } from '../../../library/browser.js'
 import type { Chat } from '../account/chats.js'
-import { isUnderWay } from '../account/old-messages.js'
-import { folded, isSearchable, resultsAfter } from '../account/search.js'
-import { words } from '../i18n/words.js'
+import { isTransferActive } from '../account/old-messages.js'
+import { foldForSearch, isSearchable, applyEventToResults } from '../account/search.js'
+import { translations } from '../i18n/words.js'
 import { hrefOf } from '../links.js'
 import type { Session } from '../page.js'
 import { newVersion } from '../updates.js'
 import { Avatar, PersonAvatar, PersonName } from './avatar.js'
-import type { Dialog, FoundPlace } from './dialogs.js'
-import { DroppedBanner } from './dropped-banner.js'
+import type { Dialog, SearchResultPosition } from './dialogs.js'
+import { DeviceRemovedBanner } from './dropped-banner.js'
 import { Icon } from './icon.js'
-import { later } from './later.js'
-import { ReachLine } from './reach-line.js'
+import { lazyComponent } from './later.js'
+import { ConnectionStatusLine } from './reach-line.js'
 import { ReminderBanner } from './reminder-banner.js'
-import { saidText } from './said-text.js'
-import { noteText, shortTimeText } from './titles.js'
+import { messageSummary } from './said-text.js'
+import { systemMessageText, shortTimeText } from './titles.js'
 import { useLongPress } from './use-long-press.js'
 
-const BringingBanner = later(async () => (await import('./bring-messages.js')).BringingBanner)
+const HistoryTransferBanner = lazyComponent(async () => (await import('./bring-messages.js')).HistoryTransferBanner)
 
 interface ChatListProps {
   readonly session: Session
   /** The key of the open conversation. */
   readonly opened: string | undefined
   readonly onDialog: (dialog: Dialog) => void
-  readonly onFound: (place: FoundPlace) => void
+  readonly onFound: (place: SearchResultPosition) => void
 }
 
 export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) {
-  const { chats: said, settings } = words.value
-  const { account, chats, oldMessages } = session
-  const typed = useSignal('')
-  const isStranger = ({ conversation }: Chat) => conversation.standing === 'request'
+  const { chats: text, settings } = translations.value
+  const { account, chats, transfers: oldMessages } = session
+  const query = useSignal('')
+  const isRequest = ({ conversation }: Chat) => conversation.standing === 'request'
   const all = chats.ordered.value
-  const strangers = all.filter(isStranger)
+  const requests = all.filter(isRequest)
   const isPinned = ({ conversation }: Chat) => conversation.isPinned ?? false
   const isArchived = ({ conversation }: Chat) => conversation.isArchived
-  const archived = all.filter((chat) => isArchived(chat) && !isStranger(chat))
-  const known = all.filter((chat) => !isStranger(chat) && !isArchived(chat))
+  const archived = all.filter((chat) => isArchived(chat) && !isRequest(chat))
+  const known = all.filter((chat) => !isRequest(chat) && !isArchived(chat))
   const isInArchive = useSignal(false)
   const isArchiveEmpty = archived.length === 0
   useEffect(() => {
@@ -68,11 +68,11 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
     if (row === null || chat === undefined) return undefined
     const { key: conversation } = chat.conversation
     const title = titleOf(chat.conversation)
-    const spot = row.getBoundingClientRect()
-    return () => onDialog({ kind: 'chat-menu', conversation, title, spot })
+    const anchor = row.getBoundingClientRect()
+    return () => onDialog({ kind: 'chat-menu', conversation, title, spot: anchor })
   })
   return (
-    <nav class="list" aria-label={said.title} ref={list}>
+    <nav class="list" aria-label={text.title} ref={list}>
       <header>
         <h1>{account.name.value}</h1>
         <button
@@ -85,10 +85,10 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
           <Icon name="settings" />
         </button>
         <button type="button" class="primary" onClick={() => onDialog({ kind: 'start' })}>
-          {said.begin}
+          {text.begin}
         </button>
       </header>
-      <ReachLine account={account} />
+      <ConnectionStatusLine account={account} />
       {newVersion.value !== undefined && (
         <p class="banner">
           {settings.version}
@@ -97,25 +97,25 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
           </button>
         </p>
       )}
-      {account.isDropped.value ? (
-        <DroppedBanner account={account} />
+      {account.isDeviceRemoved.value ? (
+        <DeviceRemovedBanner account={account} />
       ) : (
         <ReminderBanner session={session} onDialog={onDialog} />
       )}
-      {oldMessages.transfers.value.some(isUnderWay) && <BringingBanner session={session} />}
+      {oldMessages.transfers.value.some(isTransferActive) && <HistoryTransferBanner session={session} />}
       <input
         type="search"
         class="search"
         autocomplete="off"
-        placeholder={said.search}
-        aria-label={said.search}
-        value={typed.value}
+        placeholder={text.search}
+        aria-label={text.search}
+        value={query.value}
         onInput={(event) => {
-          typed.value = event.currentTarget.value
+          query.value = event.currentTarget.value
         }}
       />
-      {isSearchable(typed.value) ? (
-        <SearchResults session={session} typed={typed.value} opened={opened} onFound={onFound} />
+      {isSearchable(query.value) ? (
+        <SearchResults session={session} typed={query.value} opened={opened} onFound={onFound} />
       ) : isInArchive.value && !isArchiveEmpty ? (
         <div class="chats">
           <button
@@ -125,19 +125,19 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
               isInArchive.value = false
             }}
           >
-            <Icon name="back" /> {said.archived}
+            <Icon name="back" /> {text.archived}
           </button>
           <Rows session={session} rows={archived} opened={opened} />
         </div>
       ) : (
         <div class="chats">
-          {strangers.length > 0 && (
+          {requests.length > 0 && (
             <section>
-              <h2>{said.requests}</h2>
-              <Rows session={session} rows={strangers} opened={opened} />
+              <h2>{text.requests}</h2>
+              <Rows session={session} rows={requests} opened={opened} />
             </section>
           )}
-          {strangers.length > 0 && known.length > 0 && <h2>{said.title}</h2>}
+          {requests.length > 0 && known.length > 0 && <h2>{text.title}</h2>}
           <Rows session={session} rows={sorted} opened={opened} />
           {!isArchiveEmpty && (
             <button
@@ -147,10 +147,10 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
                 isInArchive.value = true
               }}
             >
-              <Icon name="archive" /> {said.archived} ({archived.length})
+              <Icon name="archive" /> {text.archived} ({archived.length})
             </button>
           )}
-          {chats.isRead.value && all.length === 0 && <p class="hint">{said.none}</p>}
+          {chats.isRead.value && all.length === 0 && <p class="hint">{text.none}</p>}
         </div>
       )}
     </nav>
@@ -158,7 +158,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
 }
 
 /** The number of draft characters to render, which is more than fits on a line. */
-const lineLength = 200
+const previewLength = 200
 
 interface RowsProps extends Pick<ChatListProps, 'session' | 'opened'> {
   readonly rows: readonly Chat[]
@@ -188,12 +188,12 @@ function Row({
   const { conversation, last, unread } = chat
   const { key } = conversation
   const { drafts } = session
-  const said = words.value.chats
+  const text = translations.value.chats
   const title = titleOf(conversation)
   const isGroup = conversation.kind === 'group'
   const { isMuted, isPinned } = conversation
   const mayApprove = isAllowedTo(conversation, session.account.name.value ?? '', 'invite')
-  const knocking = mayApprove ? conversation.knocks?.[0] : undefined
+  const joinRequest = mayApprove ? conversation.knocks?.[0] : undefined
   // The open chat's draft is already visible in the composer.
   const draft = isOpen ? '' : drafts.of(key).text.value.trim()
   return (
@@ -203,22 +203,22 @@ function Row({
       {last !== undefined && <time>{shortTimeText(shownAtMs(last))}</time>}
       {draft === '' ? (
         <span class="last">
-          {knocking === undefined
-            ? last !== undefined && lineOf(session, chat, last)
-            : said.knocks(knocking.name)}
+          {joinRequest === undefined
+            ? last !== undefined && previewTextOf(session, chat, last)
+            : text.knocks(joinRequest.name)}
         </span>
       ) : (
         <span class="last">
-          <strong>{said.draft}</strong> {draft.slice(0, lineLength)}
+          <strong>{text.draft}</strong> {draft.slice(0, previewLength)}
         </span>
       )}
       <span class="signs">
-        {isMuted && <Sign name="muted" text={said.muted} />}
-        {isPinned && <Sign name="pin" text={said.pinned} />}
+        {isMuted && <StatusIcon name="muted" text={text.muted} />}
+        {isPinned && <StatusIcon name="pin" text={text.pinned} />}
         {unread > 0 && (
           <span class={isMuted ? 'unread muted' : 'unread'}>
             <span aria-hidden="true">{unread > 99 ? '99+' : unread}</span>
-            <span class="spoken">{said.unread(unread)}</span>
+            <span class="spoken">{text.unread(unread)}</span>
           </span>
         )}
       </span>
@@ -226,7 +226,7 @@ function Row({
   )
 }
 
-function Sign({ name, text }: { readonly name: 'muted' | 'pin'; readonly text: string }) {
+function StatusIcon({ name, text }: { readonly name: 'muted' | 'pin'; readonly text: string }) {
   return (
     <span title={text}>
       <Icon name={name} />
@@ -235,68 +235,68 @@ function Sign({ name, text }: { readonly name: 'muted' | 'pin'; readonly text: s
   )
 }
 
-function lineOf({ account, chats }: Session, { conversation }: Chat, message: Message): string {
+function previewTextOf({ account, chats }: Session, { conversation }: Chat, message: Message): string {
   const own = account.name.value ?? ''
   if (chats.contacts.value.get(conversation.key.slice(1))?.isBlocked) {
-    return words.value.blocked.mark
+    return translations.value.blocked.mark
   }
-  if (message.kind === 'note') return noteText(message, own)
-  if (message.direction === 'out') return `${words.value.chats.you}: ${saidText(message)}`
-  const said = saidText(message)
-  return conversation.kind === 'group' ? `${message.sender}: ${said}` : said
+  if (message.kind === 'note') return systemMessageText(message, own)
+  if (message.direction === 'out') return `${translations.value.chats.you}: ${messageSummary(message)}`
+  const text = messageSummary(message)
+  return conversation.kind === 'group' ? `${message.sender}: ${text}` : text
 }
 
-const foundMax = 100
-const searchAfterMs = 250
+const resultsMax = 100
+const searchDelayMs = 250
 
 interface SearchResultsProps extends Omit<ChatListProps, 'onDialog'> {
   readonly typed: string
 }
 
-function SearchResults({ session, typed, opened, onFound }: SearchResultsProps) {
-  const said = words.value.search
+function SearchResults({ session, typed: query, opened, onFound }: SearchResultsProps) {
+  const text = translations.value.search
   const found = useSignal<readonly Message[]>([])
   const isRunning = useSignal(true)
   useEffect(() => {
-    const ending = new AbortController()
+    const controller = new AbortController()
     isRunning.value = true
     // A running search reports messages as it read them, so what happened since is applied to each report.
-    const heard: RookeryEvent[] = []
-    const stopHearing = session.account.onEvent((event) => {
-      if (isRunning.peek()) heard.push(event)
-      found.value = resultsAfter(found.peek(), event, typed)
+    const eventsSinceStart: RookeryEvent[] = []
+    const unsubscribe = session.account.onEvent((event) => {
+      if (isRunning.peek()) eventsSinceStart.push(event)
+      found.value = applyEventToResults(found.peek(), event, query)
     })
     const timer = setTimeout(async () => {
-      const { signal } = ending
+      const { signal } = controller
       const show = (texts: readonly Message[]) => {
         if (signal.aborted) return
-        found.value = heard.reduce((results, event) => resultsAfter(results, event, typed), texts)
+        found.value = eventsSinceStart.reduce((results, event) => applyEventToResults(results, event, query), texts)
       }
-      show(await session.search.find(typed, { countMax: foundMax, signal, onFound: show }))
+      show(await session.search.find(query, { countMax: resultsMax, signal, onFound: show }))
       if (!signal.aborted) isRunning.value = false
-    }, searchAfterMs)
+    }, searchDelayMs)
     return () => {
-      stopHearing()
+      unsubscribe()
       clearTimeout(timer)
-      ending.abort()
+      controller.abort()
     }
-  }, [session, typed, found, isRunning])
+  }, [session, query, found, isRunning])
   const { byName } = session.profiles
   const named = session.chats.ordered.value.filter(({ conversation }) => {
-    const called = byName.value.get(conversation.key.slice(1))?.displayName ?? ''
-    const names = folded(`${titleOf(conversation)}\n${called}`)
-    return names.includes(folded(typed.trim()))
+    const displayName = byName.value.get(conversation.key.slice(1))?.displayName ?? ''
+    const names = foldForSearch(`${titleOf(conversation)}\n${displayName}`)
+    return names.includes(foldForSearch(query.trim()))
   })
   // No event reports a dismissed message request.
   const results = found.value.filter((one) => session.chats.byKey.value.has(one.conversation))
   const count = results.length
-  const summary = count === 0 ? said.none : said.title(count)
+  const summary = count === 0 ? text.none : text.title(count)
   return (
     <div class="chats">
       <Rows session={session} rows={named} opened={opened} />
       <p class="hint" role="status">
-        {isRunning.value ? said.running : summary}
-        {!isRunning.value && count === foundMax && ` ${said.more}`}
+        {isRunning.value ? text.running : summary}
+        {!isRunning.value && count === resultsMax && ` ${text.more}`}
       </p>
       <ul>
         {results.map((message) => (
@@ -305,7 +305,7 @@ function SearchResults({ session, typed, opened, onFound }: SearchResultsProps) 
               <span class="title">{conversationTitle(session, message)}</span>
               <time>{shortTimeText(shownAtMs(message))}</time>
               <span class="last">
-                {message.sender}: {saidText(message)}
+                {message.sender}: {messageSummary(message)}
               </span>
             </button>
           </li>

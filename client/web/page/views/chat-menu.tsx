@@ -1,37 +1,37 @@
 /** The menu of a chat: pin, mute, archive, disappearing messages and delete. */
 import { useRef } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import type { Dialog } from './dialogs.js'
 import { Icon } from './icon.js'
-import { Sheet, type Spot } from './sheet.js'
+import { Sheet, type AnchorRect } from './sheet.js'
 
 interface ChatMenuProps {
   readonly session: Session
   readonly conversation: string
   readonly title: string
-  readonly spot: Spot
+  readonly spot: AnchorRect
   readonly onDialog: (dialog: Dialog) => void
   readonly onClose: () => void
 }
 
 export function ChatMenu(props: ChatMenuProps) {
   const { session, conversation, title, spot, onDialog, onClose } = props
-  const { chats: said } = words.value
+  const { chats: labels } = translations.value
   const { chats } = session
   const dialog = useRef<HTMLDialogElement>(null)
-  const facts = chats.byKey.value.get(conversation)?.conversation
-  const { isPinned = false, isMuted = false, isArchived = false } = facts ?? {}
+  const info = chats.byKey.value.get(conversation)?.conversation
+  const { isPinned = false, isMuted = false, isArchived = false } = info ?? {}
   // Message requests are listed above all chats and cause no notifications, so they cannot be pinned, muted or
   // archived.
-  const isRequest = facts?.standing === 'request'
+  const isRequest = info?.standing === 'request'
   const closeAfter = (change: Promise<void>) => {
     dialog.current?.close()
     // If the change cannot be saved, the chat simply stays as it was.
     change.catch(() => {})
   }
   return (
-    <Sheet dialog={dialog} label={said.menu(title)} spot={spot} onClose={onClose}>
+    <Sheet dialog={dialog} label={labels.menu(title)} spot={spot} onClose={onClose}>
       {!isRequest && (
         <>
           <button
@@ -39,31 +39,31 @@ export function ChatMenu(props: ChatMenuProps) {
             class="item"
             onClick={() => closeAfter(chats.mark(conversation, { isPinned: !isPinned }))}
           >
-            <Icon name="pin" /> {isPinned ? said.unpin : said.pin}
+            <Icon name="pin" /> {isPinned ? labels.unpin : labels.pin}
           </button>
           <button
             type="button"
             class="item"
             onClick={() => closeAfter(chats.mark(conversation, { isMuted: !isMuted }))}
           >
-            <Icon name={isMuted ? 'bell' : 'muted'} /> {isMuted ? said.unmute : said.mute}
+            <Icon name={isMuted ? 'bell' : 'muted'} /> {isMuted ? labels.unmute : labels.mute}
           </button>
           <button
             type="button"
             class="item"
             onClick={() => closeAfter(chats.archive(conversation, !isArchived))}
           >
-            <Icon name="archive" /> {isArchived ? said.unarchive : said.archive}
+            <Icon name="archive" /> {isArchived ? labels.unarchive : labels.archive}
           </button>
         </>
       )}
-      {facts?.standing === 'open' && (
+      {info?.standing === 'open' && (
         <button
           type="button"
           class="item"
           onClick={() => onDialog({ kind: 'lifetime', conversation })}
         >
-          <Icon name="clock" /> {words.value.lifetime.title}
+          <Icon name="clock" /> {translations.value.lifetime.title}
         </button>
       )}
       <button
@@ -71,9 +71,9 @@ export function ChatMenu(props: ChatMenuProps) {
         class="item danger"
         onClick={() => onDialog({ kind: 'delete-chat', conversation })}
       >
-        <Icon name="delete" /> {said.delete}
+        <Icon name="delete" /> {labels.delete}
       </button>
-      {!isRequest && <p class="explained">{said.marksText}</p>}
+      {!isRequest && <p class="explained">{labels.marksText}</p>}
     </Sheet>
   )
 }

@@ -1,25 +1,25 @@
 /** The main screen: the chat list, the open conversation, and any dialog. */
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Page, Session } from '../page.js'
 import { goTo, route } from '../route.js'
 import { ChatList } from './chat-list.js'
 import { Conversation } from './conversation.js'
-import type { Dialog, FoundPlace } from './dialogs.js'
-import { later } from './later.js'
+import type { Dialog, SearchResultPosition } from './dialogs.js'
+import { lazyComponent } from './later.js'
 import { useNotifications } from './use-notifications.js'
 import { useVisibleHeight } from './use-visible-height.js'
 import { Welcome } from './welcome.js'
 
-const ChatDialogs = later(async () => (await import('./chat-dialogs.js')).ChatDialogs)
+const ChatDialogs = lazyComponent(async () => (await import('./chat-dialogs.js')).ChatDialogs)
 
-export function Chat({ page, session }: { readonly page: Page; readonly session: Session }) {
+export function ChatScreen({ page, session }: { readonly page: Page; readonly session: Session }) {
   const dialog = useSignal<Dialog | undefined>(
     // Setting a passphrase reopens the account, so the settings open again to show the result.
     page.lockOutcome.peek() && { kind: 'settings' },
   )
-  const found = useSignal<FoundPlace | undefined>(undefined)
+  const found = useSignal<SearchResultPosition | undefined>(undefined)
   const { conversation, groupLink } = route.value
   useEffect(() => {
     if (groupLink !== undefined) dialog.value = { kind: 'join', link: groupLink }
@@ -43,8 +43,8 @@ export function Chat({ page, session }: { readonly page: Page; readonly session:
     close()
     goTo(key)
   }
-  const isFresh = session.chats.isRead.value && session.chats.byKey.value.size === 0
-  const state = conversation === undefined ? isFresh && 'fresh' : 'talking'
+  const hasNoChats = session.chats.isRead.value && session.chats.byKey.value.size === 0
+  const state = conversation === undefined ? hasNoChats && 'fresh' : 'talking'
   const at = found.value?.conversation === conversation ? found.value?.place : undefined
   return (
     <div class={['chat', state].filter(Boolean).join(' ')}>
@@ -52,14 +52,14 @@ export function Chat({ page, session }: { readonly page: Page; readonly session:
         session={session}
         opened={conversation}
         onDialog={show}
-        onFound={(place) => {
-          found.value = place
-          goTo(place.conversation)
+        onFound={(result) => {
+          found.value = result
+          goTo(result.conversation)
         }}
       />
       {conversation === undefined ? (
         <main class="nothing">
-          {isFresh ? <Welcome session={session} /> : <p>{words.value.chats.pick}</p>}
+          {hasNoChats ? <Welcome session={session} /> : <p>{translations.value.chats.pick}</p>}
         </main>
       ) : (
         <Conversation

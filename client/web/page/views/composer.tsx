@@ -2,22 +2,22 @@
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { inputLimits } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { AttachButton } from './attach-button.js'
 import { EmojiPicker } from './emoji-picker.js'
 import { Icon } from './icon.js'
-import { later } from './later.js'
-import { isSendingKey } from './sending-key.js'
+import { lazyComponent } from './later.js'
+import { isSendKey } from './sending-key.js'
 import { canRecord, VoiceButton } from './voice-button.js'
-import type { Writing } from './writing.js'
+import type { ComposerState } from './writing.js'
 
-const NewPoll = later(async () => (await import('./new-poll.js')).NewPoll)
+const NewPoll = lazyComponent(async () => (await import('./new-poll.js')).NewPoll)
 
 interface ComposerProps {
   readonly session: Session
   readonly conversation: string
-  readonly writing: Writing
+  readonly writing: ComposerState
   readonly title: string
   /** Whether the user has accepted this conversation, which is required for editing messages. */
   readonly isAccepted: boolean
@@ -25,22 +25,22 @@ interface ComposerProps {
 
 export function Composer(props: ComposerProps) {
   const { session, conversation, writing, title, isAccepted } = props
-  const { talk } = words.value
+  const { talk } = translations.value
   const { draft } = writing
-  const answered = draft.answered.value
+  const replyTarget = draft.answered.value
   const edited = draft.edited.value
   const isEditing = edited !== undefined && !edited.isLeft
   const typed = isEditing ? draft.words : draft.text
   const text = typed.value
   const field = useRef<HTMLTextAreaElement>(null)
-  const isAsking = useSignal(false)
+  const isPollDialogOpen = useSignal(false)
   // A layout effect focuses the field before the next keystroke arrives, also after the poll dialog has closed.
   useLayoutEffect(() => {
     if (matchMedia('(pointer: fine)').matches) field.current?.focus()
-  }, [isAsking.value])
+  }, [isPollDialogOpen.value])
   useLayoutEffect(() => {
-    if (answered !== undefined || isEditing) field.current?.focus()
-  }, [answered, isEditing, edited?.key])
+    if (replyTarget !== undefined || isEditing) field.current?.focus()
+  }, [replyTarget, isEditing, edited?.key])
   // Grows the field with its text, in browsers that do not support `field-sizing`.
   useLayoutEffect(() => {
     const { current: element } = field
@@ -53,9 +53,9 @@ export function Composer(props: ComposerProps) {
   }
   const send = () => {
     // Reads the current input, because the last render may be out of date.
-    const now = typed.peek()
-    if (now.trim() === '' || now.length > inputLimits.textLengthMax) return
-    writing.send(now)
+    const currentText = typed.peek()
+    if (currentText.trim() === '' || currentText.length > inputLimits.textLengthMax) return
+    writing.send(currentText)
     field.current?.focus()
   }
   const insert = (emoji: string) => {
@@ -74,7 +74,7 @@ export function Composer(props: ComposerProps) {
     } else if (event.key === 'ArrowUp' && isAccepted && !isEditing && field.current?.value === '') {
       event.preventDefault()
       writing.editLast()
-    } else if (isSendingKey(event) && matchMedia('(pointer: fine)').matches) {
+    } else if (isSendKey(event) && matchMedia('(pointer: fine)').matches) {
       // Enter sends only on devices with a mouse. On a phone it starts a new line.
       event.preventDefault()
       send()
@@ -90,7 +90,7 @@ export function Composer(props: ComposerProps) {
           send()
         }}
       >
-        <Subject writing={writing} />
+        <ReplyOrEditBar writing={writing} />
         {length > inputLimits.textLengthMax && (
           <p role="alert">{talk.tooLong(length, inputLimits.textLengthMax)}</p>
         )}
@@ -99,7 +99,7 @@ export function Composer(props: ComposerProps) {
           <AttachButton
             writing={writing}
             onPoll={() => {
-              isAsking.value = true
+              isPollDialogOpen.value = true
             }}
           />
           <textarea
@@ -124,13 +124,13 @@ export function Composer(props: ComposerProps) {
           )}
         </div>
       </form>
-      {isAsking.value && (
+      {isPollDialogOpen.value && (
         <NewPoll
           session={session}
           conversation={conversation}
           writing={writing}
           onClose={() => {
-            isAsking.value = false
+            isPollDialogOpen.value = false
           }}
         />
       )}
@@ -138,20 +138,20 @@ export function Composer(props: ComposerProps) {
   )
 }
 
-const subjectLength = 120
+const excerptLength = 120
 
 /** The bar above the input that shows the message being replied to or edited. */
-function Subject({ writing }: { readonly writing: Writing }) {
-  const { talk } = words.value
-  const { answered, edited } = writing.draft
+function ReplyOrEditBar({ writing }: { readonly writing: ComposerState }) {
+  const { talk } = translations.value
+  const { answered: replyTarget, edited } = writing.draft
   const { value: changed } = edited
-  const { value: former } = answered
+  const { value: repliedTo } = replyTarget
   if (changed !== undefined && !changed.isLeft) {
     return (
       <p class="answering" id="subject">
         <Icon name="edit" />
         <span>
-          <strong>{talk.editing}</strong> {changed.text.slice(0, subjectLength)}
+          <strong>{talk.editing}</strong> {changed.text.slice(0, excerptLength)}
         </span>
         <button
           type="button"
@@ -184,11 +184,11 @@ function Subject({ writing }: { readonly writing: Writing }) {
           </button>
         </p>
       )}
-      {former !== undefined && (
+      {repliedTo !== undefined && (
         <p class="answering" id="subject">
           <span>
-            {talk.replying(former.direction === 'out' ? undefined : former.sender)}:{' '}
-            {former.text.slice(0, subjectLength)}
+            {talk.replying(repliedTo.direction === 'out' ? undefined : repliedTo.sender)}:{' '}
+            {repliedTo.text.slice(0, excerptLength)}
           </span>
           <button
             type="button"
@@ -196,7 +196,7 @@ function Subject({ writing }: { readonly writing: Writing }) {
             aria-label={talk.noReply}
             title={talk.noReply}
             onClick={() => {
-              answered.value = undefined
+              replyTarget.value = undefined
             }}
           >
             <Icon name="close" />

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 
 interface ConfirmButtonProps {
   /** The question that is shown before the action runs. */
@@ -37,7 +37,7 @@ export function ConfirmButton(props: ConfirmButtonProps) {
           <p role="alert">{question}</p>
           <p class="buttons">
             <button type="button" onClick={() => setAsking(false)}>
-              {words.value.talk.cancel}
+              {translations.value.talk.cancel}
             </button>
             <button
               type="button"

@@ -2,7 +2,7 @@
 import { useEffect, useMemo } from 'preact/hooks'
 import { isAllowedTo, titleOf } from '../../../library/browser.js'
 import { OpenChat } from '../account/open-chat.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { hrefOf } from '../links.js'
 import type { Session } from '../page.js'
 import { Avatar, PersonAvatar } from './avatar.js'
@@ -10,14 +10,14 @@ import { ChatFiles, ChatViewer } from './chat-files.js'
 import { Composer } from './composer.js'
 import type { Dialog } from './dialogs.js'
 import { Icon } from './icon.js'
-import { later } from './later.js'
+import { lazyComponent } from './later.js'
 import { MessageLog } from './message-log.js'
-import { Notice } from './notice.js'
+import { ConversationNotice } from './notice.js'
 import { DiskFullBanner } from './reminder-banner.js'
 import { durationText } from './titles.js'
-import { Writing } from './writing.js'
+import { ComposerState } from './writing.js'
 
-const Knocks = later(async () => (await import('./knocks.js')).Knocks)
+const JoinRequests = lazyComponent(async () => (await import('./knocks.js')).JoinRequests)
 
 interface ConversationProps {
   readonly session: Session
@@ -29,60 +29,60 @@ interface ConversationProps {
 
 export function Conversation({ session, conversation, at, onDialog }: ConversationProps) {
   const { account, chats, profiles } = session
-  const said = words.value.chats
+  const labels = translations.value.chats
   const open = useMemo(() => new OpenChat(account, conversation, at), [account, conversation, at])
   useEffect(() => () => open.close(), [open])
-  const writing = useMemo(() => new Writing(session, open), [session, open])
+  const writing = useMemo(() => new ComposerState(session, open), [session, open])
   const chat = chats.byKey.value.get(conversation)
-  const facts = chat?.conversation
-  const title = facts === undefined ? conversation.replace(/^@/, '') : titleOf(facts)
+  const info = chat?.conversation
+  const title = info === undefined ? conversation.replace(/^@/, '') : titleOf(info)
   const isGroup = !conversation.startsWith('@')
-  const card: Dialog = isGroup
+  const detailsDialog: Dialog = isGroup
     ? { kind: 'group', conversation }
     : { kind: 'person', name: conversation.slice(1) }
-  const called = isGroup ? undefined : profiles.byName.value.get(title)?.displayName
+  const displayName = isGroup ? undefined : profiles.byName.value.get(title)?.displayName
   const isBlocked = !isGroup && chats.contacts.value.get(conversation.slice(1))?.isBlocked
   const isWritable =
-    !isBlocked && (facts === undefined || ['open', 'request'].includes(facts.standing))
-  const isAccepted = isWritable && facts?.standing !== 'request'
+    !isBlocked && (info === undefined || ['open', 'request'].includes(info.standing))
+  const isAccepted = isWritable && info?.standing !== 'request'
   return (
     <main class="conversation">
       <header>
-        <a href={hrefOf(undefined)} class="icon back" aria-label={said.back}>
+        <a href={hrefOf(undefined)} class="icon back" aria-label={labels.back}>
           <Icon name="back" />
         </a>
-        <button type="button" class="who" onClick={() => onDialog(card)}>
+        <button type="button" class="who" onClick={() => onDialog(detailsDialog)}>
           {isGroup ? (
             <Avatar name={title} isGroup />
           ) : (
             <PersonAvatar session={session} name={title} />
           )}
-          <h2>{called ?? title}</h2>
-          {called !== undefined && <span>{title}</span>}
-          {facts !== undefined && isGroup && <span>{facts.members.join(', ')}</span>}
+          <h2>{displayName ?? title}</h2>
+          {displayName !== undefined && <span>{title}</span>}
+          {info !== undefined && isGroup && <span>{info.members.join(', ')}</span>}
         </button>
-        {facts !== undefined && facts.lifetimeMs > 0 && (
+        {info !== undefined && info.lifetimeMs > 0 && (
           <button
             type="button"
             class="lifetime"
-            aria-label={words.value.notes.lifetimeIs(durationText(facts.lifetimeMs))}
-            title={words.value.notes.lifetimeIs(durationText(facts.lifetimeMs))}
+            aria-label={translations.value.notes.lifetimeIs(durationText(info.lifetimeMs))}
+            title={translations.value.notes.lifetimeIs(durationText(info.lifetimeMs))}
             disabled={!isAccepted}
             onClick={() => onDialog({ kind: 'lifetime', conversation })}
           >
             <Icon name="clock" />
-            <span aria-hidden="true">{durationText(facts.lifetimeMs)}</span>
+            <span aria-hidden="true">{durationText(info.lifetimeMs)}</span>
           </button>
         )}
-        {facts !== undefined && (
+        {info !== undefined && (
           <button
             type="button"
             class="icon"
-            aria-label={said.menu(title)}
-            title={said.menu(title)}
+            aria-label={labels.menu(title)}
+            title={labels.menu(title)}
             onClick={({ currentTarget }) => {
-              const spot = currentTarget.getBoundingClientRect()
-              onDialog({ kind: 'chat-menu', conversation, title, spot })
+              const anchor = currentTarget.getBoundingClientRect()
+              onDialog({ kind: 'chat-menu', conversation, title, spot: anchor })
             }}
           >
             <Icon name="more" />
@@ -94,16 +94,16 @@ export function Conversation({ session, conversation, at, onDialog }: Conversati
         session={session}
         open={open}
         at={at}
-        facts={facts}
+        facts={info}
         title={title}
         writing={writing}
         isWritable={isWritable}
         isAccepted={isAccepted}
       />
-      {facts?.knocks !== undefined && isAllowedTo(facts, account.name.value ?? '', 'invite') && (
-        <Knocks session={session} group={facts} />
+      {info?.knocks !== undefined && isAllowedTo(info, account.name.value ?? '', 'invite') && (
+        <JoinRequests session={session} group={info} />
       )}
-      <Notice session={session} conversation={conversation} facts={facts} onDialog={onDialog} />
+      <ConversationNotice session={session} conversation={conversation} facts={info} onDialog={onDialog} />
       <ChatFiles
         session={session}
         conversation={conversation}

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 
 /** A button that copies text to the clipboard, and then confirms it in its label. */
 export function CopyButton({ text }: { readonly text: string }) {
-  const { start } = words.value
+  const { start } = translations.value
   const [isCopied, setCopied] = useState(false)
   return (
     <button

@@ -1,7 +1,7 @@
 /** The dialog that explains the consequences of deleting a chat, and asks for confirmation. */
 import { needsSuccessor, titleOf } from '../../../library/browser.js'
-import { groupAdminWords } from '../i18n/group-admin-words.js'
-import { words } from '../i18n/words.js'
+import { groupAdminTranslations } from '../i18n/group-admin-words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { goTo, route } from '../route.js'
 import { Modal } from './modal.js'
@@ -15,13 +15,13 @@ interface DeleteChatProps {
 }
 
 export function DeleteChat({ session, conversation: key, onClose }: DeleteChatProps) {
-  const { chats, deleting, talk } = words.value
+  const { chats, deleting, talk } = translations.value
   const task = useTask()
-  const facts = session.chats.byKey.value.get(key)?.conversation
-  if (facts === undefined) return null
-  const { kind, standing } = facts
+  const info = session.chats.byKey.value.get(key)?.conversation
+  if (info === undefined) return null
+  const { kind, standing } = info
   const isGroup = kind === 'group'
-  const title = titleOf(facts)
+  const title = titleOf(info)
   const remove = async () => {
     const isDone = await task.run(async () => {
       // Unsent messages are discarded first, because one that was sent afterwards would recreate the chat.
@@ -36,8 +36,8 @@ export function DeleteChat({ session, conversation: key, onClose }: DeleteChatPr
   return (
     <Modal title={isGroup ? deleting.groupTitle(title) : deleting.title(title)} onClose={onClose}>
       {isGroup && standing === 'open' && <p>{deleting.leaving}</p>}
-      {standing === 'open' && needsSuccessor(facts, session.account.name.value ?? '') && (
-        <p>{groupAdminWords.value.succession}</p>
+      {standing === 'open' && needsSuccessor(info, session.account.name.value ?? '') && (
+        <p>{groupAdminTranslations.value.succession}</p>
       )}
       <p>{deleting.text}</p>
       <p>{isGroup ? deleting.groupLater : deleting.later(title)}</p>

@@ -2,26 +2,26 @@
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { type Device, parseDeviceCode, type Rookery } from '../../../library/browser.js'
-import { isUnderWay } from '../account/old-messages.js'
-import { words } from '../i18n/words.js'
+import { isTransferActive } from '../account/old-messages.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { BackupMaker } from './backup-maker.js'
-import { BringingProgress, BringOffer } from './bring-messages.js'
-import { byOwner } from './by-owner.js'
+import { CreateBackup } from './backup-maker.js'
+import { HistoryTransferProgress, HistoryTransferOffer } from './bring-messages.js'
+import { runAsOwner } from './by-owner.js'
 import { ConfirmButton } from './confirm-button.js'
-import { submitted } from './form.js'
+import { submitHandler } from './form.js'
 import { LostDevice } from './lost-device.js'
 import { Problem } from './problem.js'
 import { QrScanner } from './qr-scanner.js'
 import { useTask } from './use-task.js'
 
 export function DeviceList({ session }: { readonly session: Session }) {
-  const { devices: said, bringing } = words.value
-  const { account, keeping, oldMessages } = session
+  const { devices: labels, bringing } = translations.value
+  const { account, reminders: keeping, transfers: oldMessages } = session
   const [devices, setDevices] = useState<readonly Device[] | undefined>(undefined)
   const [isScanning, setScanning] = useState(false)
   /** The code of a device that is waiting to be added until the user has made or declined a backup. */
-  const [waiting, setWaiting] = useState<string | undefined>(undefined)
+  const [pendingCode, setPendingCode] = useState<string | undefined>(undefined)
   /** The key of the device for which a history transfer is being offered. */
   const [offered, setOffered] = useState<Uint8Array | undefined>(undefined)
   const task = useTask()
@@ -29,7 +29,7 @@ export function DeviceList({ session }: { readonly session: Session }) {
   const change = useCallback(
     (work: (devices: Rookery['devices']) => Promise<readonly Device[]>) =>
       run(async () =>
-        setDevices(await byOwner(async () => work((await account.online()).devices))),
+        setDevices(await runAsOwner(async () => work((await account.online()).devices))),
       ),
     [account, run],
   )
@@ -37,20 +37,20 @@ export function DeviceList({ session }: { readonly session: Session }) {
     void change((all) => all.list())
   }, [change])
   const add = (code: string) => {
-    setWaiting(undefined)
+    setPendingCode(undefined)
     void run(async () => {
-      const key = keyIn(code, session)
-      setDevices(await byOwner(async () => (await account.online()).devices.add(code)))
+      const key = deviceKeyOf(code, session)
+      setDevices(await runAsOwner(async () => (await account.online()).devices.add(code)))
       setOffered(key)
     })
   }
-  const take = (code: string) => {
+  const handleCode = (code: string) => {
     setScanning(false)
-    if (keeping.isSafe.value) return add(code)
+    if (keeping.isRecoverable.value) return add(code)
     // The code is validated before the user is asked about a backup.
     void run(async () => {
-      keyIn(code, session)
-      setWaiting(code)
+      deviceKeyOf(code, session)
+      setPendingCode(code)
     })
   }
   return (
@@ -58,15 +58,15 @@ export function DeviceList({ session }: { readonly session: Session }) {
       <ul class="members">
         {devices?.map(({ key, fingerprint, isHere }) => {
           const progress = isHere ? undefined : oldMessages.to(key)
-          const isAsked = offered !== undefined && equalBytes(offered, key)
+          const isOffered = offered !== undefined && equalBytes(offered, key)
           return (
             <li key={fingerprint}>
               <span>
-                {fingerprint} {isHere && `(${said.here})`}
+                {fingerprint} {isHere && `(${labels.here})`}
               </span>
               {!isHere && (
                 <div class="buttons">
-                  {!isAsked && (progress === undefined || !isUnderWay(progress)) && (
+                  {!isOffered && (progress === undefined || !isTransferActive(progress)) && (
                     <button
                       type="button"
                       aria-label={bringing.bringTo(fingerprint)}
@@ -77,45 +77,45 @@ export function DeviceList({ session }: { readonly session: Session }) {
                     </button>
                   )}
                   <ConfirmButton
-                    question={said.removeSure(fingerprint)}
-                    action={said.remove}
+                    question={labels.removeSure(fingerprint)}
+                    action={labels.remove}
                     isDisabled={task.isRunning}
                     onConfirm={() => change((all) => all.remove(key))}
                   >
-                    {said.remove}
+                    {labels.remove}
                   </ConfirmButton>
                 </div>
               )}
-              {progress && <BringingProgress session={session} progress={progress} />}
+              {progress && <HistoryTransferProgress session={session} progress={progress} />}
             </li>
           )
         })}
       </ul>
       {offered !== undefined && (
-        <BringOffer session={session} device={offered} onAnswer={() => setOffered(undefined)} />
+        <HistoryTransferOffer session={session} device={offered} onAnswer={() => setOffered(undefined)} />
       )}
       <Problem text={task.problem} />
-      {task.isRunning && <p role="status">{said.asking}</p>}
-      <form class="one-line" onSubmit={submitted(({ code }) => take(code ?? ''))}>
+      {task.isRunning && <p role="status">{labels.asking}</p>}
+      <form class="one-line" onSubmit={submitHandler(({ code }) => handleCode(code ?? ''))}>
         <label>
-          {said.code}
+          {labels.code}
           <input name="code" required autocomplete="off" spellcheck={false} />
         </label>
         <button type="submit" disabled={task.isRunning}>
-          {said.add}
+          {labels.add}
         </button>
       </form>
       <button type="button" aria-pressed={isScanning} onClick={() => setScanning(!isScanning)}>
-        {said.scan}
+        {labels.scan}
       </button>
-      {isScanning && <QrScanner onRead={take} />}
-      {waiting !== undefined && (
-        <section class="banner" aria-label={said.first}>
-          <h3>{said.first}</h3>
-          <p>{said.firstText}</p>
-          <BackupMaker session={session} />
-          <button type="button" disabled={task.isRunning} onClick={() => add(waiting)}>
-            {keeping.isSafe.value ? said.addNow : said.addWithout}
+      {isScanning && <QrScanner onRead={handleCode} />}
+      {pendingCode !== undefined && (
+        <section class="banner" aria-label={labels.first}>
+          <h3>{labels.first}</h3>
+          <p>{labels.firstText}</p>
+          <CreateBackup session={session} />
+          <button type="button" disabled={task.isRunning} onClick={() => add(pendingCode)}>
+            {keeping.isRecoverable.value ? labels.addNow : labels.addWithout}
           </button>
         </section>
       )}
@@ -128,10 +128,10 @@ export function DeviceList({ session }: { readonly session: Session }) {
  * Returns the public key in a device code.
  * @throws Error with a translated message if the code is invalid or for another federation.
  */
-function keyIn(code: string, { invite }: Session): Uint8Array {
+function deviceKeyOf(code: string, { invite }: Session): Uint8Array {
   try {
     return parseDeviceCode(code, invite.federationId).key
   } catch (cause) {
-    throw new Error(words.value.devices.wrongCode, { cause })
+    throw new Error(translations.value.devices.wrongCode, { cause })
   }
 }

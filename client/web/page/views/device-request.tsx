@@ -3,18 +3,18 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import type { DeviceRequest as Request } from '../../../library/browser.js'
-import { problemText, words } from '../i18n/words.js'
+import { problemText, translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { expectPerson, nameIn } from '../typed-names.js'
+import { requirePossibleName, parseTypedName } from '../typed-names.js'
 import { CopyButton } from './copy-button.js'
-import { submitted } from './form.js'
+import { submitHandler } from './form.js'
 import { NameField } from './name-field.js'
 import { Problem } from './problem.js'
 import { QrImage } from './qr-image.js'
 import { useTask } from './use-task.js'
 
 export function DeviceRequest({ session }: { readonly session: Session }) {
-  const { joining } = words.value
+  const { joining } = translations.value
   const { account } = session
   const [request, setRequest] = useState<Request | undefined>(undefined)
   const task = useTask()
@@ -23,17 +23,17 @@ export function DeviceRequest({ session }: { readonly session: Session }) {
     void account
       .rookery()
       .then((rookery) => rookery.devices.requests())
-      .then(([known]) => setRequest((now) => now ?? known))
+      .then(([known]) => setRequest((current) => current ?? known))
   }, [account])
-  const ask = async (typed: string) => {
+  const createRequest = async (typed: string) => {
     const { devices } = await account.rookery()
-    const name = expectPerson(nameIn(typed))
+    const name = requirePossibleName(parseTypedName(typed))
     const code = await devices.request(name)
     setRequest({ name, code })
   }
-  if (request !== undefined) return <Code session={session} request={request} />
+  if (request !== undefined) return <DeviceCodeView session={session} request={request} />
   return (
-    <form onSubmit={submitted(({ name }) => task.run(() => ask(name ?? '')))}>
+    <form onSubmit={submitHandler(({ name }) => task.run(() => createRequest(name ?? '')))}>
       <h2>{joining.title}</h2>
       <NameField account={account} label={joining.name} name="name" />
       <Problem text={task.problem} />
@@ -44,14 +44,14 @@ export function DeviceRequest({ session }: { readonly session: Session }) {
   )
 }
 
-function Code({ session, request }: { readonly session: Session; readonly request: Request }) {
-  const { joining } = words.value
+function DeviceCodeView({ session, request }: { readonly session: Session; readonly request: Request }) {
+  const { joining } = translations.value
   const { account } = session
   const { name, code } = request
   const [problem, setProblem] = useState<string | undefined>(undefined)
   useEffect(() => {
-    const ending = new AbortController()
-    const { signal } = ending
+    const controller = new AbortController()
+    const { signal } = controller
     const wait = async () => {
       const rookery = await account.online()
       await rookery.devices.joined(name, { signal })
@@ -61,7 +61,7 @@ function Code({ session, request }: { readonly session: Session; readonly reques
     wait().catch((error: unknown) => {
       if (!signal.aborted) setProblem(problemText(error))
     })
-    return () => ending.abort()
+    return () => controller.abort()
   }, [account, name])
   return (
     <section>

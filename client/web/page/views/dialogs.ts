@@ -1,6 +1,6 @@
 /** Types for the dialogs and search results of the chat screen. */
 
-import type { Spot } from './sheet.js'
+import type { AnchorRect } from './sheet.js'
 
 /** Identifies the dialog that is open over the chat screen. `words` and `check-words` are about the recovery phrase. */
 export type Dialog =
@@ -15,11 +15,11 @@ export interface ChatMenuDialog {
   readonly kind: 'chat-menu'
   readonly conversation: string
   readonly title: string
-  readonly spot: Spot
+  readonly spot: AnchorRect
 }
 
 /** The conversation and position of a search result to scroll to. */
-export interface FoundPlace {
+export interface SearchResultPosition {
   readonly conversation: string
   readonly place: number
 }

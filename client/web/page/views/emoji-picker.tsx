@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { Icon } from './icon.js'
 
 /** The most commonly used emoji. Any other can be typed. */
@@ -15,7 +15,7 @@ const emoji = `
 
 export function EmojiPicker({ onPick }: { readonly onPick: (emoji: string) => void }) {
   const popover = useRef<HTMLFieldSetElement>(null)
-  const { talk } = words.value
+  const { talk } = translations.value
   return (
     <>
       <button

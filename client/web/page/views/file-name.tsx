@@ -1,4 +1,4 @@
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { sizeText } from './file-sizes.js'
 import { Icon } from './icon.js'
 
@@ -8,7 +8,7 @@ export function FileName({ name, size }: { readonly name: string; readonly size:
     <>
       <Icon name="file" />
       <p>
-        <bdi>{name || words.value.files.other}</bdi> <small>{sizeText(size)}</small>
+        <bdi>{name || translations.value.files.other}</bdi> <small>{sizeText(size)}</small>
       </p>
     </>
   )

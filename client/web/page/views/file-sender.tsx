@@ -5,18 +5,18 @@
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import { ClientError, fileSizeMax, inputLimits } from '../../../library/browser.js'
-import { withoutDetails } from '../../../library/browser-pictures.js'
+import { stripMetadata } from '../../../library/browser-pictures.js'
 import { isDiskFull } from '../account/disk.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { pictureTypeOf } from '../picture-types.js'
-import { type SmallerPicture, smallerPicture } from '../smaller-picture.js'
+import { type SmallerPicture, shrinkPicture } from '../smaller-picture.js'
 import { FileName } from './file-name.js'
 import { sizeText } from './file-sizes.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'
 import { useObjectUrl } from './use-object-url.js'
 import { useTask } from './use-task.js'
-import type { Writing } from './writing.js'
+import type { ComposerState } from './writing.js'
 
 /** The number of leading bytes from which the file type is detected. */
 const headBytes = 4_096
@@ -24,16 +24,16 @@ const headBytes = 4_096
  * Returns the free space needed to send a file. The page stores it, then the home database does, and other data may be
  * saved meanwhile.
  */
-const roomOf = (size: number) => 3 * size + 1_000_000
+const spaceNeededFor = (size: number) => 3 * size + 1_000_000
 
-interface FileSenderProps {
+interface SendFileDialogProps {
   readonly file: File
-  readonly writing: Writing
+  readonly writing: ComposerState
   readonly onClose: () => void
 }
 
 /** The result of inspecting a chosen file. */
-interface Look {
+interface FileInspection {
   readonly isReadable: boolean
   /** The scaled-down picture. Undefined if the file is not a picture that the page can show. */
   readonly picture: SmallerPicture | undefined
@@ -41,35 +41,35 @@ interface Look {
   readonly plain: Blob | undefined
   readonly type: string | undefined
   /** The browser's remaining storage quota, in bytes. */
-  readonly room: number
+  readonly freeBytes: number
 }
 
-export function FileSender({ file, writing, onClose }: FileSenderProps) {
-  const { files: said, talk } = words.value
-  const look = useSignal<Look | undefined>(undefined)
+export function SendFileDialog({ file, writing, onClose }: SendFileDialogProps) {
+  const { files: labels, talk } = translations.value
+  const inspection = useSignal<FileInspection | undefined>(undefined)
   const isOriginal = useSignal(false)
   const task = useTask()
   const form = useRef<HTMLFormElement>(null)
   const { text } = writing.draft
   useEffect(() => {
-    void lookAt(file).then((found) => {
+    void inspectFile(file).then((found) => {
       // A GIF is sent as the original by default, because redrawing it would lose its animation.
       isOriginal.value = found.type === 'image/gif' && file.size <= fileSizeMax
-      look.value = found
+      inspection.value = found
     })
-  }, [file, look, isOriginal])
-  const { picture, plain } = look.value ?? {}
-  const isWhole = picture === undefined || isOriginal.value
-  const sent = isWhole ? (plain ?? file) : picture.content
+  }, [file, inspection, isOriginal])
+  const { picture, plain } = inspection.value ?? {}
+  const isUnscaled = picture === undefined || isOriginal.value
+  const sent = isUnscaled ? (plain ?? file) : picture.content
   const url = useObjectUrl(picture && sent)
-  const isTelling = isWhole && plain === undefined
-  const problem = look.value && problemOf(look.value, sent.size, text.value.length, { isTelling })
+  const mayLeakMetadata = isUnscaled && plain === undefined
+  const problem = inspection.value && problemOf(inspection.value, sent.size, text.value.length, { isTelling: mayLeakMetadata })
   const send = async () => {
     const content = new Uint8Array(await sent.arrayBuffer())
     const { width, height } = (isOriginal.value ? picture?.original : picture) ?? {}
     await writing.sendFile(content, {
       // A scaled-down picture is sent without its name, because cameras put the time into file names.
-      name: isWhole ? file.name : '',
+      name: isUnscaled ? file.name : '',
       ...(picture && { preview: picture.preview }),
       ...(width !== undefined && { width }),
       ...(height !== undefined && { height }),
@@ -78,18 +78,18 @@ export function FileSender({ file, writing, onClose }: FileSenderProps) {
     form.current?.closest('dialog')?.close()
   }
   return (
-    <Modal title={picture === undefined ? said.sendFile : said.sendPicture} onClose={onClose}>
+    <Modal title={picture === undefined ? labels.sendFile : labels.sendPicture} onClose={onClose}>
       <form
         ref={form}
         class="sending"
         onSubmit={(event) => {
           event.preventDefault()
-          if (look.value !== undefined && problem === undefined) void task.run(send)
+          if (inspection.value !== undefined && problem === undefined) void task.run(send)
         }}
       >
-        {url !== undefined && <img src={url} alt={said.picture} />}
-        {look.value === undefined && <p role="status">{words.value.opening}</p>}
-        {look.value !== undefined && picture === undefined && (
+        {url !== undefined && <img src={url} alt={labels.picture} />}
+        {inspection.value === undefined && <p role="status">{translations.value.opening}</p>}
+        {inspection.value !== undefined && picture === undefined && (
           <div class="attached">
             <FileName name={file.name} size={file.size} />
           </div>
@@ -104,8 +104,8 @@ export function FileSender({ file, writing, onClose }: FileSenderProps) {
               }}
             />
             <span>
-              {said.original(sizeText(file.size))}
-              <small>{said.originalText}</small>
+              {labels.original(sizeText(file.size))}
+              <small>{labels.originalText}</small>
             </span>
           </label>
         )}
@@ -114,8 +114,8 @@ export function FileSender({ file, writing, onClose }: FileSenderProps) {
           <textarea
             rows={1}
             value={text.value}
-            placeholder={said.words}
-            aria-label={said.words}
+            placeholder={labels.words}
+            aria-label={labels.words}
             dir="auto"
             autocomplete="off"
             onInput={({ currentTarget }) => {
@@ -125,7 +125,7 @@ export function FileSender({ file, writing, onClose }: FileSenderProps) {
           <button
             type="submit"
             class="primary"
-            disabled={look.value === undefined || problem !== undefined || task.isRunning}
+            disabled={inspection.value === undefined || problem !== undefined || task.isRunning}
           >
             {talk.send}
           </button>
@@ -135,33 +135,33 @@ export function FileSender({ file, writing, onClose }: FileSenderProps) {
   )
 }
 
-async function lookAt(file: File): Promise<Look> {
-  const room = await roomLeft()
+async function inspectFile(file: File): Promise<FileInspection> {
+  const freeBytes = await freeStorageBytes()
   try {
     const type = pictureTypeOf(new Uint8Array(await file.slice(0, headBytes).arrayBuffer()))
     // A file that looks like a picture but cannot be decoded is sent as an ordinary file.
-    const picture = type && (await smallerPicture(file).catch(() => undefined))
-    const plain = await plainFile(file)
-    return { isReadable: true, picture: picture || undefined, plain, type, room }
+    const picture = type && (await shrinkPicture(file).catch(() => undefined))
+    const plain = await withoutMetadata(file)
+    return { isReadable: true, picture: picture || undefined, plain, type, freeBytes }
   } catch {
     // Reading fails for a folder, for example.
-    return { isReadable: false, picture: undefined, plain: file, type: undefined, room }
+    return { isReadable: false, picture: undefined, plain: file, type: undefined, freeBytes }
   }
 }
 
-async function plainFile(file: File): Promise<Blob | undefined> {
+async function withoutMetadata(file: File): Promise<Blob | undefined> {
   // An oversized file is not read: it cannot be sent anyway, and may not fit into memory.
   if (file.size > fileSizeMax) return file
   const content = new Uint8Array(await file.arrayBuffer())
   try {
-    return new Blob([new Uint8Array(withoutDetails(content))], { type: file.type })
+    return new Blob([new Uint8Array(stripMetadata(content))], { type: file.type })
   } catch (error) {
     if (error instanceof ClientError) return undefined
     throw error
   }
 }
 
-async function roomLeft(): Promise<number> {
+async function freeStorageBytes(): Promise<number> {
   if (isDiskFull.peek()) return 0
   const { quota = Number.POSITIVE_INFINITY, usage = 0 } =
     (await navigator.storage?.estimate?.().catch(() => undefined)) ?? {}
@@ -170,16 +170,16 @@ async function roomLeft(): Promise<number> {
 
 /** Returns the reason why the file cannot be sent, if any. */
 function problemOf(
-  { isReadable, room }: Look,
+  { isReadable, freeBytes }: FileInspection,
   size: number,
   length: number,
-  { isTelling }: { readonly isTelling: boolean },
+  { isTelling: mayLeakMetadata }: { readonly isTelling: boolean },
 ): string | undefined {
-  const { files: said, talk } = words.value
-  if (!isReadable) return said.unreadable
-  if (isTelling) return said.mayTell
-  if (size > fileSizeMax) return said.tooLarge(sizeText(size), sizeText(fileSizeMax))
-  if (roomOf(size) > room) return said.noRoom
+  const { files: labels, talk } = translations.value
+  if (!isReadable) return labels.unreadable
+  if (mayLeakMetadata) return labels.mayTell
+  if (size > fileSizeMax) return labels.tooLarge(sizeText(size), sizeText(fileSizeMax))
+  if (spaceNeededFor(size) > freeBytes) return labels.noRoom
   if (length > inputLimits.fileWordsLengthMax)
     return talk.tooLong(length, inputLimits.fileWordsLengthMax)
   return undefined

@@ -14,13 +14,13 @@ export function sizeText(bytes: number): string {
   }).format(isLarge ? size : Math.ceil(size))
 }
 
-export function shareText(done: number, all: number): string {
+export function percentText(done: number, all: number): string {
   const share = all === 0 ? 0 : Math.min(1, done / all)
   return new Intl.NumberFormat(locale.value, { style: 'percent' }).format(share)
 }
 
 /** Formats a duration as minutes and seconds, such as `1:07`. */
-export function lengthText(ms: number): string {
+export function playTimeText(ms: number): string {
   const seconds = Math.floor(ms / 1_000)
   return `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`
 }

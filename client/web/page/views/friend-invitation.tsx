@@ -6,10 +6,10 @@ import { useSignal } from '@preact/signals'
 import { useCallback, useEffect } from 'preact/hooks'
 import type { FriendInvites } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
-import { friendWords } from '../i18n/friend-words.js'
+import { friendTranslations } from '../i18n/friend-words.js'
 import { hrefOf } from '../links.js'
 import type { Session } from '../page.js'
-import { ShownLink } from './own-link.js'
+import { ShareableLink } from './own-link.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
@@ -20,11 +20,11 @@ async function inviteFriends(account: Account, count: number): Promise<FriendInv
 }
 
 export function FriendInvitation({ session }: { readonly session: Session }) {
-  const said = friendWords.value
+  const labels = friendTranslations.value
   const { account, lastInvitation } = session
   const { run, isRunning, problem } = useTask()
   const answer = useSignal<FriendInvites | undefined>(undefined)
-  const ask = useCallback(
+  const requestInvitations = useCallback(
     (count: number) =>
       run(async () => {
         answer.value = await inviteFriends(account, count)
@@ -32,31 +32,31 @@ export function FriendInvitation({ session }: { readonly session: Session }) {
       }),
     [account, answer, lastInvitation, run],
   )
-  useEffect(() => void ask(0), [ask])
+  useEffect(() => void requestInvitations(0), [requestInvitations])
   const left = answer.value?.left
-  const isOpen = answer.value !== undefined && left === undefined
-  const invite = isOpen ? '' : lastInvitation.value
+  const isRegistrationOpen = answer.value !== undefined && left === undefined
+  const invite = isRegistrationOpen ? '' : lastInvitation.value
   return (
     <>
       <section>
-        <h3>{said.title}</h3>
-        {isOpen && <p>{said.open}</p>}
-        {left !== undefined && <p role="status">{`${said.needed} ${said.left(left)}`}</p>}
-        {answer.value === undefined && isRunning && <p role="status">{said.asking}</p>}
+        <h3>{labels.title}</h3>
+        {isRegistrationOpen && <p>{labels.open}</p>}
+        {left !== undefined && <p role="status">{`${labels.needed} ${labels.left(left)}`}</p>}
+        {answer.value === undefined && isRunning && <p role="status">{labels.asking}</p>}
         <Problem text={problem} />
         {left !== undefined && left > 0 && (
           <p class="buttons">
-            <button type="button" disabled={isRunning} onClick={() => ask(1)}>
-              {said.create}
+            <button type="button" disabled={isRunning} onClick={() => requestInvitations(1)}>
+              {labels.create}
             </button>
           </p>
         )}
       </section>
       {invite !== '' && (
-        <ShownLink
+        <ShareableLink
           session={session}
-          title={said.last}
-          text={said.once}
+          title={labels.last}
+          text={labels.once}
           path={`${hrefOf(`@${account.name.value}`)}?${invite}`}
         />
       )}

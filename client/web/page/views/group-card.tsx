@@ -7,36 +7,36 @@ import {
   type Rookery,
   titleOf,
 } from '../../../library/browser.js'
-import { groupAdminWords } from '../i18n/group-admin-words.js'
-import { words } from '../i18n/words.js'
+import { groupAdminTranslations } from '../i18n/group-admin-words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { expectPerson, namesIn } from '../typed-names.js'
+import { requirePossibleName, parseTypedNames } from '../typed-names.js'
 import { ConfirmButton } from './confirm-button.js'
-import { submitted } from './form.js'
+import { submitHandler } from './form.js'
 import { GroupLink } from './group-link.js'
 import { GroupMembers } from './group-members.js'
 import { GroupPermissions } from './group-permissions.js'
-import { LikenessWarning } from './likeness-warning.js'
+import { LookAlikeWarning } from './likeness-warning.js'
 import { Modal } from './modal.js'
 import { NameField } from './name-field.js'
 import { Problem } from './problem.js'
-import { useLikenesses } from './use-likenesses.js'
+import { useLookAlikeWarnings } from './use-likenesses.js'
 import { useTask } from './use-task.js'
 
-interface GroupCardProps {
+interface GroupDetailsProps {
   readonly session: Session
   readonly conversation: string
   readonly onClose: () => void
   readonly onOpen: (conversation: string) => void
 }
 
-export function GroupCard({ session, conversation: key, onClose, onOpen }: GroupCardProps) {
-  const { group } = words.value
+export function GroupDetails({ session, conversation: key, onClose, onOpen }: GroupDetailsProps) {
+  const { group } = translations.value
   const { account, chats } = session
   const task = useTask()
-  const likenesses = useLikenesses(chats)
-  const facts = chats.byKey.value.get(key)?.conversation
-  if (facts === undefined) return null
+  const lookAlikes = useLookAlikeWarnings(chats)
+  const info = chats.byKey.value.get(key)?.conversation
+  if (info === undefined) return null
   const change = (work: (groups: Rookery['groups']) => Promise<unknown>) =>
     task.run(async () => {
       await work((await account.online()).groups)
@@ -44,51 +44,51 @@ export function GroupCard({ session, conversation: key, onClose, onOpen }: Group
     })
   const invite = (typed: readonly string[]) =>
     change(async (groups) => {
-      const names = typed.map(expectPerson)
-      if (likenesses.areHeeded(names)) await groups.invite(key, names).catch(letGoOn)
+      const names = typed.map(requirePossibleName)
+      if (lookAlikes.confirmNames(names)) await groups.invite(key, names).catch(ignoreTimeout)
     })
   const changeRoles = (wanted: RoleChange) =>
-    change((groups) => groups.changeRoles(key, wanted).catch(letGoOn))
+    change((groups) => groups.changeRoles(key, wanted).catch(ignoreTimeout))
   const ownName = account.name.value ?? ''
-  const mayInvite = isAllowedTo(facts, ownName, 'invite')
-  const succession = needsSuccessor(facts, ownName) ? ` ${groupAdminWords.value.succession}` : ''
-  const title = titleOf(facts)
-  const isMember = facts.standing === 'open'
+  const mayInvite = isAllowedTo(info, ownName, 'invite')
+  const succession = needsSuccessor(info, ownName) ? ` ${groupAdminTranslations.value.succession}` : ''
+  const title = titleOf(info)
+  const isMember = info.standing === 'open'
   return (
     <Modal title={group.title(title)} onClose={onClose}>
-      {facts.creator !== ownName && <p>{group.madeBy(facts.creator)}</p>}
+      {info.creator !== ownName && <p>{group.madeBy(info.creator)}</p>}
       <h3>{group.members}</h3>
       <GroupMembers
         session={session}
-        group={facts}
+        group={info}
         isBusy={task.isRunning}
-        onRemove={(name) => change((groups) => groups.remove(key, name).catch(letGoOn))}
+        onRemove={(name) => change((groups) => groups.remove(key, name).catch(ignoreTimeout))}
         onChangeRoles={changeRoles}
       />
-      {(task.isRunning || facts.changesWaiting > 0) && <p role="status">{group.waiting}</p>}
+      {(task.isRunning || info.changesWaiting > 0) && <p role="status">{group.waiting}</p>}
       <Problem text={task.problem} />
       {isMember && (
         <>
           {mayInvite && (
-            <form class="one-line" onSubmit={submitted(({ names }) => invite(namesIn(names)))}>
+            <form class="one-line" onSubmit={submitHandler(({ names }) => invite(parseTypedNames(names)))}>
               <NameField account={account} label={group.invited} name="names" isList />
               <button type="submit" disabled={task.isRunning}>
                 {group.invite}
               </button>
             </form>
           )}
-          <LikenessWarning likenesses={likenesses} />
+          <LookAlikeWarning likenesses={lookAlikes} />
           <GroupPermissions
-            group={facts}
+            group={info}
             ownName={ownName}
             isBusy={task.isRunning}
             onChange={changeRoles}
           />
-          {mayInvite && <GroupLink session={session} facts={facts} />}
-          {isAllowedTo(facts, ownName, 'rename') && (
+          {mayInvite && <GroupLink session={session} facts={info} />}
+          {isAllowedTo(info, ownName, 'rename') && (
             <form
               class="one-line"
-              onSubmit={submitted(({ name }) => change((groups) => groups.rename(key, name ?? '')))}
+              onSubmit={submitHandler(({ name }) => change((groups) => groups.rename(key, name ?? '')))}
             >
               <label>
                 {group.name}
@@ -99,7 +99,7 @@ export function GroupCard({ session, conversation: key, onClose, onOpen }: Group
               </button>
             </form>
           )}
-          {isAllowedTo(facts, ownName, 'manage') && (
+          {isAllowedTo(info, ownName, 'manage') && (
             <details>
               <summary>{group.stuck}</summary>
               <p>{group.recreateText}</p>
@@ -139,6 +139,6 @@ export function GroupCard({ session, conversation: key, onClose, onOpen }: Group
  * Ignores a timeout. Nodes order changes of membership, a slow node is asked again, and the dialog shows that the
  * change is pending.
  */
-function letGoOn(error: unknown): void {
+function ignoreTimeout(error: unknown): void {
   if (!(error instanceof ClientError && error.code === 'timeout')) throw error
 }

@@ -8,11 +8,11 @@ import {
   isInvitingRestricted,
   type LinkChange,
 } from '../../../library/browser.js'
-import { groupLinkWords } from '../i18n/group-link-words.js'
+import { groupLinkTranslations } from '../i18n/group-link-words.js'
 import { hrefOfGroupLink } from '../links.js'
 import type { Session } from '../page.js'
 import { ConfirmButton } from './confirm-button.js'
-import { ShownLink } from './own-link.js'
+import { ShareableLink } from './own-link.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
@@ -23,7 +23,7 @@ interface GroupLinkProps {
 
 export function GroupLink({ session, facts }: GroupLinkProps) {
   const { account, chats } = session
-  const said = groupLinkWords.value
+  const labels = groupLinkTranslations.value
   const { key, entry } = facts
   const task = useTask()
   const [link, setLink] = useState<string | undefined>(undefined)
@@ -39,16 +39,16 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
       await chats.refresh(key)
     })
   const shownLink = link !== undefined && (
-    <ShownLink session={session} title={said.title} path={hrefOfGroupLink(link)} />
+    <ShareableLink session={session} title={labels.title} path={hrefOfGroupLink(link)} />
   )
-  const entries = isInvitingRestricted(facts) ? said.restrictedEntries : said.entries
+  const entries = isInvitingRestricted(facts) ? labels.restrictedEntries : labels.entries
   if (!isAllowedTo(facts, account.name.value ?? '', 'manage')) {
     if (entry === undefined) return null
     return (
       <section>
         {shownLink}
         <p>
-          {said.who}: {entries[entry]}
+          {labels.who}: {entries[entry]}
         </p>
         <Problem text={task.problem} />
       </section>
@@ -57,10 +57,10 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
   if (entry === undefined) {
     return (
       <section>
-        <h3>{said.title}</h3>
-        <p>{said.none}</p>
+        <h3>{labels.title}</h3>
+        <p>{labels.none}</p>
         <button type="button" disabled={task.isRunning} onClick={() => change({})}>
-          {said.make}
+          {labels.make}
         </button>
         <Problem text={task.problem} />
       </section>
@@ -70,39 +70,39 @@ export function GroupLink({ session, facts }: GroupLinkProps) {
     <section>
       {shownLink}
       <fieldset>
-        <legend>{said.who}</legend>
-        {groupEntries.map((one) => (
-          <label key={one} class="check">
+        <legend>{labels.who}</legend>
+        {groupEntries.map((option) => (
+          <label key={option} class="check">
             <input
               type="radio"
               name="entry"
-              checked={(chosen ?? entry) === one}
+              checked={(chosen ?? entry) === option}
               onChange={async () => {
-                setChosen(one)
-                await change({ entry: one })
+                setChosen(option)
+                await change({ entry: option })
                 setChosen(undefined)
               }}
             />
-            {entries[one]}
+            {entries[option]}
           </label>
         ))}
       </fieldset>
       <div class="buttons">
         <ConfirmButton
-          question={said.renewSure}
-          action={said.renew}
+          question={labels.renewSure}
+          action={labels.renew}
           isDisabled={task.isRunning}
           onConfirm={() => change({ isNew: true })}
         >
-          {said.renew}
+          {labels.renew}
         </ConfirmButton>
         <ConfirmButton
-          question={said.endSure}
-          action={said.end}
+          question={labels.endSure}
+          action={labels.end}
           isDisabled={task.isRunning}
           onConfirm={() => change({ entry: 'nobody' })}
         >
-          {said.end}
+          {labels.end}
         </ConfirmButton>
       </div>
       <Problem text={task.problem} />

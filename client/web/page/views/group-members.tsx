@@ -5,8 +5,8 @@ import {
   isAllowedTo,
   type RoleChange,
 } from '../../../library/browser.js'
-import { groupAdminWords } from '../i18n/group-admin-words.js'
-import { words } from '../i18n/words.js'
+import { groupAdminTranslations } from '../i18n/group-admin-words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { PersonAvatar, PersonName } from './avatar.js'
 import { ConfirmButton } from './confirm-button.js'
@@ -34,8 +34,8 @@ export function GroupMembers(props: GroupMembersProps) {
 
 function Member(props: GroupMembersProps & { readonly name: string }) {
   const { session, group, name, isBusy, onRemove, onChangeRoles } = props
-  const labels = groupAdminWords.value
-  const { remove, removeSure } = words.value.group
+  const labels = groupAdminTranslations.value
+  const { remove, removeSure } = translations.value.group
   const ownName = session.account.name.value ?? ''
   const isSelf = name === ownName
   // A former member is no longer told about changes of roles.
@@ -53,7 +53,7 @@ function Member(props: GroupMembersProps & { readonly name: string }) {
       <span class="person">
         <PersonAvatar session={session} name={name} />
         <span>
-          {isSelf ? words.value.chats.you : <PersonName session={session} name={name} />}
+          {isSelf ? translations.value.chats.you : <PersonName session={session} name={name} />}
           {isAdmin && <small class="role">{labels.admin}</small>}
         </span>
       </span>

@@ -7,7 +7,7 @@ import {
   memberRights,
   type RoleChange,
 } from '../../../library/browser.js'
-import { groupAdminWords } from '../i18n/group-admin-words.js'
+import { groupAdminTranslations } from '../i18n/group-admin-words.js'
 import { ConfirmButton } from './confirm-button.js'
 import { listText, restrictedActions } from './titles.js'
 
@@ -20,7 +20,7 @@ interface GroupPermissionsProps {
 
 export function GroupPermissions(props: GroupPermissionsProps) {
   const { group, ownName } = props
-  const labels = groupAdminWords.value
+  const labels = groupAdminTranslations.value
   const { roles } = group
   const older = roles?.olderClients.filter((name) => name !== ownName) ?? []
   return (
@@ -46,7 +46,7 @@ export function GroupPermissions(props: GroupPermissionsProps) {
 }
 
 function WithoutAdmins({ group, ownName, isBusy, onChange }: GroupPermissionsProps) {
-  const labels = groupAdminWords.value
+  const labels = groupAdminTranslations.value
   return (
     <>
       <p>{labels.none}</p>
@@ -67,7 +67,7 @@ function WithoutAdmins({ group, ownName, isBusy, onChange }: GroupPermissionsPro
 
 function RightChoices(props: GroupPermissionsProps & { readonly rights: readonly MemberRight[] }) {
   const { rights, isBusy, onChange } = props
-  const labels = groupAdminWords.value
+  const labels = groupAdminTranslations.value
   // The checkboxes show the user's choice until the group has accepted or refused it.
   const [chosen, setChosen] = useState<readonly MemberRight[] | undefined>(undefined)
   const toggle = async (right: MemberRight) => {

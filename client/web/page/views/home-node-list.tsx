@@ -2,14 +2,14 @@
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { type HomeNode, inputLimits, type Rookery } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { byOwner } from './by-owner.js'
+import { runAsOwner } from './by-owner.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
 export function HomeNodeList({ session: { account } }: { readonly session: Session }) {
-  const said = words.value.homes
+  const labels = translations.value.homes
   const [nodes, setNodes] = useState<readonly HomeNode[] | undefined>(undefined)
   const task = useTask()
   const { run } = task
@@ -17,7 +17,7 @@ export function HomeNodeList({ session: { account } }: { readonly session: Sessi
     (work: (nodes: Rookery['homeNodes']) => Promise<unknown>) =>
       run(async () => {
         const { homeNodes } = await account.online()
-        await byOwner(() => work(homeNodes))
+        await runAsOwner(() => work(homeNodes))
         setNodes(await homeNodes.list())
       }),
     [account, run],
@@ -31,7 +31,7 @@ export function HomeNodeList({ session: { account } }: { readonly session: Sessi
         {nodes?.map(({ node, answers }) => (
           <li key={bytesToHex(node)}>
             <span>
-              {bytesToHex(node.subarray(0, 4))}: {answers ? said.answers : said.silent}
+              {bytesToHex(node.subarray(0, 4))}: {answers ? labels.answers : labels.silent}
             </span>
             <span class="buttons">
               <button
@@ -39,7 +39,7 @@ export function HomeNodeList({ session: { account } }: { readonly session: Sessi
                 disabled={task.isRunning}
                 onClick={() => change((all) => all.move(node))}
               >
-                {said.move}
+                {labels.move}
               </button>
               {nodes.length > 1 && (
                 <button
@@ -47,7 +47,7 @@ export function HomeNodeList({ session: { account } }: { readonly session: Sessi
                   disabled={task.isRunning}
                   onClick={() => change((all) => all.remove(node))}
                 >
-                  {said.remove}
+                  {labels.remove}
                 </button>
               )}
             </span>
@@ -55,10 +55,10 @@ export function HomeNodeList({ session: { account } }: { readonly session: Sessi
         ))}
       </ul>
       <Problem text={task.problem} />
-      {task.isRunning && <p role="status">{said.asking}</p>}
+      {task.isRunning && <p role="status">{labels.asking}</p>}
       {nodes !== undefined && nodes.length < inputLimits.homeNodesMax && (
         <button type="button" disabled={task.isRunning} onClick={() => change((all) => all.add())}>
-          {said.add}
+          {labels.add}
         </button>
       )}
     </>

@@ -3,7 +3,7 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import { ClientError, type Joining, previewGroupLink } from '../../../library/browser.js'
-import { groupLinkWords } from '../i18n/group-link-words.js'
+import { groupLinkTranslations } from '../i18n/group-link-words.js'
 import type { Session } from '../page.js'
 import { Icon } from './icon.js'
 import { Modal } from './modal.js'
@@ -23,24 +23,24 @@ interface JoinGroupProps {
 }
 
 export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
-  const said = groupLinkWords.value
+  const labels = groupLinkTranslations.value
   const { account, chats } = session
   const task = useTask()
-  const meant = previewGroupLink(session.invite.federationId, link)
+  const parsedLink = previewGroupLink(session.invite.federationId, link)
   const [joining, setJoining] = useState<Joining | undefined>(undefined)
-  const isMeant = ({ key }: Joining) => key === meant?.joiningKey
+  const isForThisLink = ({ key }: Joining) => key === parsedLink?.joiningKey
   useEffect(() => {
     const read = async () => {
-      setJoining((await (await account.rookery()).groups.joining()).find(isMeant))
+      setJoining((await (await account.rookery()).groups.joining()).find(isForThisLink))
     }
     void read().catch(() => {})
     return account.onEvent((event) => {
-      if (event.kind === 'joining-changed' && isMeant(event.joining)) setJoining(event.joining)
+      if (event.kind === 'joining-changed' && isForThisLink(event.joining)) setJoining(event.joining)
     })
   }, [link])
   const group = chats.ordered.value.find(({ conversation: { key, kind, standing } }) => {
-    if (meant === undefined || kind !== 'group' || standing !== 'open') return false
-    return meant.leadsTo(key)
+    if (parsedLink === undefined || kind !== 'group' || standing !== 'open') return false
+    return parsedLink.leadsTo(key)
   })
   useEffect(() => {
     if (group !== undefined) onOpen(group.conversation.key)
@@ -49,34 +49,34 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
     const { groups } = await account.online()
     const { joining: asked } = await groups.join(link).catch((error: unknown) => {
       // None of the members named in the link is registered any more.
-      const isOver = error instanceof ClientError && error.code === 'unknown-name'
-      throw isOver ? new Error(said.states.withdrawn, { cause: error }) : error
+      const isLinkDead = error instanceof ClientError && error.code === 'unknown-name'
+      throw isLinkDead ? new Error(labels.states.withdrawn, { cause: error }) : error
     })
     setJoining(asked)
   }
-  if (meant === undefined) {
+  if (parsedLink === undefined) {
     return (
-      <Modal title={said.title} onClose={onClose}>
-        <p role="alert">{said.broken}</p>
+      <Modal title={labels.title} onClose={onClose}>
+        <p role="alert">{labels.broken}</p>
       </Modal>
     )
   }
   const own = account.name.value
   const isOld = joining?.state === 'asked' && joining.askedAtMs < Date.now() - askAgainMs
-  const isToAsk = joining === undefined || joining.state === 'unanswered' || isOld
-  const names = meant.names.filter((name) => name !== own).join(', ')
+  const canAsk = joining === undefined || joining.state === 'unanswered' || isOld
+  const names = parsedLink.names.filter((name) => name !== own).join(', ')
   return (
-    <Modal title={said.join(meant.title)} onClose={onClose}>
-      <p role="status">{joining === undefined ? said.whom(names) : said.states[joining.state]}</p>
+    <Modal title={labels.join(parsedLink.title)} onClose={onClose}>
+      <p role="status">{joining === undefined ? labels.whom(names) : labels.states[joining.state]}</p>
       <Problem text={task.problem} />
-      {isToAsk && (
+      {canAsk && (
         <button
           type="button"
           class="primary"
           disabled={task.isRunning}
           onClick={() => task.run(ask)}
         >
-          {joining === undefined ? said.ask : said.askAgain}
+          {joining === undefined ? labels.ask : labels.askAgain}
         </button>
       )}
     </Modal>
@@ -84,8 +84,8 @@ export function JoinGroup({ session, link, onClose, onOpen }: JoinGroupProps) {
 }
 
 /** Lists the user's pending join requests, in the dialog for a new chat. */
-export function JoiningList({ session }: { readonly session: Session }) {
-  const said = groupLinkWords.value
+export function OwnJoinRequests({ session }: { readonly session: Session }) {
+  const labels = groupLinkTranslations.value
   const { account } = session
   const task = useTask()
   const [all, setAll] = useState<readonly Joining[]>([])
@@ -101,19 +101,19 @@ export function JoiningList({ session }: { readonly session: Session }) {
     })
   return (
     <section>
-      <h3>{said.waiting}</h3>
+      <h3>{labels.waiting}</h3>
       <ul class="members">
         {all.map(({ key, title, state }) => (
           <li key={key}>
             <span>
               {title}
-              {state !== 'asked' && <small> {said.states[state]}</small>}
+              {state !== 'asked' && <small> {labels.states[state]}</small>}
             </span>
             <button
               type="button"
               class="icon"
-              aria-label={said.forget(title)}
-              title={said.forget(title)}
+              aria-label={labels.forget(title)}
+              title={labels.forget(title)}
               onClick={() => forget(key)}
             >
               <Icon name="close" />

@@ -1,71 +1,71 @@
 /** Shows the join requests of people who have the group's link, with buttons to approve or ignore them. */
 import type { Conversation, Knocking } from '../../../library/browser.js'
-import { groupLinkWords } from '../i18n/group-link-words.js'
+import { groupLinkTranslations } from '../i18n/group-link-words.js'
 import type { Session } from '../page.js'
-import { LikenessWarning } from './likeness-warning.js'
+import { LookAlikeWarning } from './likeness-warning.js'
 import { Problem } from './problem.js'
-import { useLikenesses } from './use-likenesses.js'
+import { useLookAlikeWarnings } from './use-likenesses.js'
 import { useTask } from './use-task.js'
 
 /** The number of requests shown at once, to leave space for messages. Further ones appear as these are answered. */
 const shownMax = 2
 
-interface KnocksProps {
+interface JoinRequestsProps {
   readonly session: Session
   readonly group: Conversation
 }
 
-export function Knocks({ session, group }: KnocksProps) {
-  const said = groupLinkWords.value
+export function JoinRequests({ session, group }: JoinRequestsProps) {
+  const labels = groupLinkTranslations.value
   const { knocks = [] } = group
-  const left = knocks.length - shownMax
+  const hiddenCount = knocks.length - shownMax
   return (
-    <section aria-label={said.knocks}>
-      {knocks.slice(0, shownMax).map((one) => (
-        <Knock key={one.name} session={session} group={group.key} knocking={one} />
+    <section aria-label={labels.knocks}>
+      {knocks.slice(0, shownMax).map((request) => (
+        <JoinRequestRow key={request.name} session={session} group={group.key} knocking={request} />
       ))}
-      {left > 0 && <p class="notice">{said.more(left)}</p>}
+      {hiddenCount > 0 && <p class="notice">{labels.more(hiddenCount)}</p>}
     </section>
   )
 }
 
-interface KnockProps {
+interface JoinRequestRowProps {
   readonly session: Session
   readonly group: string
   readonly knocking: Knocking
 }
 
-function Knock({ session, group, knocking: { name, isComing } }: KnockProps) {
-  const said = groupLinkWords.value
+function JoinRequestRow({ session, group, knocking: { name, isComing } }: JoinRequestRowProps) {
+  const labels = groupLinkTranslations.value
   const { account, chats } = session
   const task = useTask()
-  const likenesses = useLikenesses(chats)
-  const letIn = async () => {
-    if (likenesses.areHeeded([name])) await (await account.online()).groups.letIn(group, name)
+  const lookAlikes = useLookAlikeWarnings(chats)
+  const approve = async () => {
+    if (lookAlikes.confirmNames([name])) await (await account.online()).groups.letIn(group, name)
   }
-  const turnAway = async () => (await account.speaking()).groups.turnAway(group, name)
+  const ignore = async () => (await account.speaking()).groups.turnAway(group, name)
   if (isComing) {
     return (
       <p class="notice" role="status">
-        {said.comes(name)}
+        {labels.comes(name)}
       </p>
     )
   }
   return (
     <div class="notice">
-      <p role="status">{said.asks(name)}</p>
+      <p role="status">{labels.asks(name)}</p>
       <button
         type="button"
         class="primary"
         disabled={task.isRunning}
-        onClick={() => task.run(letIn)}
+        onClick={() => task.run(approve)}
       >
-        {said.letIn}
+        {labels.letIn}
       </button>
-      <button type="button" disabled={task.isRunning} onClick={() => task.run(turnAway)}>
-        {said.notNow}
+      <button type="button" disabled={task.isRunning} onClick={() => task.run(ignore)}>
+        {labels.notNow}
       </button>
-      <LikenessWarning likenesses={likenesses} />
+      <LookAlikeWarning likenesses={lookAlikes} />
       <Problem text={task.problem} />
     </div>
   )

@@ -10,13 +10,13 @@ import { Problem } from './problem.js'
  * @param load Imports the module and returns the component.
  * @param Fallback Is rendered until the component has loaded. Without it, only a load error is shown.
  */
-export function later<Props extends object>(
+export function lazyComponent<Props extends object>(
   load: () => Promise<FunctionComponent<Props>>,
-  Meanwhile?: FunctionComponent<Props>,
+  Fallback?: FunctionComponent<Props>,
 ): FunctionComponent<Props> {
   const loaded = signal<FunctionComponent<Props> | undefined>(undefined)
   const problem = signal<string | undefined>(undefined)
-  const fetchPart = async () => {
+  const loadComponent = async () => {
     try {
       loaded.value = await load()
       problem.value = undefined
@@ -26,10 +26,10 @@ export function later<Props extends object>(
   }
   return function Later(props: Props) {
     useEffect(() => {
-      if (loaded.peek() === undefined) void fetchPart()
+      if (loaded.peek() === undefined) void loadComponent()
     }, [])
-    const Part = loaded.value
-    if (Part !== undefined) return <Part {...props} />
-    return Meanwhile === undefined ? <Problem text={problem.value} /> : <Meanwhile {...props} />
+    const Component = loaded.value
+    if (Component !== undefined) return <Component {...props} />
+    return Fallback === undefined ? <Problem text={problem.value} /> : <Fallback {...props} />
   }
 }

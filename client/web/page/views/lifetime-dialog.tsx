@@ -3,10 +3,10 @@
  * it.
  */
 import { isAllowedTo } from '../../../library/browser.js'
-import { groupAdminWords } from '../i18n/group-admin-words.js'
-import { words } from '../i18n/words.js'
+import { groupAdminTranslations } from '../i18n/group-admin-words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { submitted } from './form.js'
+import { submitHandler } from './form.js'
 import { Modal } from './modal.js'
 import { Problem } from './problem.js'
 import { durationText } from './titles.js'
@@ -23,21 +23,21 @@ interface LifetimeDialogProps {
 }
 
 export function LifetimeDialog({ session, conversation: key, onClose }: LifetimeDialogProps) {
-  const { lifetime, notes, talk } = words.value
+  const { lifetime, notes, talk } = translations.value
   const { account, chats } = session
   const task = useTask()
-  const facts = chats.byKey.value.get(key)?.conversation
-  if (facts === undefined) return null
-  if (!isAllowedTo(facts, account.name.value ?? '', 'timer')) {
+  const info = chats.byKey.value.get(key)?.conversation
+  if (info === undefined) return null
+  if (!isAllowedTo(info, account.name.value ?? '', 'timer')) {
     return (
       <Modal title={lifetime.title} onClose={onClose}>
-        <p>{notes.lifetimeIs(facts.lifetimeMs > 0 ? durationText(facts.lifetimeMs) : undefined)}</p>
-        <p>{groupAdminWords.value.onlyAdmins(notes.actions.timer)}</p>
+        <p>{notes.lifetimeIs(info.lifetimeMs > 0 ? durationText(info.lifetimeMs) : undefined)}</p>
+        <p>{groupAdminTranslations.value.onlyAdmins(notes.actions.timer)}</p>
       </Modal>
     )
   }
   // The current lifetime is included, because other clients can set values that are not among the choices.
-  const all = [...new Set([...choicesMs, facts.lifetimeMs])].sort((a, b) => a - b)
+  const all = [...new Set([...choicesMs, info.lifetimeMs])].sort((a, b) => a - b)
   const save = async (chosen = '0') => {
     const isDone = await task.run(async () => {
       await (await account.speaking()).setLifetime(key, Number(chosen))
@@ -47,7 +47,7 @@ export function LifetimeDialog({ session, conversation: key, onClose }: Lifetime
   return (
     <Modal title={lifetime.title} onClose={onClose}>
       <p>{lifetime.text}</p>
-      <form onSubmit={submitted(({ chosen }) => save(chosen))}>
+      <form onSubmit={submitHandler(({ chosen }) => save(chosen))}>
         <fieldset aria-label={lifetime.title}>
           {all.map((ms) => (
             <label key={ms} class="check">
@@ -55,7 +55,7 @@ export function LifetimeDialog({ session, conversation: key, onClose }: Lifetime
                 type="radio"
                 name="chosen"
                 value={ms}
-                defaultChecked={ms === facts.lifetimeMs}
+                defaultChecked={ms === info.lifetimeMs}
               />
               {ms === 0 ? lifetime.off : durationText(ms)}
             </label>

@@ -1,15 +1,15 @@
-import { words } from '../i18n/words.js'
-import type { Likenesses } from './use-likenesses.js'
+import { translations } from '../i18n/words.js'
+import type { LookAlikeWarnings } from './use-likenesses.js'
 
 /** Warns about look-alike names. It appears above the button, which proceeds when the user presses it again. */
-export function LikenessWarning({ likenesses: { shown } }: { readonly likenesses: Likenesses }) {
+export function LookAlikeWarning({ likenesses: { shown } }: { readonly likenesses: LookAlikeWarnings }) {
   if (shown.length === 0) return null
   return (
     <div role="alert">
-      {shown.map((sentence) => (
-        <p key={sentence}>{sentence}</p>
+      {shown.map((warning) => (
+        <p key={warning}>{warning}</p>
       ))}
-      <p>{words.value.group.alikeAgain}</p>
+      <p>{translations.value.group.alikeAgain}</p>
     </div>
   )
 }

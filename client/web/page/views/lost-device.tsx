@@ -1,11 +1,11 @@
 /** The form for a lost or stolen device: it gives the name a new owner key and removes all other devices. */
 import { useEffect, useState } from 'preact/hooks'
 import type { Device, LossOptions } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
-import { WordsOpener } from './words-opener.js'
+import { RecoverName } from './words-opener.js'
 
 interface LostDeviceProps {
   readonly session: Session
@@ -14,27 +14,27 @@ interface LostDeviceProps {
 }
 
 export function LostDevice({ session, onDropped }: LostDeviceProps) {
-  const { loss, restoring } = words.value
-  const { account, keeping } = session
+  const { loss, restoring } = translations.value
+  const { account, reminders: keeping } = session
   const [isOwner, setOwner] = useState(true)
   const [isDone, setDone] = useState(false)
   const task = useTask()
   useEffect(() => {
-    void keeping.words().then((own) => setOwner(own !== undefined))
+    void keeping.words().then((phrase) => setOwner(phrase !== undefined))
   }, [keeping])
-  const drop = (options: LossOptions) =>
+  const removeOtherDevices = (options: LossOptions) =>
     task.run(async () => {
       onDropped(await (await account.online()).devices.lost(options))
-      await keeping.keyReplaced()
+      await keeping.recordKeyReplaced()
       setOwner(true)
       setDone(true)
     })
-  const open = (form: HTMLFormElement) => {
-    if (isOwner) return drop({})
-    const typed = new FormData(form)
-    const backup = typed.get('file')
-    const passphrase = String(typed.get('passphrase'))
-    return backup instanceof File ? drop({ backup, passphrase }) : undefined
+  const submit = (form: HTMLFormElement) => {
+    if (isOwner) return removeOtherDevices({})
+    const formData = new FormData(form)
+    const backup = formData.get('file')
+    const passphrase = String(formData.get('passphrase'))
+    return backup instanceof File ? removeOtherDevices({ backup, passphrase }) : undefined
   }
   return (
     <details>
@@ -42,7 +42,7 @@ export function LostDevice({ session, onDropped }: LostDeviceProps) {
       <form
         onSubmit={(event) => {
           event.preventDefault()
-          void open(event.currentTarget)
+          void submit(event.currentTarget)
         }}
       >
         <p>{loss.text}</p>
@@ -69,7 +69,7 @@ export function LostDevice({ session, onDropped }: LostDeviceProps) {
           {loss.drop}
         </button>
       </form>
-      {!isOwner && <WordsOpener session={session} name={account.name.value} />}
+      {!isOwner && <RecoverName session={session} name={account.name.value} />}
     </details>
   )
 }

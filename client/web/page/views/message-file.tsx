@@ -6,14 +6,14 @@ import type { RefObject } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { AttachedFile, Message } from '../../../library/browser.js'
 import { FileName } from './file-name.js'
-import { later } from './later.js'
+import { lazyComponent } from './later.js'
 import { PictureFrame } from './picture-frame.js'
 import { isVoice } from './said-text.js'
 import type { MessageActions } from './use-message-actions.js'
 
-const ShownPicture = later(async () => (await import('./shown-file.js')).ShownPicture)
-const FileButton = later(async () => (await import('./shown-file.js')).FileButton)
-const Voice = later(async () => (await import('./shown-file.js')).Voice)
+const PictureAttachment = lazyComponent(async () => (await import('./shown-file.js')).PictureAttachment)
+const FileButton = lazyComponent(async () => (await import('./shown-file.js')).FileButton)
+const VoiceAttachment = lazyComponent(async () => (await import('./shown-file.js')).VoiceAttachment)
 
 interface MessageFileProps {
   readonly message: Message
@@ -31,7 +31,7 @@ export function MessageFile({ message, file, isAccepted, actions }: MessageFileP
   if (type.startsWith('image/')) {
     return (
       <PictureFrame frame={frame} id={message.key} preview={preview} width={width} height={height}>
-        <ShownPicture
+        <PictureAttachment
           message={message}
           file={file}
           isAccepted={isAccepted}
@@ -44,7 +44,7 @@ export function MessageFile({ message, file, isAccepted, actions }: MessageFileP
   if (isVoice(file)) {
     return (
       <div class="attached">
-        <Voice message={message} file={file} files={files} />
+        <VoiceAttachment message={message} file={file} files={files} />
       </div>
     )
   }

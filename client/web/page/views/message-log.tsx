@@ -8,27 +8,27 @@ import {
   shownAtMs,
 } from '../../../library/browser.js'
 import type { OpenChat } from '../account/open-chat.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { isSameDay } from '../today.js'
 import { Icon } from './icon.js'
-import { later } from './later.js'
+import { lazyComponent } from './later.js'
 import { MessageRow } from './message-row.js'
 import { dayText } from './titles.js'
-import { unsavedIn } from './unsaved-messages.js'
+import { unsavedMessagesIn } from './unsaved-messages.js'
 import { UnsentFileRows } from './unsent-file-rows.js'
-import { useDrawnRows } from './use-drawn-rows.js'
-import { useLogView } from './use-log-view.js'
+import { useRenderedRows } from './use-drawn-rows.js'
+import { useLogScroll } from './use-log-view.js'
 import { useLongPress } from './use-long-press.js'
 import { useMessageActions } from './use-message-actions.js'
-import type { Writing } from './writing.js'
+import type { ComposerState } from './writing.js'
 
-const MessageMenu = later(async () => (await import('./message-menu.js')).MessageMenu)
+const MessageMenu = lazyComponent(async () => (await import('./message-menu.js')).MessageMenu)
 
 /** Consecutive messages from one sender within this time are grouped. */
-const togetherMs = 300_000
+const groupingWindowMs = 300_000
 /** Earlier messages are loaded when fewer than this many screen heights remain above the viewport. */
-const aheadScreens = 2
+const preloadScreens = 2
 
 interface MessageLogProps {
   readonly session: Session
@@ -36,7 +36,7 @@ interface MessageLogProps {
   readonly at: number | undefined
   readonly facts: Facts | undefined
   readonly title: string
-  readonly writing: Writing
+  readonly writing: ComposerState
   /** Whether the user can write in this conversation. */
   readonly isWritable: boolean
   /** Whether the user has accepted this conversation, and so can react to messages. */
@@ -45,16 +45,16 @@ interface MessageLogProps {
 
 export function MessageLog(props: MessageLogProps) {
   const { session, open, at, facts, title, writing, isWritable, isAccepted } = props
-  const { talk } = words.value
+  const { talk } = translations.value
   const { account, chats, edits, profiles } = session
   const ownName = account.name.value ?? ''
   const log = useRef<HTMLDivElement>(null)
-  const rows = useDrawnRows(log, open)
+  const rows = useRenderedRows(log, open)
   const saved = rows.drawn
   const hasMoreBelow = open.hasNewer.value || rows.isCut
-  const unsaved = hasMoreBelow ? [] : unsavedIn(session, open.key, saved)
+  const unsaved = hasMoreBelow ? [] : unsavedMessagesIn(session, open.key, saved)
   const messages = [...saved, ...unsaved.map(({ message }) => message)]
-  const view = useLogView(log, {
+  const view = useLogScroll(log, {
     newest: rows.isCut ? open.messages.value.at(-1) : messages.at(-1),
     saved,
     written: writing.written.value,
@@ -68,25 +68,25 @@ export function MessageLog(props: MessageLogProps) {
     const found = open.messages.peek().find(({ place }) => place === at)
     document.getElementById(`message-${found?.key}`)?.scrollIntoView({ block: 'center' })
   }, [at, open, open.isRead.value])
-  useReading(session, saved)
-  const isReadingOlder = useRef(false)
-  const readOlder = async () => {
-    if (isReadingOlder.current) return
-    isReadingOlder.current = true
+  useMarkAsRead(session, saved)
+  const isLoadingOlder = useRef(false)
+  const loadOlder = async () => {
+    if (isLoadingOlder.current) return
+    isLoadingOlder.current = true
     await open.older()
-    isReadingOlder.current = false
+    isLoadingOlder.current = false
   }
   const onScroll = () => {
     view.onScroll()
     rows.onScroll()
     const { scrollTop = 0, clientHeight = 0 } = log.current ?? {}
     // Loads earlier messages before the user reaches the top, so that scrolling does not stall.
-    if (open.hasOlder.value && scrollTop < aheadScreens * clientHeight) void readOlder()
+    if (open.hasOlder.value && scrollTop < preloadScreens * clientHeight) void loadOlder()
   }
   const byId = new Map(messages.map((message) => [message.id, message]))
-  const answeredBy = ({ replyTo }: Message) =>
+  const replyTargetOf = ({ replyTo }: Message) =>
     replyTo === undefined ? undefined : byId.get(replyTo)
-  const { actions, menu, problem } = useMessageActions(session, writing, log, unsaved, answeredBy)
+  const { actions, menu, problem } = useMessageActions(session, writing, log, unsaved, replyTargetOf)
   const isChangeable = (message: Message) => isAccepted && saved.includes(message)
   useLongPress(log, (pressed) => {
     const row = pressed.closest('.message')
@@ -95,9 +95,9 @@ export function MessageLog(props: MessageLogProps) {
     if (row === null || message === undefined || pressed.closest('.text a')) return undefined
     return () => actions.current.show(message, row, 'all')
   })
-  const shown = messages.find(({ key, kind }) => key === menu.value?.key && kind === 'text')
+  const menuMessage = messages.find(({ key, kind }) => key === menu.value?.key && kind === 'text')
   // The jump button has a text label only if newer messages exist. Otherwise it is small, to leave space for reading.
-  const isNamed = open.hasNewer.value || view.news > 0
+  const hasJumpLabel = open.hasNewer.value || view.news > 0
   return (
     <>
       <div
@@ -110,18 +110,18 @@ export function MessageLog(props: MessageLogProps) {
         onScroll={onScroll}
       >
         {open.hasOlder.value ? (
-          <button type="button" class="link earlier" onClick={readOlder}>
+          <button type="button" class="link earlier" onClick={loadOlder}>
             {talk.earlier}
           </button>
         ) : (
-          open.isRead.value && <p class="note">{beginning(facts, account.name.value, title)}</p>
+          open.isRead.value && <p class="note">{conversationStartText(facts, account.name.value, title)}</p>
         )}
         <ol>
           {/* The list is flat: nested arrays match by index, so loading earlier messages would recreate all rows. */}
           {messages.flatMap((message, i) => {
-            const former = messages[i - 1]
+            const previous = messages[i - 1]
             const isNewDay =
-              former === undefined || !isSameDay(shownAtMs(former), shownAtMs(message))
+              previous === undefined || !isSameDay(shownAtMs(previous), shownAtMs(message))
             return [
               isNewDay && (
                 <li key={`day ${message.key}`} class="day">
@@ -133,8 +133,8 @@ export function MessageLog(props: MessageLogProps) {
                 message={message}
                 ownName={ownName}
                 called={profiles.byName.value.get(message.sender)?.displayName}
-                answered={answeredBy(message)}
-                isNext={!isNewDay && isTogether(former, message)}
+                answered={replyTargetOf(message)}
+                isContinuation={!isNewDay && isSameMessageGroup(previous, message)}
                 isLast={!hasMoreBelow && i === messages.length - 1}
                 isGroup={!open.key.startsWith('@')}
                 isFound={message.place === at}
@@ -153,31 +153,31 @@ export function MessageLog(props: MessageLogProps) {
         {(hasMoreBelow || view.isAway) && (
           <button
             type="button"
-            class={isNamed ? 'newest' : 'newest small'}
-            aria-label={isNamed ? undefined : talk.newest}
-            title={isNamed ? undefined : talk.newest}
+            class={hasJumpLabel ? 'newest' : 'newest small'}
+            aria-label={hasJumpLabel ? undefined : talk.newest}
+            title={hasJumpLabel ? undefined : talk.newest}
             onClick={async () => {
               if (open.hasNewer.value) await open.newest()
               rows.toEnd()
               view.toEnd()
             }}
           >
-            {isNamed && (view.news > 0 ? talk.news(view.news) : talk.newest)}
+            {hasJumpLabel && (view.news > 0 ? talk.news(view.news) : talk.newest)}
             <span aria-hidden="true"> ↓</span>
           </button>
         )}
-        <span class="spoken">{chats.isRead.value ? '' : words.value.opening}</span>
+        <span class="spoken">{chats.isRead.value ? '' : translations.value.opening}</span>
       </div>
       <ActionProblem problem={problem} />
-      {menu.value !== undefined && shown !== undefined && (
+      {menu.value !== undefined && menuMessage !== undefined && (
         <MessageMenu
-          key={shown.key}
-          message={shown}
+          key={menuMessage.key}
+          message={menuMessage}
           ownName={ownName}
           spot={menu.value.spot}
-          isShort={menu.value.isShort}
+          isReactionsOnly={menu.value.isReactionsOnly}
           isWritable={isWritable}
-          isChangeable={isChangeable(shown)}
+          isChangeable={isChangeable(menuMessage)}
           isAdmin={isAdminOf(facts, ownName)}
           actions={actions.current}
           onClose={() => {
@@ -198,7 +198,7 @@ function ActionProblem({ problem }: { readonly problem: Signal<string | undefine
       <button
         type="button"
         class="icon"
-        aria-label={words.value.close}
+        aria-label={translations.value.close}
         onClick={() => {
           problem.value = undefined
         }}
@@ -209,22 +209,22 @@ function ActionProblem({ problem }: { readonly problem: Signal<string | undefine
   )
 }
 
-function beginning(facts: Facts | undefined, ownName: string | undefined, title: string): string {
-  const { talk } = words.value
+function conversationStartText(facts: Facts | undefined, ownName: string | undefined, title: string): string {
+  const { talk } = translations.value
   if (facts?.kind !== 'group') return talk.begun(title)
   return facts.creator === ownName ? '' : talk.begunGroup
 }
 
-function isTogether(former: Message | undefined, message: Message): boolean {
+function isSameMessageGroup(previous: Message | undefined, message: Message): boolean {
   return (
-    former?.kind === 'text' &&
-    former.sender === message.sender &&
-    shownAtMs(message) - shownAtMs(former) < togetherMs
+    previous?.kind === 'text' &&
+    previous.sender === message.sender &&
+    shownAtMs(message) - shownAtMs(previous) < groupingWindowMs
   )
 }
 
 /** Marks the rendered messages as read while the page is visible. */
-function useReading({ chats }: Session, messages: readonly Message[]): void {
+function useMarkAsRead({ chats }: Session, messages: readonly Message[]): void {
   const marked = useRef(new Set<string>())
   useEffect(() => {
     const mark = () => {

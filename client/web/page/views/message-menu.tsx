@@ -2,12 +2,12 @@
 import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
 import { type Message, readOpenPoll } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { EmojiButtons } from './emoji-picker.js'
 import { Icon } from './icon.js'
-import { namesText, reactionGroups } from './reactions.js'
-import { saidText } from './said-text.js'
-import { Sheet, type Spot } from './sheet.js'
+import { reactorNamesText, groupReactions } from './reactions.js'
+import { messageSummary } from './said-text.js'
+import { Sheet, type AnchorRect } from './sheet.js'
 import type { MessageActions } from './use-message-actions.js'
 
 /** The most commonly used reactions. */
@@ -19,9 +19,9 @@ const excerptLength = 80
 export interface MessageMenuProps {
   readonly message: Message
   readonly ownName: string
-  readonly spot: Spot
+  readonly spot: AnchorRect
   /** Whether to show only the reactions. */
-  readonly isShort: boolean
+  readonly isReactionsOnly: boolean
   readonly isWritable: boolean
   readonly isChangeable: boolean
   /** Whether the user is an admin of the group, and so can delete the messages of others. */
@@ -31,18 +31,18 @@ export interface MessageMenuProps {
 }
 
 export function MessageMenu(props: MessageMenuProps) {
-  const { message, ownName, spot, isShort, isWritable, isChangeable, actions, onClose } = props
-  const { talk } = words.value
+  const { message, ownName, spot, isReactionsOnly: isShort, isWritable, isChangeable, actions, onClose } = props
+  const { talk } = translations.value
   const dialog = useRef<HTMLDialogElement>(null)
   const view = useSignal<'actions' | 'emoji' | 'delete'>('actions')
   const isOwn = message.direction === 'out'
   /** Closes the menu before running the action, so that focus first returns to where it was. */
-  const act = (action: () => void) => {
+  const closeAndRun = (action: () => void) => {
     dialog.current?.close()
     action()
   }
-  const ours = message.reactions?.find(({ name }) => name === ownName)?.emoji
-  const react = (emoji: string) => act(() => actions.react(message, emoji === ours ? '' : emoji))
+  const ownReaction = message.reactions?.find(({ name }) => name === ownName)?.emoji
+  const react = (emoji: string) => closeAndRun(() => actions.react(message, emoji === ownReaction ? '' : emoji))
   return (
     <Sheet dialog={dialog} label={talk.tools} spot={spot} view={view.value} onClose={onClose}>
       {view.value === 'emoji' && (
@@ -53,7 +53,7 @@ export function MessageMenu(props: MessageMenuProps) {
       {view.value === 'delete' && (
         <div class="question">
           <h2>{talk.deleteTitle}</h2>
-          <p class="reacted">{saidText(message).slice(0, excerptLength)}</p>
+          <p class="reacted">{messageSummary(message).slice(0, excerptLength)}</p>
           <p>{isOwn ? talk.deleteText : talk.deleteAsAdminText(message.sender)}</p>
           <p class="buttons">
             <button type="button" onClick={() => dialog.current?.close()}>
@@ -62,7 +62,7 @@ export function MessageMenu(props: MessageMenuProps) {
             <button
               type="button"
               class="danger"
-              onClick={() => act(() => actions.deleteForAll(message))}
+              onClick={() => closeAndRun(() => actions.deleteForAll(message))}
             >
               {talk.deleteForAll}
             </button>
@@ -76,7 +76,7 @@ export function MessageMenu(props: MessageMenuProps) {
             <button
               type="button"
               key={emoji}
-              aria-pressed={emoji === ours}
+              aria-pressed={emoji === ownReaction}
               onClick={() => react(emoji)}
             >
               {emoji}
@@ -96,14 +96,14 @@ export function MessageMenu(props: MessageMenuProps) {
       )}
       {view.value === 'actions' && !isShort && (
         <>
-          <Who message={message} ownName={ownName} />
+          <ReactionList message={message} ownName={ownName} />
           {/* On a phone, this is the only place where part of the text can be selected. */}
           <p class="whole" dir="auto">
             {message.text}
           </p>
-          {message.isBrought && <p class="hint">{words.value.bringing.brought(message.sender)}</p>}
+          {message.isBrought && <p class="hint">{translations.value.bringing.brought(message.sender)}</p>}
           {isWritable && (
-            <button type="button" class="item" onClick={() => act(() => actions.reply(message))}>
+            <button type="button" class="item" onClick={() => closeAndRun(() => actions.reply(message))}>
               <Icon name="reply" /> {talk.reply}
             </button>
           )}
@@ -111,13 +111,13 @@ export function MessageMenu(props: MessageMenuProps) {
             <button
               type="button"
               class="item"
-              onClick={() => act(() => navigator.clipboard.writeText(message.text))}
+              onClick={() => closeAndRun(() => navigator.clipboard.writeText(message.text))}
             >
               <Icon name="copy" /> {talk.copy}
             </button>
           )}
           {isOwn && isChangeable && (
-            <button type="button" class="item" onClick={() => act(() => actions.edit(message))}>
+            <button type="button" class="item" onClick={() => closeAndRun(() => actions.edit(message))}>
               <Icon name="edit" /> {talk.edit}
             </button>
           )}
@@ -139,14 +139,14 @@ export function MessageMenu(props: MessageMenuProps) {
 }
 
 /** Lists who has reacted, for users who cannot hover over a reaction. */
-function Who({ message, ownName }: Pick<MessageMenuProps, 'message' | 'ownName'>) {
+function ReactionList({ message, ownName }: Pick<MessageMenuProps, 'message' | 'ownName'>) {
   const { reactions = [] } = message
   if (reactions.length === 0) return null
   return (
     <ul class="reacted">
-      {reactionGroups(reactions, ownName).map((group) => (
+      {groupReactions(reactions, ownName).map((group) => (
         <li key={group.emoji}>
-          {group.emoji} {namesText(group)}
+          {group.emoji} {reactorNamesText(group)}
         </li>
       ))}
     </ul>

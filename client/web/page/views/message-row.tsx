@@ -9,18 +9,18 @@ import {
   shownAtMs,
 } from '../../../library/browser.js'
 import type { UnsavedEdit } from '../account/unsaved-edits.js'
-import { words } from '../i18n/words.js'
-import { pollLinkIn } from '../links.js'
-import { BothNames } from './avatar.js'
+import { translations } from '../i18n/words.js'
+import { findPollLink } from '../links.js'
+import { DisplayAndRegisteredName } from './avatar.js'
 import { Icon } from './icon.js'
 import { MessageFile } from './message-file.js'
-import { Deliveries, progressOf, stateMarks, stateText } from './message-state.js'
+import { Deliveries, deliveryProgressOf, stateIcons, stateText } from './message-state.js'
 import { MessageText } from './message-text.js'
-import { MessageTools } from './message-tools.js'
+import { MessageToolbar } from './message-tools.js'
 import { PollCard } from './poll-card.js'
 import { Reactions } from './reactions.js'
-import { saidText } from './said-text.js'
-import { momentText, noteText, timeText } from './titles.js'
+import { messageSummary } from './said-text.js'
+import { dateTimeText, systemMessageText, timeText } from './titles.js'
 import type { MessageActions } from './use-message-actions.js'
 
 interface MessageRowProps {
@@ -33,7 +33,7 @@ interface MessageRowProps {
   /** An edit of this message that has not been saved yet. */
   readonly edit: UnsavedEdit | undefined
   /** Whether this message closely follows one from the same sender. */
-  readonly isNext: boolean
+  readonly isContinuation: boolean
   readonly isLast: boolean
   readonly isGroup: boolean
   readonly isFound: boolean
@@ -48,24 +48,24 @@ interface MessageRowProps {
 }
 
 export function MessageRow(props: MessageRowProps) {
-  const { message, ownName, called, answered, edit, isNext, isLast, isGroup, isFound } = props
+  const { message, ownName, called, answered, edit, isContinuation: isNext, isLast, isGroup, isFound } = props
   const { isSaved, isWritable, isChangeable, actions } = props
-  const { talk, chats } = words.value
+  const { talk, chats } = translations.value
   const isDetailed = useSignal(false)
   const isHistoryOpen = useSignal(false)
-  if (message.kind === 'note') return <li class="note">{noteText(message, ownName)}</li>
+  if (message.kind === 'note') return <li class="note">{systemMessageText(message, ownName)}</li>
   const { direction, sender, isDoubtful, edited } = message
   const isOwn = direction === 'out'
   const text = edit?.text ?? message.text
   const poll = readOpenPoll(text)
-  const isPoll = poll !== undefined || pollLinkIn(text) !== undefined
+  const isPoll = poll !== undefined || findPollLink(text) !== undefined
   const { reactions = [] } = message
   const voters = poll === undefined ? [] : openPollVotes(poll, reactions).flat()
-  const progress = progressOf(message, edit)
+  const progress = deliveryProgressOf(message, edit)
   const { state } = progress
   const hasFailed = state === 'failed' || state === 'expired'
   // If the last message is withheld, the reason is shown automatically, because the sender is waiting for a reply.
-  const isExplained = hasFailed || isDetailed.value || (state === 'held' && isLast)
+  const showsDeliveries = hasFailed || isDetailed.value || (state === 'held' && isLast)
   const classes = ['message', direction, isNext && 'next', isFound && 'found'].filter(Boolean)
   const atMs = shownAtMs(message)
   const isBeingSaved = !(isSaved && edit === undefined) && !hasFailed
@@ -75,7 +75,7 @@ export function MessageRow(props: MessageRowProps) {
       <article aria-label={`${isOwn ? chats.you : sender}, ${timeText(atMs)}`}>
         {isGroup && !isOwn && !isNext && (
           <p class="sender">
-            <BothNames name={sender} called={called} />
+            <DisplayAndRegisteredName name={sender} called={called} />
           </p>
         )}
         {answered !== undefined && <Quote answered={answered} ownName={ownName} />}
@@ -117,13 +117,13 @@ export function MessageRow(props: MessageRowProps) {
               <button
                 type="button"
                 class={`state ${state}`}
-                aria-expanded={isExplained}
+                aria-expanded={showsDeliveries}
                 title={stateShown}
                 onClick={() => {
                   isDetailed.value = !isDetailed.value
                 }}
               >
-                <Icon name={stateMarks[state]} />
+                <Icon name={stateIcons[state]} />
                 <span class="spoken">{stateShown}</span>
               </button>
             )}
@@ -131,8 +131,8 @@ export function MessageRow(props: MessageRowProps) {
         </div>
         {isDoubtful && <p class="doubtful">{talk.doubtful}</p>}
         {message.isAfterRemoval && <p class="doubtful">{talk.afterRemoval}</p>}
-        {isHistoryOpen.value && edited !== undefined && <EarlierTexts edited={edited} />}
-        {isExplained && <Deliveries progress={progress} />}
+        {isHistoryOpen.value && edited !== undefined && <EditHistory edited={edited} />}
+        {showsDeliveries && <Deliveries progress={progress} />}
         {hasFailed && (
           <button type="button" class="link" onClick={() => actions.current?.retry(message)}>
             {talk.again}
@@ -151,7 +151,7 @@ export function MessageRow(props: MessageRowProps) {
           actions={actions}
         />
       </article>
-      <MessageTools
+      <MessageToolbar
         message={message}
         isWritable={isWritable}
         isChangeable={isChangeable}
@@ -164,23 +164,23 @@ export function MessageRow(props: MessageRowProps) {
 function Quote({ answered, ownName }: { readonly answered: Message; readonly ownName: string }) {
   const { direction, sender, kind } = answered
   // The quoted message was deleted, and a system message has replaced it.
-  if (kind === 'note') return <blockquote>{noteText(answered, ownName)}</blockquote>
+  if (kind === 'note') return <blockquote>{systemMessageText(answered, ownName)}</blockquote>
   return (
     <blockquote>
-      <strong>{direction === 'out' ? words.value.chats.you : sender}</strong>{' '}
-      {saidText(answered).slice(0, 200)}
+      <strong>{direction === 'out' ? translations.value.chats.you : sender}</strong>{' '}
+      {messageSummary(answered).slice(0, 200)}
     </blockquote>
   )
 }
 
-function EarlierTexts({ edited: { earlier } }: { readonly edited: EditedText }) {
-  const { talk } = words.value
+function EditHistory({ edited: { earlier } }: { readonly edited: EditedText }) {
+  const { talk } = translations.value
   return (
     <ol class="earlier-texts" aria-label={talk.earlierTexts}>
       {earlier.length === 0 && <li>{talk.noEarlierTexts}</li>}
       {earlier.map(({ text, atMs }) => (
         <li key={atMs}>
-          <time dateTime={new Date(atMs).toISOString()}>{momentText(atMs)}</time> {text}
+          <time dateTime={new Date(atMs).toISOString()}>{dateTimeText(atMs)}</time> {text}
         </li>
       ))}
     </ol>

@@ -1,28 +1,28 @@
 /** Renders the text of a message: URLs become links, and a long text is collapsed. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { words } from '../i18n/words.js'
-import { linkIn } from '../links.js'
+import { translations } from '../i18n/words.js'
+import { findChatLink } from '../links.js'
 
-const foldedLength = 1_200
-const foldedLines = 16
+const collapsedLength = 1_200
+const collapsedLines = 16
 /**
  * Matches a URL: `https://…`, or `www.…` with one more dot if it does not continue a word or address. Full-width
  * punctuation ends it, since Chinese and Japanese have no spaces after punctuation. So do emoji, and invisible
  * characters that could disguise an address.
  */
-const link =
+const urlPattern =
   /(?:https?:\/\/|(?<![\w@/.:-])www\.(?=[^\s.]+\.[^\s.]))[^\s<>"`\p{Emoji_Presentation}\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\u3000-\u3003\u3008-\u301f\uff01\uff08\uff09\uff0c\uff0e\uff1a\uff1b\uff1f\uff5e\uff61-\uff64]+/giu
 
 export function MessageText({ text }: { readonly text: string }) {
   const [isOpen, setOpen] = useState(false)
-  const { more, less } = words.value.talk
-  const short = shortened(text)
+  const { more, less } = translations.value.talk
+  const short = collapseText(text)
   const isLong = short.length < text.length
   return (
     <>
       <p class={isOnlyEmoji(text) ? 'text large' : 'text'} dir="auto">
-        {linked(isLong && !isOpen ? `${short}…` : text)}
+        {linkify(isLong && !isOpen ? `${short}…` : text)}
       </p>
       {isLong && (
         <button type="button" class="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
@@ -33,25 +33,25 @@ export function MessageText({ text }: { readonly text: string }) {
   )
 }
 
-function shortened(text: string): string {
+function collapseText(text: string): string {
   const lines = text.split('\n')
-  const few = lines.length > foldedLines ? lines.slice(0, foldedLines).join('\n') : text
-  if (few.length <= foldedLength) return few
+  const few = lines.length > collapsedLines ? lines.slice(0, collapsedLines).join('\n') : text
+  if (few.length <= collapsedLength) return few
   // Drops the last character, which may be half of a surrogate pair, and then prefers to cut at a space.
-  const cut = [...few.slice(0, foldedLength)].slice(0, -1).join('')
-  return cut.slice(0, Math.max(cut.lastIndexOf(' '), foldedLength / 2))
+  const cut = [...few.slice(0, collapsedLength)].slice(0, -1).join('')
+  return cut.slice(0, Math.max(cut.lastIndexOf(' '), collapsedLength / 2))
 }
 
-export function linked(text: string): (string | JSX.Element)[] {
+export function linkify(text: string): (string | JSX.Element)[] {
   const parts: (string | JSX.Element)[] = []
   let from = 0
-  for (const { 0: found, index } of text.matchAll(link)) {
-    const shown = withoutSentenceEnd(found)
+  for (const { 0: found, index } of text.matchAll(urlPattern)) {
+    const shown = stripTrailingPunctuation(found)
     const url = /^www\./i.test(shown) ? `https://${shown}` : shown
     if (!URL.canParse(url)) continue
     parts.push(text.slice(from, index))
     parts.push(
-      <a key={index} href={url} target={isHere(url) ? '' : '_blank'} rel="noopener noreferrer">
+      <a key={index} href={url} target={isLinkToThisPage(url) ? '' : '_blank'} rel="noopener noreferrer">
         {shown}
       </a>,
     )
@@ -65,9 +65,9 @@ export function linked(text: string): (string | JSX.Element)[] {
  * Returns whether a URL leads to a chat on this page. Such a link opens in this tab, because a second tab could not
  * open the home.
  */
-function isHere(url: string): boolean {
+function isLinkToThisPage(url: string): boolean {
   const { location } = globalThis
-  if (location === undefined || linkIn(url)?.invite !== undefined) return false
+  if (location === undefined || findChatLink(url)?.invite !== undefined) return false
   return url.startsWith(`${location.origin}${location.pathname}#/`)
 }
 
@@ -75,12 +75,12 @@ function isHere(url: string): boolean {
  * Strips trailing punctuation and unmatched closing brackets from a URL: `(see https://example.org/a_(b)).` links to
  * `…/a_(b)`.
  */
-export function withoutSentenceEnd(url: string): string {
+export function stripTrailingPunctuation(url: string): string {
   const plain = url.replace(/[.,;:!?'*_»“”‘’…،؛؟۔।]+$/u, '')
   const opening = brackets[plain.at(-1) ?? '']
-  const isOpenedBefore =
+  const isUnmatched =
     opening !== undefined && plain.split(plain.at(-1) ?? '').length > plain.split(opening).length
-  return isOpenedBefore ? withoutSentenceEnd(plain.slice(0, -1)) : plain
+  return isUnmatched ? stripTrailingPunctuation(plain.slice(0, -1)) : plain
 }
 
 /** Maps each closing bracket to its opening bracket. */

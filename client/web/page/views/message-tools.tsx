@@ -1,24 +1,24 @@
 /** The toolbar beside a message. A phone shows only the last button, whose menu has all actions. */
 import type { RefObject } from 'preact'
 import { type Message, readOpenPoll } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { Icon } from './icon.js'
 import type { MessageActions } from './use-message-actions.js'
 
-interface MessageToolsProps {
+interface MessageToolbarProps {
   readonly message: Message
   readonly isWritable: boolean
   readonly isChangeable: boolean
   readonly actions: RefObject<MessageActions>
 }
 
-export function MessageTools(props: MessageToolsProps) {
+export function MessageToolbar(props: MessageToolbarProps) {
   const { message, isWritable, isChangeable, actions } = props
-  const { talk } = words.value
+  const { talk } = translations.value
   const isPoll = readOpenPoll(message.text) !== undefined
   return (
     // Tab stops once at each message's toolbar, and the arrow keys move within it.
-    <div class="tools" role="toolbar" aria-label={talk.tools} onKeyDown={goAlong}>
+    <div class="tools" role="toolbar" aria-label={talk.tools} onKeyDown={moveFocusOnArrowKey}>
       {/* A poll has no reaction button: each person has one reaction, so another would replace the vote. */}
       {isChangeable && !isPoll && (
         <button
@@ -58,7 +58,7 @@ export function MessageTools(props: MessageToolsProps) {
   )
 }
 
-function goAlong(event: KeyboardEvent): void {
+function moveFocusOnArrowKey(event: KeyboardEvent): void {
   const { activeElement: from } = document
   const neighbours: Readonly<Record<string, Element | null | undefined>> = {
     ArrowLeft: from?.previousElementSibling,

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { Icon } from './icon.js'
-import { useShownDialog } from './use-shown-dialog.js'
+import { useModalDialog } from './use-shown-dialog.js'
 
 /** A modal dialog. The browser keeps the focus inside it, and Escape closes it. */
 export function Modal({
@@ -15,12 +15,12 @@ export function Modal({
   readonly children: ComponentChildren
 }) {
   const dialog = useRef<HTMLDialogElement>(null)
-  const closed = useShownDialog(dialog, onClose)
+  const handleClose = useModalDialog(dialog, onClose)
   return (
     <dialog
       ref={dialog}
       aria-labelledby="modal-title"
-      onClose={closed}
+      onClose={handleClose}
       // A click outside the dialog closes it too.
       closedby="any"
     >
@@ -31,8 +31,8 @@ export function Modal({
         <button
           type="button"
           class="icon close"
-          aria-label={words.value.close}
-          title={words.value.close}
+          aria-label={translations.value.close}
+          title={translations.value.close}
           onClick={() => dialog.current?.close()}
         >
           <Icon name="close" />

@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals'
 import { useId } from 'preact/hooks'
 import type { Account } from '../account/account.js'
-import { faultSoFar, nameIn, namesIn } from '../typed-names.js'
+import { partialNameErrorText, parseTypedName, parseTypedNames } from '../typed-names.js'
 import { useNameGrammar } from './use-name-grammar.js'
 
 interface NameFieldProps {
@@ -22,10 +22,10 @@ export function NameField(props: NameFieldProps) {
   const grammar = useNameGrammar(account)
   const problem = useSignal<string | undefined>(undefined)
   const id = useId()
-  const look = (typed: string) => {
-    const names = isList ? namesIn(typed) : [nameIn(typed)]
+  const validate = (typed: string) => {
+    const names = isList ? parseTypedNames(typed) : [parseTypedName(typed)]
     problem.value = names
-      .map((one) => faultSoFar(one, grammar))
+      .map((one) => partialNameErrorText(one, grammar))
       .find((fault) => fault !== undefined)
   }
   return (
@@ -41,7 +41,7 @@ export function NameField(props: NameFieldProps) {
           defaultValue={known}
           aria-describedby={id}
           aria-invalid={problem.value !== undefined}
-          onInput={(event) => look(event.currentTarget.value)}
+          onInput={(event) => validate(event.currentTarget.value)}
         />
       </label>
       <p id={id} class="answer fault" aria-live="polite">

@@ -1,13 +1,13 @@
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { expectPerson, namesIn } from '../typed-names.js'
+import { requirePossibleName, parseTypedNames } from '../typed-names.js'
 import { PersonName } from './avatar.js'
-import { submitted } from './form.js'
-import { LikenessWarning } from './likeness-warning.js'
+import { submitHandler } from './form.js'
+import { LookAlikeWarning } from './likeness-warning.js'
 import { Modal } from './modal.js'
 import { NameField } from './name-field.js'
 import { Problem } from './problem.js'
-import { useLikenesses } from './use-likenesses.js'
+import { useLookAlikeWarnings } from './use-likenesses.js'
 import { useTask } from './use-task.js'
 
 interface NewGroupProps {
@@ -18,12 +18,12 @@ interface NewGroupProps {
 
 /** The dialog for creating a group, with a title and members chosen from the contacts or typed by name. */
 export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
-  const { group } = words.value
+  const { group } = translations.value
   const task = useTask()
-  const known = [...session.chats.contacts.value.keys()].sort()
-  const likenesses = useLikenesses(session.chats)
-  const make = async (title: string, names: readonly string[]) => {
-    if (!likenesses.areHeeded(names.map(expectPerson))) return
+  const contactNames = [...session.chats.contacts.value.keys()].sort()
+  const lookAlikes = useLookAlikeWarnings(session.chats)
+  const createGroup = async (title: string, names: readonly string[]) => {
+    if (!lookAlikes.confirmNames(names.map(requirePossibleName))) return
     const rookery = await session.account.online()
     const { key } = await rookery.groups.create(title, names, { hasAdmins: true })
     await session.chats.refresh(key)
@@ -32,9 +32,9 @@ export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
   return (
     <Modal title={group.create} onClose={onClose}>
       <form
-        onSubmit={submitted(({ title, others, ...chosen }) => {
-          const names = [...Object.keys(chosen), ...namesIn(others)]
-          return task.run(() => make(title ?? '', names))
+        onSubmit={submitHandler(({ title, others, ...chosen }) => {
+          const names = [...Object.keys(chosen), ...parseTypedNames(others)]
+          return task.run(() => createGroup(title ?? '', names))
         })}
       >
         <label>
@@ -43,7 +43,7 @@ export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
         </label>
         <fieldset>
           <legend>{group.members}</legend>
-          {known.map((name) => (
+          {contactNames.map((name) => (
             <label key={name} class="check">
               <input type="checkbox" name={name} />
               <PersonName session={session} name={name} />
@@ -57,7 +57,7 @@ export function NewGroup({ session, onClose, onOpen }: NewGroupProps) {
             isRequired={false}
           />
         </fieldset>
-        <LikenessWarning likenesses={likenesses} />
+        <LookAlikeWarning likenesses={lookAlikes} />
         <Problem text={task.problem} />
         {task.isRunning && <p role="status">{group.making}</p>}
         <button type="submit" class="primary" disabled={task.isRunning}>

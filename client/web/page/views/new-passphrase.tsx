@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { words } from '../i18n/words.js'
-import { submitted } from './form.js'
+import { translations } from '../i18n/words.js'
+import { submitHandler } from './form.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
@@ -14,24 +14,24 @@ export function NewPassphrase({
   readonly isRunning: boolean
   readonly onChosen: (passphrase: string) => void
 }) {
-  const said = words.value.settings
+  const labels = translations.value.settings
   const [fault, setFault] = useState<string | undefined>(undefined)
   const check = useTask()
   const choose = async (first: string, second: string | undefined) => {
     setFault(undefined)
-    if (first !== second) return setFault(said.differ)
+    if (first !== second) return setFault(labels.differ)
     const { isGuessable } = await import('../passphrase-strength.js')
-    if (isGuessable(first)) return setFault(said.guessable)
+    if (isGuessable(first)) return setFault(labels.guessable)
     onChosen(first)
   }
   return (
-    <form onSubmit={submitted(({ first = '', second }) => check.run(() => choose(first, second)))}>
+    <form onSubmit={submitHandler(({ first = '', second }) => check.run(() => choose(first, second)))}>
       <label>
-        {said.passphrase}
+        {labels.passphrase}
         <input type="password" name="first" required autocomplete="new-password" />
       </label>
       <label>
-        {said.passphraseAgain}
+        {labels.passphraseAgain}
         <input type="password" name="second" required autocomplete="new-password" />
       </label>
       <Problem text={fault ?? check.problem} />

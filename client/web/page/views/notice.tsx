@@ -4,7 +4,7 @@
  */
 
 import { type Conversation, lookAlikesOf } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { goTo } from '../route.js'
 import type { Dialog } from './dialogs.js'
@@ -20,16 +20,16 @@ interface NoticeProps {
   readonly onDialog: (dialog: Dialog) => void
 }
 
-export function Notice({ session, conversation, facts, onDialog }: NoticeProps) {
-  const { request, changed, talk, blocked, notes } = words.value
+export function ConversationNotice({ session, conversation, facts, onDialog }: NoticeProps) {
+  const { request, changed, talk, blocked, notes } = translations.value
   const { account, chats } = session
   const task = useTask()
   const isGroup = !conversation.startsWith('@')
   const members = facts?.members ?? [conversation.slice(1)]
   /** The person who started the conversation, or added the user to the group. */
-  const stranger = isGroup ? (facts?.inviter ?? facts?.creator ?? '') : conversation.slice(1)
-  const suspect = members.find((name) => chats.contacts.value.get(name)?.state === 'changed')
-  const afterwards = (work: () => Promise<unknown>) =>
+  const initiator = isGroup ? (facts?.inviter ?? facts?.creator ?? '') : conversation.slice(1)
+  const memberWithChangedKey = members.find((name) => chats.contacts.value.get(name)?.state === 'changed')
+  const runAndRefresh = (work: () => Promise<unknown>) =>
     task.run(async () => {
       await work()
       await chats.refresh(conversation)
@@ -46,18 +46,18 @@ export function Notice({ session, conversation, facts, onDialog }: NoticeProps) 
     goTo(undefined)
   }
   const block = async () => {
-    await (await account.speaking()).contacts.block(stranger)
+    await (await account.speaking()).contacts.block(initiator)
     goTo(undefined)
   }
-  if (!isGroup && chats.contacts.value.get(stranger)?.isBlocked) {
+  if (!isGroup && chats.contacts.value.get(initiator)?.isBlocked) {
     return (
       <section class="notice">
-        <p>{blocked.text(stranger)}</p>
+        <p>{blocked.text(initiator)}</p>
         <button
           type="button"
           disabled={task.isRunning}
           onClick={() =>
-            task.run(async () => (await account.speaking()).contacts.unblock(stranger))
+            task.run(async () => (await account.speaking()).contacts.unblock(initiator))
           }
         >
           {blocked.unblock}
@@ -66,23 +66,23 @@ export function Notice({ session, conversation, facts, onDialog }: NoticeProps) 
       </section>
     )
   }
-  if (suspect !== undefined) {
-    const reason = chats.contacts.value.get(suspect)?.keyChange
+  if (memberWithChangedKey !== undefined) {
+    const reason = chats.contacts.value.get(memberWithChangedKey)?.keyChange
     return (
       <section class="notice warning" role="alert">
         <p>
           {reason === undefined
-            ? changed.text(suspect)
-            : `${keyChangeText(notes.keyChanged(suspect), reason)} ${changed.before}`}
+            ? changed.text(memberWithChangedKey)
+            : `${keyChangeText(notes.keyChanged(memberWithChangedKey), reason)} ${changed.before}`}
         </p>
-        <button type="button" onClick={() => onDialog({ kind: 'person', name: suspect })}>
+        <button type="button" onClick={() => onDialog({ kind: 'person', name: memberWithChangedKey })}>
           {changed.compare}
         </button>
         <button
           type="button"
           disabled={task.isRunning}
           onClick={() =>
-            afterwards(async () => (await account.speaking()).contacts.accept(suspect))
+            runAndRefresh(async () => (await account.speaking()).contacts.accept(memberWithChangedKey))
           }
         >
           {changed.accept}
@@ -91,39 +91,39 @@ export function Notice({ session, conversation, facts, onDialog }: NoticeProps) 
       </section>
     )
   }
-  const [meant] = isGroup ? [] : lookAlikesOf(acquaintancesIn(chats), stranger)
-  const likeness = meant !== undefined && (
+  const [similarContact] = isGroup ? [] : lookAlikesOf(acquaintancesIn(chats), initiator)
+  const lookAlikeWarning = similarContact !== undefined && (
     <>
-      <p>{request.lookAlike(stranger, meant)}</p>
-      <button type="button" onClick={() => goTo(`@${meant}`)}>
-        {request.toKnown(meant)}
+      <p>{request.lookAlike(initiator, similarContact)}</p>
+      <button type="button" onClick={() => goTo(`@${similarContact}`)}>
+        {request.toKnown(similarContact)}
       </button>
     </>
   )
   if (facts?.standing === 'request') {
     return (
       <section class="notice request">
-        <p>{isGroup ? request.group(stranger) : request.text(stranger)}</p>
-        {likeness}
+        <p>{isGroup ? request.group(initiator) : request.text(initiator)}</p>
+        {lookAlikeWarning}
         <button
           type="button"
           class="primary"
           disabled={task.isRunning}
-          onClick={() => afterwards(accept)}
+          onClick={() => runAndRefresh(accept)}
         >
           {request.accept}
         </button>
-        <button type="button" disabled={task.isRunning} onClick={() => afterwards(dismiss)}>
+        <button type="button" disabled={task.isRunning} onClick={() => runAndRefresh(dismiss)}>
           {request.dismiss}
         </button>
-        <button type="button" disabled={task.isRunning} onClick={() => afterwards(block)}>
+        <button type="button" disabled={task.isRunning} onClick={() => runAndRefresh(block)}>
           {request.block}
         </button>
         <dl>
           <dt>{request.dismiss}</dt>
-          <dd>{isGroup ? request.declineText : request.dismissText(stranger)}</dd>
+          <dd>{isGroup ? request.declineText : request.dismissText(initiator)}</dd>
           <dt>{request.block}</dt>
-          <dd>{isGroup ? request.blockInviterText(stranger) : request.blockText(stranger)}</dd>
+          <dd>{isGroup ? request.blockInviterText(initiator) : request.blockText(initiator)}</dd>
         </dl>
         <Problem text={task.problem} />
       </section>
@@ -143,10 +143,10 @@ export function Notice({ session, conversation, facts, onDialog }: NoticeProps) 
   if (facts?.standing === 'left' || facts?.standing === 'removed') {
     return <p class="notice">{talk[facts.isAwaited ? 'awaited' : facts.standing]}</p>
   }
-  if (likeness !== false) {
+  if (lookAlikeWarning !== false) {
     return (
       <section class="notice warning" role="alert">
-        {likeness}
+        {lookAlikeWarning}
       </section>
     )
   }

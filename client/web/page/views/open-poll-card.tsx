@@ -1,18 +1,18 @@
 /** Renders an open poll: its choices, and who has voted for each. A vote is a reaction to the poll's message. */
 import { useRef } from 'preact/hooks'
 import { type OpenPoll, openPollVotes } from '../../../library/browser.js'
-import { pollWords } from '../i18n/poll-words.js'
-import { words } from '../i18n/words.js'
+import { pollTranslations } from '../i18n/poll-words.js'
+import { translations } from '../i18n/words.js'
 import type { PollCardProps } from './poll-card-props.js'
 import { PollChoice } from './poll-choice.js'
 import { listText } from './titles.js'
-import { useSteadyEnd } from './use-log-view.js'
+import { useKeepEndInView } from './use-log-view.js'
 
 export function OpenPollCard(props: PollCardProps & { readonly poll: OpenPoll }) {
   const { poll, message, ownName, isChangeable, actions } = props
-  const said = pollWords.value
+  const labels = pollTranslations.value
   const card = useRef<HTMLDivElement>(null)
-  useSteadyEnd(card, [])
+  useKeepEndInView(card, [])
   const votes = openPollVotes(poll, message.reactions)
   const count = votes.flat().length
   return (
@@ -25,7 +25,7 @@ export function OpenPollCard(props: PollCardProps & { readonly poll: OpenPoll })
             const names = votes[i] ?? []
             const isOwn = names.includes(ownName)
             const others = names.filter((name) => name !== ownName)
-            const voters = isOwn ? [words.value.chats.you, ...others] : others
+            const voters = isOwn ? [translations.value.chats.you, ...others] : others
             return (
               <li key={emoji}>
                 <PollChoice
@@ -43,7 +43,7 @@ export function OpenPollCard(props: PollCardProps & { readonly poll: OpenPoll })
         </ul>
       </div>
       <p class="hint">
-        {count === 0 ? said.none : said.votes(count)}. {said.open}
+        {count === 0 ? labels.none : labels.votes(count)}. {labels.open}
       </p>
     </div>
   )

@@ -3,20 +3,20 @@
  * device.
  */
 import type { Page, Session } from '../page.js'
-import { BackupOpener } from './backup-opener.js'
+import { RestoreBackup } from './backup-opener.js'
 import { DeviceRequest } from './device-request.js'
-import { WordsOpener } from './words-opener.js'
+import { RecoverName } from './words-opener.js'
 
-interface OtherWaysProps {
+interface ExistingNameOptionsProps {
   readonly page: Page
   readonly session: Session
 }
 
-export function OtherWays({ page, session }: OtherWaysProps) {
+export function ExistingNameOptions({ page, session }: ExistingNameOptionsProps) {
   return (
     <>
-      <WordsOpener session={session} name={page.returning.value} />
-      <BackupOpener page={page} />
+      <RecoverName session={session} name={page.nameToRecover.value} />
+      <RestoreBackup page={page} />
       <DeviceRequest session={session} />
     </>
   )

@@ -1,6 +1,6 @@
 import { formatInvite } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
-import { hrefOf, readRoute } from '../links.js'
+import { translations } from '../i18n/words.js'
+import { hrefOf, parseRoute } from '../links.js'
 import type { Session } from '../page.js'
 import { CopyButton } from './copy-button.js'
 import { QrImage } from './qr-image.js'
@@ -8,10 +8,10 @@ import { QrImage } from './qr-image.js'
 /** Shows the link that opens a chat with the user, as text and as a QR code. */
 export function OwnLink({ session }: { readonly session: Session }) {
   const path = hrefOf(`@${session.account.name.value}`)
-  return <ShownLink session={session} title={words.value.start.link} path={path} />
+  return <ShareableLink session={session} title={translations.value.start.link} path={path} />
 }
 
-interface ShownLinkProps {
+interface ShareableLinkProps {
   readonly session: Session
   readonly title: string
   /** An explanation of what the link is for. */
@@ -20,8 +20,8 @@ interface ShownLinkProps {
   readonly path: string
 }
 
-export function ShownLink({ session, title, text, path }: ShownLinkProps) {
-  const link = `${location.origin}${location.pathname}${path}${inviteIn(session, path)}`
+export function ShareableLink({ session, title, text, path }: ShareableLinkProps) {
+  const link = `${location.origin}${location.pathname}${path}${inviteSuffixFor(session, path)}`
   return (
     <section>
       <h3>{title}</h3>
@@ -41,9 +41,9 @@ export function ShownLink({ session, title, text, path }: ShownLinkProps) {
  * Returns the invite to append to a link, if one is needed. It names only one node, which is enough to connect and
  * keeps the link short.
  */
-function inviteIn({ invite, isInviteNeeded }: Session, path: string): string {
+function inviteSuffixFor({ invite, isInviteNeeded }: Session, path: string): string {
   const { federationId, addresses } = invite
-  return isInviteNeeded && readRoute(path).invite === undefined
+  return isInviteNeeded && parseRoute(path).invite === undefined
     ? `${path.includes('?') ? '&' : '?'}${formatInvite({ federationId, addresses: addresses.slice(0, 1) })}`
     : ''
 }

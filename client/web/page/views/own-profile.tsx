@@ -1,25 +1,25 @@
 /** The form for the user's display name and profile picture, which contacts see. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import {
-  alikeAmong,
+  findLookAlike,
   type Conversation,
   displayNameFault,
   inputLimits,
   type OwnProfile as Profile,
   type ProfileChange,
   smallPicture,
-  typedDisplayName,
+  normalizeDisplayName,
 } from '../../../library/browser.js'
-import { profileWords } from '../i18n/profile-words.js'
+import { profileTranslations } from '../i18n/profile-words.js'
 import type { Session } from '../page.js'
 import { Avatar } from './avatar.js'
-import { submitted } from './form.js'
+import { submitHandler } from './form.js'
 import { Problem } from './problem.js'
 import { useObjectUrl } from './use-object-url.js'
 import { useTask } from './use-task.js'
 
 export function OwnProfile({ session: { account, chats } }: { readonly session: Session }) {
-  const said = profileWords.value
+  const labels = profileTranslations.value
   const name = account.name.value ?? ''
   const task = useTask()
   const [shown, setShown] = useState<Profile | undefined>(undefined)
@@ -37,40 +37,40 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
       const reading = async () => show(await (await account.rookery()).profiles.own())
       void reading().catch(() => {})
     }
-    const stopReading = account.turn.subscribe(read)
+    const unsubscribeReload = account.turn.subscribe(read)
     // The user may have changed the profile on another device.
-    const stopHearing = account.onEvent((event) => {
+    const unsubscribeEvents = account.onEvent((event) => {
       if (event.kind === 'profile-changed' && event.name === name) read()
     })
     return () => {
-      stopReading()
-      stopHearing()
+      unsubscribeReload()
+      unsubscribeEvents()
     }
   }, [account, name])
   const change = (wanted: () => ProfileChange | Promise<ProfileChange>) =>
     task.run(async () => show(await (await account.speaking()).profiles.set(await wanted())))
-  const typedName = (typed = ''): ProfileChange => {
-    const displayName = typedDisplayName(typed)
+  const displayNameChangeFor = (typed = ''): ProfileChange => {
+    const displayName = normalizeDisplayName(typed)
     if (displayName === '' || displayName === name) return { displayName: '' }
     const fault = displayNameFault(displayName, name)
-    if (fault !== undefined) throw new Error(said.faults[fault])
+    if (fault !== undefined) throw new Error(labels.faults[fault])
     const isKnown = ({ kind, standing }: Conversation) => kind === 'pair' && standing === 'open'
     const all = [...chats.byKey.value.values()].map(({ conversation }) => conversation)
     const others = all.filter(isKnown).map(({ key }) => key.slice(1))
-    const alike = alikeAmong(others, displayName)
-    if (alike !== undefined) throw new Error(said.alike(alike))
+    const alike = findLookAlike(others, displayName)
+    if (alike !== undefined) throw new Error(labels.alike(alike))
     return { displayName }
   }
-  const chosenPicture = async (file: File): Promise<ProfileChange> => {
+  const pictureChangeFor = async (file: File): Promise<ProfileChange> => {
     const small = await smallPicture(file).catch(() => undefined)
-    if (small === undefined) throw new Error(said.unreadable)
+    if (small === undefined) throw new Error(labels.unreadable)
     return { picture: small }
   }
   if (shown === undefined) return null
   const { displayName } = shown
   return (
-    <section class="own-profile" aria-label={said.title}>
-      <h3>{said.title}</h3>
+    <section class="own-profile" aria-label={labels.title}>
+      <h3>{labels.title}</h3>
       <p class="person">
         <Avatar name={name} picture={url} />
         <span>
@@ -80,10 +80,10 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
       </p>
       <form
         class="one-line"
-        onSubmit={submitted(({ displayName: typed }) => change(() => typedName(typed)))}
+        onSubmit={submitHandler(({ displayName: typed }) => change(() => displayNameChangeFor(typed)))}
       >
         <label>
-          {said.displayName}
+          {labels.displayName}
           <input
             key={displayName}
             name="displayName"
@@ -93,12 +93,12 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
           />
         </label>
         <button type="submit" disabled={task.isRunning}>
-          {said.save}
+          {labels.save}
         </button>
       </form>
       <p class="buttons">
         <button type="button" disabled={task.isRunning} onClick={() => field.current?.click()}>
-          {said.choose}
+          {labels.choose}
         </button>
         {picture !== undefined && (
           <button
@@ -106,7 +106,7 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
             disabled={task.isRunning}
             onClick={() => change(() => ({ picture: new Uint8Array() }))}
           >
-            {said.removePicture}
+            {labels.removePicture}
           </button>
         )}
       </p>
@@ -117,13 +117,13 @@ export function OwnProfile({ session: { account, chats } }: { readonly session: 
         hidden
         onChange={({ currentTarget }) => {
           const [file] = currentTarget.files ?? []
-          if (file !== undefined) void change(() => chosenPicture(file))
+          if (file !== undefined) void change(() => pictureChangeFor(file))
           // Resets the input, so that the same file can be chosen again.
           currentTarget.value = ''
         }}
       />
       <Problem text={task.problem} />
-      <p class="hint">{said.text(name)}</p>
+      <p class="hint">{labels.text(name)}</p>
     </section>
   )
 }

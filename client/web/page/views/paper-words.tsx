@@ -1,13 +1,13 @@
 /** The dialogs that show the recovery phrase for writing down, and that ask for three of its words some days later. */
 import { useEffect, useState } from 'preact/hooks'
-import { ownerWordsCount, typedWords } from '../../../library/browser-words.js'
-import { words as said } from '../i18n/words.js'
+import { recoveryPhraseLength, splitRecoveryPhrase } from '../../../library/browser-words.js'
+import { translations as said } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { submitted } from './form.js'
+import { submitHandler } from './form.js'
 import { Modal } from './modal.js'
 import { listText } from './titles.js'
 
-interface PaperProps {
+interface PhraseDialogProps {
   readonly session: Session
   readonly onClose: () => void
 }
@@ -16,19 +16,19 @@ interface PaperProps {
  * Returns the words of the recovery phrase. The result is undefined while they load, and empty if the owner key is on
  * another device.
  */
-function useOwnWords({ keeping }: Session): readonly string[] | undefined {
-  const [own, setOwn] = useState<readonly string[] | undefined>(undefined)
+function useRecoveryPhrase({ reminders: keeping }: Session): readonly string[] | undefined {
+  const [phrase, setPhrase] = useState<readonly string[] | undefined>(undefined)
   useEffect(() => {
-    void keeping.words().then((text) => setOwn(text?.split(' ') ?? []))
+    void keeping.words().then((text) => setPhrase(text?.split(' ') ?? []))
   }, [keeping])
-  return own
+  return phrase
 }
 
-export function PaperWords({ session, onClose }: PaperProps) {
+export function RecoveryPhraseDialog({ session, onClose }: PhraseDialogProps) {
   const { paper, devices } = said.value
-  const own = useOwnWords(session)
+  const phrase = useRecoveryPhrase(session)
   const name = session.account.name.value ?? ''
-  if (own?.length === 0) {
+  if (phrase?.length === 0) {
     return (
       <Modal title={paper.title} onClose={onClose}>
         <p>{devices.elsewhere}</p>
@@ -43,7 +43,7 @@ export function PaperWords({ session, onClose }: PaperProps) {
         {location.pathname.replace(/\/$/, '')}
       </p>
       <ol class="words" lang="en" translate={false}>
-        {own?.map((word, i) => (
+        {phrase?.map((word, i) => (
           <li key={i}>{word}</li>
         ))}
       </ol>
@@ -51,8 +51,8 @@ export function PaperWords({ session, onClose }: PaperProps) {
       <button
         type="button"
         class="primary"
-        disabled={own === undefined}
-        onClick={() => session.keeping.written().then(onClose)}
+        disabled={phrase === undefined}
+        onClick={() => session.reminders.written().then(onClose)}
       >
         {paper.written}
       </button>
@@ -63,53 +63,53 @@ export function PaperWords({ session, onClose }: PaperProps) {
 const askedCount = 3
 
 /** Picks the positions of the words to ask for at random. They count from 1, in ascending order. */
-function drawPlaces(count: number): readonly number[] {
-  const places = new Set<number>()
-  while (places.size < askedCount) places.add(1 + Math.floor(Math.random() * count))
-  return [...places].sort((a, b) => a - b)
+function pickPositions(count: number): readonly number[] {
+  const positions = new Set<number>()
+  while (positions.size < askedCount) positions.add(1 + Math.floor(Math.random() * count))
+  return [...positions].sort((a, b) => a - b)
 }
 
-export function WordsCheck({
+export function RecoveryPhraseCheck({
   session,
   onClose,
   onWords,
-}: PaperProps & {
+}: PhraseDialogProps & {
   /** Shows the recovery phrase again, for a user who has lost the paper. */
   readonly onWords: () => void
 }) {
   const { paper } = said.value
-  const own = useOwnWords(session)
-  const [places] = useState(() => drawPlaces(ownerWordsCount))
+  const phrase = useRecoveryPhrase(session)
+  const [positions] = useState(() => pickPositions(recoveryPhraseLength))
   const [wrong, setWrong] = useState<readonly number[]>([])
   const check = async (typed: Readonly<Record<string, string | undefined>>) => {
-    const isOther = (place: number) => typedWords(typed[place] ?? '')[0] !== own?.[place - 1]
-    const others = places.filter(isOther)
-    setWrong(others)
-    if (others.length > 0) return
-    await session.keeping.checked()
+    const isWrong = (position: number) => splitRecoveryPhrase(typed[position] ?? '')[0] !== phrase?.[position - 1]
+    const mismatches = positions.filter(isWrong)
+    setWrong(mismatches)
+    if (mismatches.length > 0) return
+    await session.reminders.checked()
     onClose()
   }
   return (
     <Modal title={paper.checkTitle} onClose={onClose}>
       <p>{paper.checkText}</p>
-      <form onSubmit={submitted(check)}>
-        {places.map((place) => (
-          <label key={place}>
-            {paper.word(place)}
+      <form onSubmit={submitHandler(check)}>
+        {positions.map((position) => (
+          <label key={position}>
+            {paper.word(position)}
             <input
-              name={`${place}`}
+              name={`${position}`}
               required
               autocomplete="off"
               autocapitalize="none"
               spellcheck={false}
-              aria-invalid={wrong.includes(place)}
+              aria-invalid={wrong.includes(position)}
             />
           </label>
         ))}
         {wrong.length > 0 && (
           <p role="alert">{paper.otherWords(listText(wrong.map(String)), wrong.length)}</p>
         )}
-        <button type="submit" class="primary" disabled={own === undefined}>
+        <button type="submit" class="primary" disabled={phrase === undefined}>
           {paper.check}
         </button>
       </form>

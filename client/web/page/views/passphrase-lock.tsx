@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { savePlainSecret } from '../account/home-secret.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Page, Session } from '../page.js'
 import { NewPassphrase } from './new-passphrase.js'
 import { Problem } from './problem.js'
@@ -14,15 +14,15 @@ export function PassphraseLock({
   readonly page: Page
   readonly session: Session
 }) {
-  const said = words.value.settings
+  const labels = translations.value.settings
   const task = useTask()
   const outcome = page.lockOutcome.value
-  const part = useRef<HTMLDetailsElement>(null)
+  const section = useRef<HTMLDetailsElement>(null)
   // Setting a passphrase reopens the account, so this section scrolls into view to show the result.
   useEffect(() => {
-    if (page.lockOutcome.peek() !== undefined) part.current?.scrollIntoView({ block: 'center' })
+    if (page.lockOutcome.peek() !== undefined) section.current?.scrollIntoView({ block: 'center' })
   }, [page])
-  const failure = outcome?.kind === 'failed' ? said.notLocked(outcome.problem) : undefined
+  const failure = outcome?.kind === 'failed' ? labels.notLocked(outcome.problem) : undefined
   const unlock = () =>
     task.run(async () => {
       await savePlainSecret(home, secret)
@@ -30,23 +30,23 @@ export function PassphraseLock({
       isLocked.value = false
     })
   return (
-    <details ref={part} open={outcome !== undefined}>
-      <summary>{said.lock}</summary>
-      <p>{said.lockText}</p>
+    <details ref={section} open={outcome !== undefined}>
+      <summary>{labels.lock}</summary>
+      <p>{labels.lockText}</p>
       <Problem text={task.problem ?? failure} />
-      {outcome?.kind === 'gone' && <p role="alert">{said.lockGone}</p>}
+      {outcome?.kind === 'gone' && <p role="alert">{labels.lockGone}</p>}
       {outcome?.kind === 'set' && (
         <p role="status" class="good">
-          {said.locked}
+          {labels.locked}
         </p>
       )}
       {isLocked.value ? (
         <button type="button" disabled={task.isRunning} onClick={unlock}>
-          {said.unlockNow}
+          {labels.unlockNow}
         </button>
       ) : (
         <NewPassphrase
-          action={said.lockNow}
+          action={labels.lockNow}
           isRunning={false}
           onChosen={(passphrase) => void page.lock(passphrase)}
         />

@@ -1,36 +1,36 @@
 /** The details of a contact: the profile, the safety number, the name's certificate, and blocking. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { Blocking } from './blocked-people.js'
+import { BlockControl } from './blocked-people.js'
 import { Certificate } from './certificate.js'
 import { Modal } from './modal.js'
 import { PersonProfile } from './person-profile.js'
 import { QrImage } from './qr-image.js'
 import { QrScanner } from './qr-scanner.js'
 
-interface PersonCardProps {
+interface ContactDetailsProps {
   readonly session: Session
   readonly name: string
   readonly onClose: () => void
 }
 
-export function PersonCard({ session, name, onClose }: PersonCardProps) {
-  const { person } = words.value
+export function ContactDetails({ session, name, onClose }: ContactDetailsProps) {
+  const { person } = translations.value
   return (
     <Modal title={person.title(name)} onClose={onClose}>
       <PersonProfile session={session} name={name} />
       <SafetyNumber session={session} name={name} />
       <Certificate session={session} name={name} />
-      <Blocking session={session} name={name} />
+      <BlockControl session={session} name={name} />
     </Modal>
   )
 }
 
-type PersonProps = Pick<PersonCardProps, 'session' | 'name'>
+type PersonProps = Pick<ContactDetailsProps, 'session' | 'name'>
 
 function SafetyNumber({ session, name }: PersonProps) {
-  const { person } = words.value
+  const { person } = translations.value
   const [digits, setDigits] = useState<string | undefined>(undefined)
   const [shown, setShown] = useState<'digits' | 'code' | 'scanner'>('digits')
   const [isSame, setSame] = useState<boolean | undefined>(undefined)

@@ -1,6 +1,6 @@
 /** Shows a contact's display name and picture. The contact chooses both, and neither is verified. */
 import type { HiddenDisplayName } from '../../../library/browser.js'
-import { profileWords } from '../i18n/profile-words.js'
+import { profileTranslations } from '../i18n/profile-words.js'
 import type { Session } from '../page.js'
 import { PersonAvatar } from './avatar.js'
 
@@ -22,13 +22,13 @@ export function PersonProfile({ session, name }: PersonProfileProps) {
           {displayName !== undefined && <small>{name}</small>}
         </span>
       </p>
-      {displayName !== undefined && <p class="hint">{profileWords.value.ownWord(name)}</p>}
+      {displayName !== undefined && <p class="hint">{profileTranslations.value.ownWord(name)}</p>}
       {hidden !== undefined && <p role="alert">{hiddenText(name, hidden)}</p>}
     </section>
   )
 }
 
 function hiddenText(name: string, hidden: HiddenDisplayName): string {
-  const said = profileWords.value
-  return hidden.why === 'alike' ? said.hiddenAlike(name, hidden.alike) : said.hidden(name)
+  const labels = profileTranslations.value
+  return hidden.why === 'alike' ? labels.hiddenAlike(name, hidden.alike) : labels.hidden(name)
 }

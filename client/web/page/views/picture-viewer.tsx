@@ -1,10 +1,10 @@
 /** Shows a picture at full screen size. */
 import { useRef } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { saveBlob } from '../save-blob.js'
 import { Icon } from './icon.js'
 import { useObjectUrl } from './use-object-url.js'
-import { useShownDialog } from './use-shown-dialog.js'
+import { useModalDialog } from './use-shown-dialog.js'
 import type { ViewedPicture } from './viewed-picture.js'
 
 interface PictureViewerProps {
@@ -15,16 +15,16 @@ interface PictureViewerProps {
 }
 
 export function PictureViewer({ picture, text, onClose }: PictureViewerProps) {
-  const { files: said, close } = words.value
+  const { files: labels, close } = translations.value
   const { content, name } = picture
   const dialog = useRef<HTMLDialogElement>(null)
   const url = useObjectUrl(content)
-  const closed = useShownDialog(dialog, onClose)
+  const handleClose = useModalDialog(dialog, onClose)
   return (
-    <dialog ref={dialog} class="viewer" aria-label={said.picture} onClose={closed}>
+    <dialog ref={dialog} class="viewer" aria-label={labels.picture} onClose={handleClose}>
       <header>
         <button type="button" onClick={() => saveBlob(content, name)}>
-          <Icon name="save" /> {said.save}
+          <Icon name="save" /> {labels.save}
         </button>
         <button
           type="button"
@@ -36,7 +36,7 @@ export function PictureViewer({ picture, text, onClose }: PictureViewerProps) {
           <Icon name="close" />
         </button>
       </header>
-      {url !== undefined && <img src={url} alt={text || said.picture} />}
+      {url !== undefined && <img src={url} alt={text || labels.picture} />}
       {text !== '' && <p dir="auto">{text}</p>}
     </dialog>
   )

@@ -3,23 +3,23 @@
  * loaded.
  */
 import type { OpenPoll } from '../../../library/browser.js'
-import { pollLinkIn } from '../links.js'
-import { later } from './later.js'
+import { findPollLink } from '../links.js'
+import { lazyComponent } from './later.js'
 import { MessageText } from './message-text.js'
 import type { PollCardProps } from './poll-card-props.js'
 
-const OpenPollCard = later(
+const OpenPollCard = lazyComponent(
   async () => (await import('./open-poll-card.js')).OpenPollCard,
   MessageText,
 )
-const SecretPollCard = later(
+const SecretPollCard = lazyComponent(
   async () => (await import('./secret-poll-card.js')).SecretPollCard,
   MessageText,
 )
 
 export function PollCard(props: PollCardProps & { readonly poll: OpenPoll | undefined }) {
   const { poll, ...others } = props
-  const link = pollLinkIn(props.text)
+  const link = findPollLink(props.text)
   if (poll !== undefined) return <OpenPollCard {...others} poll={poll} />
   return link === undefined ? null : <SecretPollCard {...others} link={link} />
 }

@@ -1,4 +1,4 @@
-import { pollWords } from '../i18n/poll-words.js'
+import { pollTranslations } from '../i18n/poll-words.js'
 
 interface PollChoiceProps {
   readonly text: string
@@ -36,7 +36,7 @@ export function PollChoice(props: PollChoiceProps) {
           <span class="count" aria-hidden="true">
             {votes}
           </span>
-          <span class="spoken">{pollWords.value.votes(votes)}</span>
+          <span class="spoken">{pollTranslations.value.votes(votes)}</span>
           <span class="bar" style={{ '--share': `${share * 100}%` }} />
         </>
       )}

@@ -1,21 +1,21 @@
 /** Creates a diagnostic report for a person who helps the user. The user sees all of it, and decides who gets it. */
 import { useState } from 'preact/hooks'
-import { reportWords } from '../i18n/report-words.js'
+import { reportTranslations } from '../i18n/report-words.js'
 import type { Session } from '../page.js'
 import { CopyButton } from './copy-button.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
 export function ProblemReport({ session }: { readonly session: Session }) {
-  const said = reportWords.value
+  const labels = reportTranslations.value
   const [text, setText] = useState<string | undefined>(undefined)
   const { run, isRunning, problem } = useTask()
-  const make = () =>
+  const createReport = () =>
     run(async () => setText((await (await session.account.rookery()).report()).text))
   return (
-    <section aria-label={said.title}>
-      <h3>{said.title}</h3>
-      <p>{said.text}</p>
+    <section aria-label={labels.title}>
+      <h3>{labels.title}</h3>
+      <p>{labels.text}</p>
       {text !== undefined && (
         <>
           <pre class="code report">{text}</pre>
@@ -23,10 +23,10 @@ export function ProblemReport({ session }: { readonly session: Session }) {
           <CopyButton key={text} text={text} />
         </>
       )}
-      <button type="button" disabled={isRunning} onClick={make}>
-        {said.show}
+      <button type="button" disabled={isRunning} onClick={createReport}>
+        {labels.show}
       </button>
-      {isRunning && <p role="status">{said.making}</p>}
+      {isRunning && <p role="status">{labels.making}</p>}
       <Problem text={problem} />
     </section>
   )

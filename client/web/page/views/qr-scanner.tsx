@@ -1,22 +1,22 @@
 /** Reads a QR code with the camera. The camera's frames never leave the page. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 
-const lookEveryMs = 150
+const scanIntervalMs = 150
 /** The longest side of a scanned frame, in pixels. It is enough for a code that fills half of the frame. */
 const sideMax = 800
 
 export function QrScanner({ onRead }: { readonly onRead: (text: string) => void }) {
-  const { person } = words.value
+  const { person } = translations.value
   const video = useRef<HTMLVideoElement>(null)
   const [isBlocked, setBlocked] = useState(false)
   useEffect(() => {
-    const ending = new AbortController()
-    read(video.current, ending.signal).then(
+    const controller = new AbortController()
+    scanCamera(video.current, controller.signal).then(
       (text) => text !== undefined && onRead(text),
       () => setBlocked(true),
     )
-    return () => ending.abort()
+    return () => controller.abort()
   }, [onRead])
   if (isBlocked) return <p role="alert">{person.noCamera}</p>
   return (
@@ -32,7 +32,7 @@ export function QrScanner({ onRead }: { readonly onRead: (text: string) => void 
  * @returns The code's text, or undefined if the scan was aborted first.
  * @throws If there is no camera, or access to it is denied.
  */
-async function read(
+async function scanCamera(
   video: HTMLVideoElement | null,
   signal: AbortSignal,
 ): Promise<string | undefined> {
@@ -56,7 +56,7 @@ async function read(
       } catch {
         // This frame contains no code.
       }
-      await new Promise((resolve) => setTimeout(resolve, lookEveryMs))
+      await new Promise((resolve) => setTimeout(resolve, scanIntervalMs))
     }
     return undefined
   } finally {

@@ -1,7 +1,7 @@
 /** Renders the reactions to a message, with one chip for each emoji. */
 import type { RefObject } from 'preact'
 import type { Message, Reaction } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { listText } from './titles.js'
 import type { MessageActions } from './use-message-actions.js'
 
@@ -13,13 +13,13 @@ export interface ReactionGroup {
 }
 
 /** Groups reactions by emoji. The order is stable, so that no chip moves away under the user's finger. */
-export function reactionGroups(
+export function groupReactions(
   reactions: readonly Reaction[],
   ownName: string,
 ): readonly ReactionGroup[] {
   const all = [...new Set(reactions.map(({ emoji }) => emoji))].sort()
   return all.map((emoji) => {
-    const names = reactions.filter((one) => one.emoji === emoji).map(({ name }) => name)
+    const names = reactions.filter((reaction) => reaction.emoji === emoji).map(({ name }) => name)
     const others = names.filter((name) => name !== ownName)
     const isOurs = others.length < names.length
     return { emoji, names: isOurs ? [ownName, ...others] : others, isOurs }
@@ -27,8 +27,8 @@ export function reactionGroups(
 }
 
 /** Formats the names of those who reacted as a list in the active language. */
-export function namesText({ names, isOurs }: ReactionGroup): string {
-  return listText(isOurs ? [words.value.chats.you, ...names.slice(1)] : names)
+export function reactorNamesText({ names, isOurs }: ReactionGroup): string {
+  return listText(isOurs ? [translations.value.chats.you, ...names.slice(1)] : names)
 }
 
 interface ReactionsProps {
@@ -45,8 +45,8 @@ export function Reactions(props: ReactionsProps) {
   const { message, reactions, ownName, isChangeable, actions } = props
   if (reactions.length === 0) return null
   return (
-    <ul class="reactions" aria-label={words.value.talk.reactions}>
-      {reactionGroups(reactions, ownName).map((group) => {
+    <ul class="reactions" aria-label={translations.value.talk.reactions}>
+      {groupReactions(reactions, ownName).map((group) => {
         const { emoji, names, isOurs } = group
         return (
           <li key={emoji}>
@@ -54,14 +54,14 @@ export function Reactions(props: ReactionsProps) {
               type="button"
               aria-pressed={isOurs}
               aria-disabled={!isChangeable}
-              title={namesText(group)}
+              title={reactorNamesText(group)}
               onClick={() => {
                 if (isChangeable) actions.current?.react(message, isOurs ? '' : emoji)
               }}
             >
               {emoji}
               {names.length > 1 && <span>{names.length}</span>}
-              <span class="spoken">{namesText(group)}</span>
+              <span class="spoken">{reactorNamesText(group)}</span>
             </button>
           </li>
         )

@@ -4,7 +4,7 @@
  */
 import { isDiskFull } from '../account/disk.js'
 import type { Reminder } from '../account/safe-keeping.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import type { Dialog } from './dialogs.js'
 
@@ -14,7 +14,7 @@ interface BannerProps {
 }
 
 /** The dialogs that each reminder's buttons open, in the order of the buttons. */
-const ways: Readonly<Record<Reminder, readonly ('words' | 'check-words' | 'backup')[]>> = {
+const dialogsByReminder: Readonly<Record<Reminder, readonly ('words' | 'check-words' | 'backup')[]>> = {
   words: ['words', 'backup'],
   'new-words': ['words', 'backup'],
   backup: ['backup'],
@@ -29,7 +29,7 @@ export function DiskFullBanner({
   onDialog,
   isInChat = false,
 }: Pick<BannerProps, 'onDialog'> & { readonly isInChat?: boolean }) {
-  const { diskFull, reminders } = words.value
+  const { diskFull, reminders } = translations.value
   if (!isDiskFull.value) return null
   return (
     <aside class={isInChat ? 'banner in-chat' : 'banner'}>
@@ -43,22 +43,22 @@ export function DiskFullBanner({
   )
 }
 
-export function ReminderBanner({ session: { chats, keeping }, onDialog }: BannerProps) {
-  const { reminders } = words.value
+export function ReminderBanner({ session: { chats, reminders: keeping }, onDialog }: BannerProps) {
+  const { reminders } = translations.value
   // A separate component has its own button, so a click that began on a reminder cannot end on this banner's button.
   if (isDiskFull.value) return <DiskFullBanner onDialog={onDialog} />
   const reminder = keeping.reminder.value
   if (reminder === undefined) return null
   // A user who has not chatted yet has nothing to lose, and needs no reminder.
-  const hasTalked = chats.ordered.value.some(({ conversation, last }) => {
+  const hasChatted = chats.ordered.value.some(({ conversation, last }) => {
     return conversation.standing !== 'request' && last !== undefined
   })
-  if (!hasTalked && reminder !== 'new-words' && reminder !== 'check') return null
+  if (!hasChatted && reminder !== 'new-words' && reminder !== 'check') return null
   return (
     <aside class="banner">
       <p>{reminders.texts[reminder]}</p>
       <p class="buttons">
-        {ways[reminder].map((kind) => (
+        {dialogsByReminder[reminder].map((kind) => (
           <button key={kind} type="button" class="link" onClick={() => onDialog({ kind })}>
             {reminders[kind]}
           </button>

@@ -1,7 +1,7 @@
 /** Summarises a message in one line, for places that do not show its file. */
 import type { AttachedFile, Message } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
-import { pollLinkIn } from '../links.js'
+import { translations } from '../i18n/words.js'
+import { findPollLink } from '../links.js'
 
 /**
  * Returns whether a file is a voice message: audio without a file name. Other audio files, such as songs, have a name.
@@ -10,11 +10,11 @@ export function isVoice({ type, name }: Pick<AttachedFile, 'type' | 'name'>): bo
   return type.startsWith('audio/') && name === ''
 }
 
-export function saidText({ text, file }: Pick<Message, 'text' | 'file'>): string {
-  const vote = pollLinkIn(text)
-  if (file === undefined) return vote ? text.replace(vote, words.value.chats.secretVote) : text
-  const { picture, voice, other } = words.value.files
+export function messageSummary({ text, file }: Pick<Message, 'text' | 'file'>): string {
+  const vote = findPollLink(text)
+  if (file === undefined) return vote ? text.replace(vote, translations.value.chats.secretVote) : text
+  const { picture, voice, other } = translations.value.files
   const unnamed = isVoice(file) ? voice : other
-  const what = file.type.startsWith('image/') ? picture : file.name || unnamed
-  return text === '' ? what : `${what}: ${text}`
+  const fileLabel = file.type.startsWith('image/') ? picture : file.name || unnamed
+  return text === '' ? fileLabel : `${fileLabel}: ${text}`
 }

@@ -2,59 +2,59 @@
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { BallotWarning, OwnBallot, Poll, PollCount } from '../../../library/browser.js'
-import { pollWords } from '../i18n/poll-words.js'
-import { words } from '../i18n/words.js'
+import { pollTranslations } from '../i18n/poll-words.js'
+import { translations } from '../i18n/words.js'
 import { saveBlob } from '../save-blob.js'
 import { MessageText } from './message-text.js'
 import type { PollCardProps } from './poll-card-props.js'
 import { PollChoice } from './poll-choice.js'
 import { Problem } from './problem.js'
-import { listText, momentText } from './titles.js'
-import { useSteadyEnd } from './use-log-view.js'
+import { listText, dateTimeText } from './titles.js'
+import { useKeepEndInView } from './use-log-view.js'
 import { type SecretPoll, useSecretPoll } from './use-secret-poll.js'
 
 export function SecretPollCard(props: PollCardProps & { readonly link: string }) {
   const { message, text, link, isChangeable, actions } = props
-  const said = pollWords.value
+  const labels = pollTranslations.value
   const card = useRef<HTMLDivElement>(null)
-  const isWanted = useSignal(false)
+  const isRequested = useSignal(false)
   // Requesting a ballot tells nodes that the user is online, so a link from a stranger loads only after a click.
-  const isShown = isChangeable || message.direction === 'out' || isWanted.value
+  const isShown = isChangeable || message.direction === 'out' || isRequested.value
   const secret = useSecretPoll(actions.current?.account, link, isShown)
   const { poll, counted, task } = secret
-  useSteadyEnd(card, [poll, counted, task.isRunning])
-  const around = text.replace(link, '').trim()
+  useKeepEndInView(card, [poll, counted, task.isRunning])
+  const surroundingText = text.replace(link, '').trim()
   return (
     <div class="poll" ref={card}>
-      {around !== '' && around !== poll?.question && <MessageText text={around} />}
-      {poll !== undefined && <Asked poll={poll} secret={secret} />}
+      {surroundingText !== '' && surroundingText !== poll?.question && <MessageText text={surroundingText} />}
+      {poll !== undefined && <SecretPollBody poll={poll} secret={secret} />}
       {poll === undefined && isShown && task.problem === undefined && (
         <p class="hint" role="status">
-          {said.opening}
+          {labels.opening}
         </p>
       )}
       {!isShown && (
         <button
           type="button"
           onClick={() => {
-            isWanted.value = true
+            isRequested.value = true
           }}
         >
-          {said.show}
+          {labels.show}
         </button>
       )}
       <Problem text={task.problem} />
       {task.problem !== undefined && poll === undefined && (
         <button type="button" class="link" onClick={secret.open}>
-          {said.again}
+          {labels.again}
         </button>
       )}
     </div>
   )
 }
 
-function Asked({ poll, secret }: { readonly poll: Poll; readonly secret: SecretPoll }) {
-  const said = pollWords.value
+function SecretPollBody({ poll, secret }: { readonly poll: Poll; readonly secret: SecretPoll }) {
+  const labels = pollTranslations.value
   const { counted, task } = secret
   /** The index of the choice that the user has picked but not confirmed yet. */
   const picked = useSignal<number | undefined>(undefined)
@@ -64,7 +64,7 @@ function Asked({ poll, secret }: { readonly poll: Poll; readonly secret: SecretP
   const all = counted?.count.votes.reduce((sum, votes) => sum + votes, 0) ?? 0
   return (
     <>
-      <p class="hint">{said.secretVote(organiser)}</p>
+      <p class="hint">{labels.secretVote(organiser)}</p>
       <div dir="auto">
         <p class="asked">{question}</p>
         <ul aria-label={question}>
@@ -95,24 +95,24 @@ function Asked({ poll, secret }: { readonly poll: Poll; readonly secret: SecretP
         />
       ) : (
         <p class="hint" role="status">
-          {counted === undefined ? stateOf(poll) : null}
+          {counted === undefined ? statusTextOf(poll) : null}
         </p>
       )}
       {own.warning !== undefined && !isOver && <p class="doubtful">{warningText(own.warning)}</p>}
-      {!isOver && canChange(own) && (
+      {!isOver && canRetryBallot(own) && (
         <button type="button" class="link" disabled={task.isRunning} onClick={secret.open}>
-          {said.again}
+          {labels.again}
         </button>
       )}
       {!isOver && !('choice' in own) && (
-        <p class="hint">{`${said.whoVotes(poll.ageDays)} ${said.honest}`}</p>
+        <p class="hint">{`${labels.whoVotes(poll.ageDays)} ${labels.honest}`}</p>
       )}
-      {!isOver && <p class="hint">{said.until(momentText(endsAtMs))}</p>}
+      {!isOver && <p class="hint">{labels.until(dateTimeText(endsAtMs))}</p>}
       {counted !== undefined && <Result count={counted.count} file={counted.file} />}
       {isOver && !isComplete(counted?.count) && (
         <button type="button" disabled={task.isRunning} onClick={secret.count}>
-          {task.isRunning && said.counting}
-          {!task.isRunning && (counted === undefined ? said.count : said.countAgain)}
+          {task.isRunning && labels.counting}
+          {!task.isRunning && (counted === undefined ? labels.count : labels.countAgain)}
         </button>
       )}
     </>
@@ -127,7 +127,7 @@ function Confirmation({
   readonly choice: string
   readonly onAnswer: (isSure: boolean) => void
 }) {
-  const said = pollWords.value
+  const labels = pollTranslations.value
   const question = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => question.current?.scrollIntoView({ block: 'nearest' }), [choice])
   const answer = ({ isSure }: { readonly isSure: boolean }) => {
@@ -138,13 +138,13 @@ function Confirmation({
   }
   return (
     <div class="confirm" ref={question}>
-      <p role="alert">{said.sure(choice)}</p>
+      <p role="alert">{labels.sure(choice)}</p>
       <p class="buttons">
         <button type="button" onClick={() => answer({ isSure: false })}>
-          {words.value.talk.cancel}
+          {translations.value.talk.cancel}
         </button>
         <button type="button" class="primary" onClick={() => answer({ isSure: true })}>
-          {said.vote}
+          {labels.vote}
         </button>
       </p>
     </div>
@@ -152,25 +152,25 @@ function Confirmation({
 }
 
 /** Returns the status text for the user's ballot and for the vote. */
-function stateOf({ own, isOver }: Poll): string {
-  const said = pollWords.value
-  if (own.state === 'refused' && (!isOver || own.code === 'too-late')) return said.refused[own.code]
+function statusTextOf({ own, isOver }: Poll): string {
+  const labels = pollTranslations.value
+  if (own.state === 'refused' && (!isOver || own.code === 'too-late')) return labels.refused[own.code]
   if (isOver || own.state === 'refused') {
-    return own.state === 'leaving' ? `${said.over} ${said.late}` : said.over
+    return own.state === 'leaving' ? `${labels.over} ${labels.late}` : labels.over
   }
-  return { none: said.ballotComes, drawn: said.canVote, ...said.states }[own.state]
+  return { none: labels.ballotComes, drawn: labels.canVote, ...labels.states }[own.state]
 }
 
 /**
  * Returns whether a refused ballot might be granted on another attempt, for example after the name's devices have
  * changed.
  */
-function canChange(own: OwnBallot): boolean {
+function canRetryBallot(own: OwnBallot): boolean {
   return own.state === 'refused' && (own.code === 'other-device' || own.code === 'refused')
 }
 
 function warningText({ code, members }: BallotWarning): string {
-  return pollWords.value.warnings[code](listText(members.map(String)))
+  return pollTranslations.value.warnings[code](listText(members.map(String)))
 }
 
 /** Returns whether the count includes the ballot lists of all members. A missing list can only add votes. */
@@ -179,29 +179,29 @@ function isComplete(count: PollCount | undefined): boolean {
 }
 
 function Result({ count, file }: { readonly count: PollCount; readonly file: string }) {
-  const said = pollWords.value
+  const labels = pollTranslations.value
   const { isOwnCounted, members, double, late, question } = count
-  const own = { true: said.counted, false: said.uncounted, undefined: said.notVoted }
+  const own = { true: labels.counted, false: labels.uncounted, undefined: labels.notVoted }
   return (
     <>
       <p>{own[`${isOwnCounted}`]}</p>
       <p class="hint">
-        {said.byNodes(members.counted, members.all)}
-        {!isComplete(count) && ` ${said.incomplete}`}
-        {double + late > 0 && ` ${said.dropped(double + late)}`} {said.saveText}
+        {labels.byNodes(members.counted, members.all)}
+        {!isComplete(count) && ` ${labels.incomplete}`}
+        {double + late > 0 && ` ${labels.dropped(double + late)}`} {labels.saveText}
       </p>
       <button
         type="button"
-        onClick={() => saveBlob(new Blob([file], { type: 'application/json' }), nameOf(question))}
+        onClick={() => saveBlob(new Blob([file], { type: 'application/json' }), resultFileName(question))}
       >
-        {said.save}
+        {labels.save}
       </button>
     </>
   )
 }
 
 /** Derives a file name from the question, in any script, such as `where-shall-we-walk.json`. */
-function nameOf(question: string): string {
+function resultFileName(question: string): string {
   const letters = question.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['poll']
   return `${letters.join('-').slice(0, 60)}.json`
 }

@@ -2,9 +2,9 @@
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { formatInvite } from '../../../library/browser.js'
 import { changeSettings, settings } from '../account/settings.js'
-import { chooseLanguage, language, languages, words } from '../i18n/words.js'
+import { chooseLanguage, language, languages, translations } from '../i18n/words.js'
 import type { Page, Session } from '../page.js'
-import { Backup } from './backup-window.js'
+import { BackupSection } from './backup-window.js'
 import { BlockedPeople } from './blocked-people.js'
 import { DeviceList } from './device-list.js'
 import { HomeNodeList } from './home-node-list.js'
@@ -15,28 +15,28 @@ import { Problem } from './problem.js'
 import { ProblemReport } from './problem-report.js'
 import { TrafficSetting } from './traffic-setting.js'
 import { useTask } from './use-task.js'
-import { WakeSwitch } from './wake-switch.js'
+import { PushSwitch } from './wake-switch.js'
 
 interface SettingsProps {
   readonly page: Page
   readonly session: Session
   readonly onClose: () => void
-  readonly onWords: () => void
+  readonly onShowPhrase: () => void
 }
 
-export function SettingsScreen({ page, session, onClose, onWords }: SettingsProps) {
-  const said = words.value.settings
-  const choosing = useTask()
+export function SettingsScreen({ page, session, onClose, onShowPhrase: onWords }: SettingsProps) {
+  const labels = translations.value.settings
+  const languageTask = useTask()
   return (
-    <Modal title={said.title} onClose={onClose}>
+    <Modal title={labels.title} onClose={onClose}>
       <OwnProfile session={session} />
       <label>
-        {said.language}
+        {labels.language}
         <select
           value={language.value}
           onChange={({ currentTarget }) => {
             const { value } = currentTarget
-            void choosing.run(() => chooseLanguage(value))
+            void languageTask.run(() => chooseLanguage(value))
           }}
         >
           {Object.entries(languages).map(([tag, { name }]) => (
@@ -46,21 +46,21 @@ export function SettingsScreen({ page, session, onClose, onWords }: SettingsProp
           ))}
         </select>
       </label>
-      <Problem text={choosing.problem} />
-      <Notifications session={session} />
+      <Problem text={languageTask.problem} />
+      <NotificationSettings session={session} />
       <TrafficSetting traffic={session.traffic} />
       <section>
-        <h3>{said.devices}</h3>
+        <h3>{labels.devices}</h3>
         <DeviceList session={session} />
       </section>
-      <section aria-label={said.backup}>
-        <h3>{said.backup}</h3>
-        <Backup session={session} onWords={onWords} />
+      <section aria-label={labels.backup}>
+        <h3>{labels.backup}</h3>
+        <BackupSection session={session} onShowPhrase={onWords} />
       </section>
       <PassphraseLock page={page} session={session} />
       <BlockedPeople session={session} />
       <section>
-        <h3>{said.direct}</h3>
+        <h3>{labels.direct}</h3>
         <label class="check">
           <input
             type="checkbox"
@@ -70,19 +70,19 @@ export function SettingsScreen({ page, session, onClose, onWords }: SettingsProp
               await page.reopen()
             }}
           />
-          {said.directText}
+          {labels.directText}
         </label>
       </section>
       <section>
-        <h3>{said.homes}</h3>
-        <p>{said.homesText}</p>
+        <h3>{labels.homes}</h3>
+        <p>{labels.homesText}</p>
         <HomeNodeList session={session} />
       </section>
       <ProblemReport session={session} />
       <details>
-        <summary>{said.about}</summary>
+        <summary>{labels.about}</summary>
         <p class="code">
-          {said.federation}: {bytesToHex(session.invite.federationId)}
+          {labels.federation}: {bytesToHex(session.invite.federationId)}
         </p>
         <p class="code">{formatInvite(session.invite)}</p>
       </details>
@@ -90,14 +90,14 @@ export function SettingsScreen({ page, session, onClose, onWords }: SettingsProp
   )
 }
 
-const kinds = ['off', 'plain', 'names'] as const
+const notificationKinds = ['off', 'plain', 'names'] as const
 
-function Notifications({ session }: { readonly session: Session }) {
-  const said = words.value.settings
+function NotificationSettings({ session }: { readonly session: Session }) {
+  const labels = translations.value.settings
   const isLocked = session.isLocked.value
   const { notifications } = settings.value
   const chosen = isLocked && notifications === 'names' ? 'plain' : notifications
-  const choose = async (kind: (typeof kinds)[number]) => {
+  const choose = async (kind: (typeof notificationKinds)[number]) => {
     if (kind !== 'off' && Notification.permission !== 'granted') {
       if ((await Notification.requestPermission()) !== 'granted') return false
     }
@@ -107,8 +107,8 @@ function Notifications({ session }: { readonly session: Session }) {
   if (!('Notification' in globalThis)) return null
   return (
     <fieldset>
-      <legend>{said.notifications}</legend>
-      {kinds.map((kind) => (
+      <legend>{labels.notifications}</legend>
+      {notificationKinds.map((kind) => (
         <label key={kind} class="check">
           <input
             type="radio"
@@ -117,12 +117,12 @@ function Notifications({ session }: { readonly session: Session }) {
             disabled={isLocked && kind === 'names'}
             onChange={() => choose(kind)}
           />
-          {said[kind]}
+          {labels[kind]}
         </label>
       ))}
-      {isLocked && <p class="hint">{said.namesLocked}</p>}
-      {Notification.permission === 'denied' && <p class="hint">{said.blocked}</p>}
-      <WakeSwitch
+      {isLocked && <p class="hint">{labels.namesLocked}</p>}
+      {Notification.permission === 'denied' && <p class="hint">{labels.blocked}</p>}
+      <PushSwitch
         session={session}
         isAllowed={notifications !== 'off'}
         allow={async () => notifications !== 'off' || choose('plain')}

@@ -1,9 +1,9 @@
 import type { ComponentChildren, RefObject } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { useShownDialog } from './use-shown-dialog.js'
+import { useModalDialog } from './use-shown-dialog.js'
 
 /** The rectangle on the screen beside which a menu opens. */
-export type Spot = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>
+export type AnchorRect = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>
 
 const gapPixels = 6
 
@@ -11,7 +11,7 @@ interface SheetProps {
   readonly dialog: RefObject<HTMLDialogElement | null>
   readonly label: string
   /** The bounds of the element that was pressed. */
-  readonly spot: Spot
+  readonly spot: AnchorRect
   /** Identifies the current content. When it changes, focus moves to the first button. */
   readonly view?: string
   readonly onClose: () => void
@@ -20,7 +20,7 @@ interface SheetProps {
 
 /** A small menu. It opens beside the pressed element, or on a phone at the bottom edge, within reach of the thumb. */
 export function Sheet({ dialog, label, spot, view, onClose, children }: SheetProps) {
-  const closed = useShownDialog(dialog, onClose)
+  const handleClose = useModalDialog(dialog, onClose)
   const shownView = useRef(view)
   useLayoutEffect(() => {
     if (shownView.current !== view) dialog.current?.querySelector('button')?.focus()
@@ -28,7 +28,7 @@ export function Sheet({ dialog, label, spot, view, onClose, children }: SheetPro
   }, [dialog, view])
   // Repositions after every render, because the content may have grown.
   useLayoutEffect(() => {
-    if (dialog.current !== null) putBeside(dialog.current, spot)
+    if (dialog.current !== null) positionBeside(dialog.current, spot)
   })
   useLayoutEffect(() => {
     const { current: element } = dialog
@@ -40,13 +40,13 @@ export function Sheet({ dialog, label, spot, view, onClose, children }: SheetPro
     return () => element?.removeEventListener('click', close)
   }, [dialog])
   return (
-    <dialog ref={dialog} class="sheet" aria-label={label} closedby="any" onClose={closed}>
+    <dialog ref={dialog} class="sheet" aria-label={label} closedby="any" onClose={handleClose}>
       <div>{children}</div>
     </dialog>
   )
 }
 
-function putBeside(element: HTMLElement, { left, right, top, bottom }: Spot): void {
+function positionBeside(element: HTMLElement, { left, right, top, bottom }: AnchorRect): void {
   const { offsetWidth: width, offsetHeight: height, style } = element
   const middle = (left + right - width) / 2
   const x = Math.max(gapPixels, Math.min(middle, innerWidth - width - gapPixels))

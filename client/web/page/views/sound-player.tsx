@@ -1,43 +1,43 @@
 /** The player for voice messages. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
-import { words } from '../i18n/words.js'
-import { lengthText } from './file-sizes.js'
+import { translations } from '../i18n/words.js'
+import { playTimeText } from './file-sizes.js'
 import { Icon } from './icon.js'
 import { useObjectUrl } from './use-object-url.js'
 
-interface SoundPlayerProps {
+interface AudioPlayerProps {
   /** The audio, or undefined if it has not been downloaded yet. */
   readonly content: Blob | undefined
   readonly durationMs: number
   /** Called to download the audio when the user presses play. */
-  readonly onWanted?: () => Promise<unknown>
+  readonly onLoadRequest?: () => Promise<unknown>
 }
 
-export function SoundPlayer({ content, durationMs, onWanted }: SoundPlayerProps) {
-  const said = words.value.files
-  const sound = useRef<HTMLAudioElement>(null)
+export function AudioPlayer({ content, durationMs, onLoadRequest: onWanted }: AudioPlayerProps) {
+  const labels = translations.value.files
+  const audio = useRef<HTMLAudioElement>(null)
   const isPlaying = useSignal(false)
-  const isWanted = useSignal(false)
+  const playsWhenLoaded = useSignal(false)
   const atMs = useSignal(0)
   const url = useObjectUrl(content)
   const play = () => {
-    isWanted.value = false
+    playsWhenLoaded.value = false
     // If the browser cannot play the audio, the button simply stays as it is.
-    void sound.current?.play().catch(() => {})
+    void audio.current?.play().catch(() => {})
   }
   useEffect(() => {
-    if (url !== undefined && isWanted.peek()) play()
+    if (url !== undefined && playsWhenLoaded.peek()) play()
   }, [url])
   const toggle = async () => {
-    if (isPlaying.value) sound.current?.pause()
+    if (isPlaying.value) audio.current?.pause()
     else if (url !== undefined) play()
     else {
-      isWanted.value = true
+      playsWhenLoaded.value = true
       await onWanted?.()
     }
   }
-  const label = isPlaying.value ? said.pause : said.play
+  const label = isPlaying.value ? labels.pause : labels.play
   return (
     <div class="sound">
       <button type="button" class="icon" aria-label={label} title={label} onClick={toggle}>
@@ -45,21 +45,21 @@ export function SoundPlayer({ content, durationMs, onWanted }: SoundPlayerProps)
       </button>
       <input
         type="range"
-        aria-label={said.position}
-        aria-valuetext={lengthText(atMs.value)}
+        aria-label={labels.position}
+        aria-valuetext={playTimeText(atMs.value)}
         min={0}
         max={durationMs}
         value={atMs.value}
         disabled={url === undefined}
         onInput={({ currentTarget }) => {
           atMs.value = Number(currentTarget.value)
-          if (sound.current !== null) sound.current.currentTime = atMs.value / 1_000
+          if (audio.current !== null) audio.current.currentTime = atMs.value / 1_000
         }}
       />
-      <span>{lengthText(atMs.value === 0 ? durationMs : atMs.value)}</span>
+      <span>{playTimeText(atMs.value === 0 ? durationMs : atMs.value)}</span>
       {/* biome-ignore lint/a11y/useMediaCaption: nobody has written down what was said */}
       <audio
-        ref={sound}
+        ref={audio}
         src={url}
         onPlay={() => {
           isPlaying.value = true

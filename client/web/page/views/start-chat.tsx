@@ -2,20 +2,20 @@
  * The dialog for a new chat. It opens a chat by name or link, leads to creating a group, and shows the user's own link.
  */
 
-import { words } from '../i18n/words.js'
-import { linkIn, readRoute } from '../links.js'
+import { translations } from '../i18n/words.js'
+import { findChatLink, parseRoute } from '../links.js'
 import type { Session } from '../page.js'
-import { expectPerson, isElsewhere, nameIn } from '../typed-names.js'
-import { submitted } from './form.js'
-import { JoiningList } from './join-group.js'
-import { later } from './later.js'
+import { requirePossibleName, isLinkToOtherFederation, parseTypedName } from '../typed-names.js'
+import { submitHandler } from './form.js'
+import { OwnJoinRequests } from './join-group.js'
+import { lazyComponent } from './later.js'
 import { Modal } from './modal.js'
 import { NameField } from './name-field.js'
 import { OwnLink } from './own-link.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-const FriendInvitation = later(
+const FriendInvitation = lazyComponent(
   async () => (await import('./friend-invitation.js')).FriendInvitation,
 )
 
@@ -29,19 +29,19 @@ interface StartChatProps {
 }
 
 export function StartChat({ session, onClose, onOpen, onGroup, onJoin }: StartChatProps) {
-  const { start } = words.value
+  const { start } = translations.value
   const { account, chats } = session
   const task = useTask()
   const open = async (typed: string) => {
-    if (isElsewhere(typed, session.invite.federationId)) throw new Error(start.elsewhere)
-    const groupLink = readRoute(typed).groupLink
+    if (isLinkToOtherFederation(typed, session.invite.federationId)) throw new Error(start.elsewhere)
+    const groupLink = parseRoute(typed).groupLink
     if (groupLink !== undefined) return onJoin(groupLink)
-    const linked = linkIn(typed)?.conversation
+    const linked = findChatLink(typed)?.conversation
     if (linked !== undefined && !linked.startsWith('@')) {
       if (!chats.byKey.value.has(linked)) throw new Error(start.noGroup)
       return onOpen(linked)
     }
-    const name = expectPerson(nameIn(typed))
+    const name = requirePossibleName(parseTypedName(typed))
     const key = `@${name}`
     // The name cannot be looked up while offline. A message to it then waits, and its state later shows whether the
     // name exists.
@@ -53,7 +53,7 @@ export function StartChat({ session, onClose, onOpen, onGroup, onJoin }: StartCh
   }
   return (
     <Modal title={start.title} onClose={onClose}>
-      <form onSubmit={submitted(({ name }) => task.run(() => open(name ?? '')))}>
+      <form onSubmit={submitHandler(({ name }) => task.run(() => open(name ?? '')))}>
         <NameField account={account} label={start.name} name="name" />
         <Problem text={task.problem} />
         <p class="buttons">
@@ -65,7 +65,7 @@ export function StartChat({ session, onClose, onOpen, onGroup, onJoin }: StartCh
           </button>
         </p>
       </form>
-      <JoiningList session={session} />
+      <OwnJoinRequests session={session} />
       <FriendInvitation session={session} />
       <OwnLink session={session} />
     </Modal>

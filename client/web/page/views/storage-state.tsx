@@ -1,24 +1,24 @@
 import { useEffect, useState } from 'preact/hooks'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 
 /** Shows whether the browser has granted persistent storage, and offers a button to request it. */
 export function StorageState() {
-  const said = words.value.settings
-  const [isKept, setKept] = useState<boolean | undefined>(undefined)
+  const labels = translations.value.settings
+  const [isPersistent, setPersistent] = useState<boolean | undefined>(undefined)
   useEffect(() => {
-    void navigator.storage?.persisted().then(setKept)
+    void navigator.storage?.persisted().then(setPersistent)
   }, [])
-  if (isKept === undefined) return null
+  if (isPersistent === undefined) return null
   return (
     <p>
-      {isKept ? said.kept : said.notKept}{' '}
-      {!isKept && (
+      {isPersistent ? labels.kept : labels.notKept}{' '}
+      {!isPersistent && (
         <button
           type="button"
           class="link"
-          onClick={() => navigator.storage.persist().then(setKept)}
+          onClick={() => navigator.storage.persist().then(setPersistent)}
         >
-          {said.askToKeep}
+          {labels.askToKeep}
         </button>
       )}
     </p>

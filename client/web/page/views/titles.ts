@@ -1,16 +1,16 @@
 /** Formats times, durations and system messages in the active language. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { durationOf, type KeyChange, type Message } from '../../../library/browser.js'
-import { locale, words } from '../i18n/words.js'
+import { locale, translations } from '../i18n/words.js'
 import { isSameDay, today } from '../today.js'
 
 /** Returns a cached formatter for the active locale. Creating one takes longer than rendering a message. */
-const formatOf = (options: Intl.DateTimeFormatOptions): ReadonlySignal<Intl.DateTimeFormat> =>
+const cachedFormat = (options: Intl.DateTimeFormatOptions): ReadonlySignal<Intl.DateTimeFormat> =>
   computed(() => new Intl.DateTimeFormat(locale.value, options))
-const times = formatOf({ timeStyle: 'short' })
-const days = formatOf({ dateStyle: 'full' })
-const dates = formatOf({ dateStyle: 'long' })
-const shortDates = formatOf({ day: 'numeric', month: 'short' })
+const times = cachedFormat({ timeStyle: 'short' })
+const days = cachedFormat({ dateStyle: 'full' })
+const dates = cachedFormat({ dateStyle: 'long' })
+const shortDates = cachedFormat({ day: 'numeric', month: 'short' })
 
 export function timeText(ms: number): string {
   return times.value.format(ms)
@@ -37,18 +37,18 @@ export function shortTimeText(ms: number): string {
 }
 
 /** Formats a timestamp as a time, preceded by the date unless it is today. */
-export function momentText(ms: number): string {
+export function dateTimeText(ms: number): string {
   return isSameDay(ms, today.value)
     ? timeText(ms)
     : `${shortDates.value.format(ms)}, ${timeText(ms)}`
 }
 
 /** Returns the translated text of a system message (kind `note`). */
-export function noteText({ note, sender, names = [], text }: Message, ownName: string): string {
-  const { notes } = words.value
-  const whoIs = (name: string) => (name === ownName ? undefined : name)
-  const listed = (you: string) => listText(names.map((name) => whoIs(name) ?? you))
-  const who = whoIs(sender)
+export function systemMessageText({ note, sender, names = [], text }: Message, ownName: string): string {
+  const { notes } = translations.value
+  const actorOf = (name: string) => (name === ownName ? undefined : name)
+  const listed = (you: string) => listText(names.map((name) => actorOf(name) ?? you))
+  const who = actorOf(sender)
   switch (note) {
     case 'created':
       return text === ''
@@ -68,8 +68,8 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
       return notes.removed(who, listed(notes.you))
     case 'left':
       return text === 'no-device'
-        ? notes.noDevice(whoIs(sender))
-        : notes.left(whoIs(names[0] ?? sender))
+        ? notes.noDevice(actorOf(sender))
+        : notes.left(actorOf(names[0] ?? sender))
     case 'renamed':
       return notes.renamed(who, text)
     case 'recreated':
@@ -77,12 +77,12 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
     case 'deleted':
       return names[0] === undefined
         ? notes.deleted(who)
-        : notes.deletedByAdmin(whoIs(names[0]), who)
+        : notes.deletedByAdmin(actorOf(names[0]), who)
     case 'promoted':
     case 'demoted': {
       const others = names.filter((name) => name !== sender)
       const you = note === 'promoted' ? notes.you : notes.youAfterWith
-      const whom = listText(others.map((name) => whoIs(name) ?? you))
+      const whom = listText(others.map((name) => actorOf(name) ?? you))
       const ofSender = note === 'promoted' ? notes.becameAdmin(who) : notes.steppedDown(who)
       return [
         ...(names.includes(sender) ? [ofSender] : []),
@@ -104,7 +104,7 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
     case 'messages-lost':
       return notes.lost(who)
     case 'key-changed':
-      return keyChangeText(notes.keyChanged(whoIs(names[0] ?? sender)), text)
+      return keyChangeText(notes.keyChanged(actorOf(names[0] ?? sender)), text)
     default:
       return text
   }
@@ -112,7 +112,7 @@ export function noteText({ note, sender, names = [], text }: Message, ownName: s
 
 /** Returns the actions that only admins can take, in words, if the other members have these rights. */
 export function restrictedActions(rights: readonly string[]): string[] {
-  return Object.entries(words.value.notes.actions)
+  return Object.entries(translations.value.notes.actions)
     .filter(([right]) => !rights.includes(right))
     .map(([, action]) => action)
 }
@@ -121,10 +121,10 @@ export function restrictedActions(rights: readonly string[]): string[] {
  * Appends the explanation of a key change to `announcement`.
  * @param reason Undefined or empty if the reason is unknown.
  */
-export function keyChangeText(sentence: string, reason: string | undefined): string {
-  const { keyChanges } = words.value
+export function keyChangeText(announcement: string, reason: string | undefined): string {
+  const { keyChanges } = translations.value
   const isKnown = reason !== undefined && Object.hasOwn(keyChanges, reason)
-  return isKnown ? `${sentence} ${keyChanges[reason as KeyChange]}` : sentence
+  return isKnown ? `${announcement} ${keyChanges[reason as KeyChange]}` : announcement
 }
 
 export function listText(names: readonly string[]): string {

@@ -2,13 +2,13 @@
 import { trafficModes } from '../../../library/browser.js'
 import { changeSettings } from '../account/settings.js'
 import type { PageTraffic } from '../account/traffic.js'
-import { trafficWords } from '../i18n/traffic-words.js'
+import { trafficTranslations } from '../i18n/traffic-words.js'
 import { sizeText } from './file-sizes.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
 export function TrafficSetting({ traffic }: { readonly traffic: PageTraffic }) {
-  const { title, text, modes, usedToday } = trafficWords.value
+  const { title, text, modes, usedToday } = trafficTranslations.value
   const saving = useTask()
   return (
     <fieldset class="traffic">

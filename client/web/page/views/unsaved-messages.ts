@@ -1,11 +1,11 @@
 /** Presents messages that were sent but not yet saved as `Message` objects, so that the log can render them. */
 import type { Message } from '../../../library/browser.js'
-import type { UnsentText } from '../account/unsent-texts.js'
-import { ownReason } from '../i18n/words.js'
+import type { UnsentMessage } from '../account/unsent-texts.js'
+import { translatedReasonOf } from '../i18n/words.js'
 import type { Session } from '../page.js'
 
 export interface UnsavedMessage {
-  readonly text: UnsentText
+  readonly text: UnsentMessage
   readonly message: Message
 }
 
@@ -14,7 +14,7 @@ export interface UnsavedMessage {
  * @param saved The saved messages, which are left out. The home database may have a message a moment before it leaves
  *   the queue.
  */
-export function unsavedIn(
+export function unsavedMessagesIn(
   { unsent, account }: Session,
   conversation: string,
   saved: readonly Message[],
@@ -24,14 +24,14 @@ export function unsavedIn(
     .filter((text) => text.conversation === conversation)
     .filter(({ id }) => !saved.some((one) => one.id === id && one.direction === 'out'))
     .map((text, i) => {
-      const isStuck = problem !== undefined && i === 0
+      const hasFailed = problem !== undefined && i === 0
       const sender = account.name.value ?? ''
-      return { text, message: messageOf(text, sender, isStuck ? ownReason(problem) : undefined) }
+      return { text, message: messageOf(text, sender, hasFailed ? translatedReasonOf(problem) : undefined) }
     })
 }
 
 function messageOf(
-  { conversation, id, text, replyTo, writtenAtMs }: UnsentText,
+  { conversation, id, text, replyTo, writtenAtMs }: UnsentMessage,
   sender: string,
   reason: string | undefined,
 ): Message {

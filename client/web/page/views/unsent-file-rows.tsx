@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
 import { isSentAs, type UnsentFile } from '../account/unsent-files.js'
-import { problemText, words } from '../i18n/words.js'
+import { problemText, translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { FileName } from './file-name.js'
 import { Icon } from './icon.js'
@@ -38,7 +38,7 @@ function UnsentFileRow({
   readonly session: Session
   readonly file: UnsentFile
 }) {
-  const { files: said, talk } = words.value
+  const { files: labels, talk } = translations.value
   const { unsentFiles } = session
   const { number, name, text, size, preview, width, height } = file
   const problem = unsentFiles.problems.value.get(number)
@@ -67,7 +67,7 @@ function UnsentFileRow({
             {talk.again}
           </button>
           <button type="button" class="link" onClick={() => void unsentFiles.discard(file)}>
-            {said.discard}
+            {labels.discard}
           </button>
         </>
       )}

@@ -14,9 +14,9 @@ const rowsAtOnce = 40
 /** Rows within this many screen heights below the viewport are kept. */
 const keptScreens = 4
 /** Removed rows are restored when fewer than this many screen heights remain below the viewport. */
-const aheadScreens = 2
+const restoreScreens = 2
 
-interface DrawnRows {
+interface RenderedRows {
   /** The messages to render, without those whose rows were removed. */
   readonly drawn: readonly Message[]
   readonly isCut: boolean
@@ -25,7 +25,7 @@ interface DrawnRows {
   readonly toEnd: () => void
 }
 
-export function useDrawnRows(log: RefObject<HTMLElement | null>, open: OpenChat): DrawnRows {
+export function useRenderedRows(log: RefObject<HTMLElement | null>, open: OpenChat): RenderedRows {
   /** The key of the last rendered message, or undefined if all are rendered. */
   const last = useSignal<string | undefined>(undefined)
   const all = open.messages.value
@@ -37,11 +37,11 @@ export function useDrawnRows(log: RefObject<HTMLElement | null>, open: OpenChat)
     if (element === null) return
     const { scrollTop, clientHeight, scrollHeight } = element
     const below = scrollHeight - scrollTop - clientHeight
-    if (isCut && below < aheadScreens * clientHeight) {
+    if (isCut && below < restoreScreens * clientHeight) {
       const next = at + rowsAtOnce
       last.value = next < all.length - 1 ? all[next]?.key : undefined
     } else if (drawn.length > rowsMax && below > keptScreens * clientHeight) {
-      last.value = lastKept(element, scrollTop + (1 + keptScreens) * clientHeight) ?? last.value
+      last.value = findLastRowToKeep(element, scrollTop + (1 + keptScreens) * clientHeight) ?? last.value
     }
   }
   const toEnd = () => {
@@ -55,7 +55,7 @@ export function useDrawnRows(log: RefObject<HTMLElement | null>, open: OpenChat)
 }
 
 /** Returns the key of the last message to render, or undefined if too few rows could be removed. */
-function lastKept(log: HTMLElement, bottom: number): string | undefined {
+function findLastRowToKeep(log: HTMLElement, bottom: number): string | undefined {
   // A text selection may extend into the rows below, so nothing is removed while there is one.
   if (getSelection()?.isCollapsed === false) return undefined
   const rows = [...log.querySelectorAll<HTMLElement>('li.message')]

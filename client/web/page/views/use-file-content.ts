@@ -3,30 +3,30 @@ import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
-import type { FileParts, MessageFiles } from '../account/message-files.js'
+import type { FileDeps, MessageFiles } from '../account/message-files.js'
 import { problemText } from '../i18n/words.js'
 
 /**
  * The time after a message's arrival before the page fetches its file automatically. By then the library has fetched it
  * after its own delay. A node must not see a user fetch a file just after receiving an envelope.
  */
-const byItselfMs = 65_000
+const autoDownloadDelayMs = 65_000
 /** Files within this distance of the viewport are loaded in advance. */
-const nearView = '600px'
+const preloadMargin = '600px'
 
 export interface FileLoading {
   /** Whether the page is waiting for the file to download. */
   readonly isComing: ReadonlySignal<boolean>
   readonly problem: ReadonlySignal<string | undefined>
   /** Loads the file. Returns undefined on failure, and sets `problem` unless the download was stopped. */
-  load(): Promise<FileParts | undefined>
+  load(): Promise<FileDeps | undefined>
 }
 
 export function useFileLoading({ key }: Message, files: MessageFiles): FileLoading {
-  const isComing = useSignal(false)
+  const isDownloading = useSignal(false)
   const problem = useSignal<string | undefined>(undefined)
   const load = async () => {
-    isComing.value = true
+    isDownloading.value = true
     problem.value = undefined
     try {
       return await files.fetch(key)
@@ -34,10 +34,10 @@ export function useFileLoading({ key }: Message, files: MessageFiles): FileLoadi
       if (!isStopped(error)) problem.value = problemText(error)
       return undefined
     } finally {
-      isComing.value = false
+      isDownloading.value = false
     }
   }
-  return { isComing, problem, load }
+  return { isComing: isDownloading, problem, load }
 }
 
 function isStopped(error: unknown): boolean {
@@ -49,46 +49,46 @@ function isStopped(error: unknown): boolean {
  * Loads a file from local storage as soon as its frame is near the viewport.
  * @param autoDownload Whether to download the file if it is not stored locally.
  */
-export function useShownContent(
+export function useContentWhenNear(
   { key, arrivedAtMs }: Message,
   files: MessageFiles,
   frame: RefObject<Element | null>,
   { load, problem }: FileLoading,
-  comesByItself: boolean,
-): Signal<FileParts | undefined> {
-  const parts = useSignal<FileParts | undefined>(undefined)
+  autoDownload: boolean,
+): Signal<FileDeps | undefined> {
+  const deps = useSignal<FileDeps | undefined>(undefined)
   const isNear = useSignal(false)
   useEffect(() => {
     const { current: element } = frame
     if (element === null) return
-    const follow = (entries: readonly IntersectionObserverEntry[]) => {
+    const handleIntersection = (entries: readonly IntersectionObserverEntry[]) => {
       isNear.value = entries.at(-1)?.isIntersecting === true
     }
-    const observer = new IntersectionObserver(follow, { rootMargin: nearView })
+    const observer = new IntersectionObserver(handleIntersection, { rootMargin: preloadMargin })
     observer.observe(element)
     return () => observer.disconnect()
   }, [frame, isNear])
   const isUnderWay = files.progressOf(key).value?.direction === 'down'
   useEffect(() => {
-    if (!isNear.value || isUnderWay || parts.peek() !== undefined) return
-    let isOver = false
+    if (!isNear.value || isUnderWay || deps.peek() !== undefined) return
+    let isCancelled = false
     let timer: ReturnType<typeof setTimeout> | undefined
     const fetch = async () => {
-      parts.value = await load()
+      deps.value = await load()
     }
-    const look = async () => {
+    const loadLocalOrSchedule = async () => {
       const found = await files.here(key)
-      if (isOver) return
-      if (found !== undefined) parts.value = found
-      else if (comesByItself && problem.peek() === undefined) {
-        timer = setTimeout(fetch, Math.max(0, arrivedAtMs + byItselfMs - Date.now()))
+      if (isCancelled) return
+      if (found !== undefined) deps.value = found
+      else if (autoDownload && problem.peek() === undefined) {
+        timer = setTimeout(fetch, Math.max(0, arrivedAtMs + autoDownloadDelayMs - Date.now()))
       }
     }
-    void look()
+    void loadLocalOrSchedule()
     return () => {
-      isOver = true
+      isCancelled = true
       clearTimeout(timer)
     }
-  }, [key, isNear.value, isUnderWay, comesByItself])
-  return parts
+  }, [key, isNear.value, isUnderWay, autoDownload])
+  return deps
 }

@@ -23,12 +23,12 @@ interface LogContent {
 }
 
 /** The first row and its offset from the top of the log, which serve as the scroll anchor. */
-interface FirstRow {
+interface ScrollAnchor {
   readonly row: Element | null
   readonly top: number
 }
 
-interface LogView {
+interface LogScroll {
   /** Whether the newest message is far enough below to offer a button that jumps to it. */
   readonly isAway: boolean
   /** The number of messages that have arrived below the viewport. */
@@ -41,31 +41,31 @@ interface LogView {
 const endPixels = 80
 
 /** The event for content in the log that has grown without the user expanding it. */
-const grown = 'grown'
+const grownEvent = 'grown'
 
 /**
  * Keeps the end of the log in view when part of a message loads late.
  * @param content Values that change whenever the part's height may change.
  */
-export function useSteadyEnd(part: RefObject<Element | null>, content: readonly unknown[]): void {
+export function useKeepEndInView(part: RefObject<Element | null>, content: readonly unknown[]): void {
   useLayoutEffect(() => {
-    part.current?.dispatchEvent(new Event(grown, { bubbles: true }))
+    part.current?.dispatchEvent(new Event(grownEvent, { bubbles: true }))
   }, content)
 }
 
-export function useLogView(log: RefObject<HTMLElement | null>, content: LogContent): LogView {
+export function useLogScroll(log: RefObject<HTMLElement | null>, content: LogContent): LogScroll {
   const { newest, saved, written } = content
   const isAtEnd = useRef(content.isAtEnd)
   const isCut = useRef(false)
   isCut.current = content.isCut
   const isFar = useSignal(false)
-  const news = useSignal(0)
+  const newCount = useSignal(0)
   const seenHeight = useRef(0)
   const before = useRef({ newest, written })
-  const first = useRef<FirstRow>({ row: null, top: 0 })
+  const first = useRef<ScrollAnchor>({ row: null, top: 0 })
   const toEnd = () => {
     isAtEnd.current = true
-    news.value = 0
+    newCount.value = 0
     log.current?.scrollTo({ top: log.current.scrollHeight })
   }
   const onScroll = () => {
@@ -76,7 +76,7 @@ export function useLogView(log: RefObject<HTMLElement | null>, content: LogConte
     const below = element.scrollHeight - element.scrollTop - element.clientHeight
     isAtEnd.current = below < endPixels && !isCut.current
     isFar.value = below > element.clientHeight
-    if (isAtEnd.current) news.value = 0
+    if (isAtEnd.current) newCount.value = 0
   }
   // A layout effect adjusts the scroll position before painting, so that nothing jumps.
   useLayoutEffect(() => {
@@ -91,34 +91,34 @@ export function useLogView(log: RefObject<HTMLElement | null>, content: LogConte
       if (Math.abs(movedBy) >= 1) element.scrollTop += movedBy
       const isNew = last.newest !== undefined && newest?.key !== last.newest.key
       // System messages about devices and names do not count as new messages.
-      if (isNew && newest?.kind === 'text' && newest.direction === 'in') news.value += 1
+      if (isNew && newest?.kind === 'text' && newest.direction === 'in') newCount.value += 1
     }
     before.current = { newest, written }
-    first.current = firstRow(element)
+    first.current = scrollAnchorOf(element)
   }, [newest, saved, written])
   useLayoutEffect(() => {
     const { current: element } = log
     if (element === null) return
     const observer = new ResizeObserver((changes) => {
       seenHeight.current = element.clientHeight
-      first.current = firstRow(element)
+      first.current = scrollAnchorOf(element)
       // The log itself is resized when the composer grows, a keyboard opens, or the window shrinks.
       const isResized = changes.some(({ target }) => target === element)
       if (isResized && isAtEnd.current) toEnd()
       // Otherwise the user may have expanded a message, and is then reading there instead of at the end.
       else onScroll()
     })
-    element.addEventListener(grown, () => {
+    element.addEventListener(grownEvent, () => {
       if (isAtEnd.current) toEnd()
     })
     observer.observe(element)
     for (const list of element.querySelectorAll('ol')) observer.observe(list)
     return () => observer.disconnect()
   }, [])
-  return { isAway: isFar.value || news.value > 0, news: news.value, toEnd, onScroll }
+  return { isAway: isFar.value || newCount.value > 0, news: newCount.value, toEnd, onScroll }
 }
 
-function firstRow(log: Element): FirstRow {
+function scrollAnchorOf(log: Element): ScrollAnchor {
   const row = log.querySelector('li:not(.day)')
   return { row, top: row === null ? 0 : topIn(log, row) }
 }

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks'
 /** The duration of a long press. It is slightly shorter than the delay of the browser's own context menu. */
 const pressMs = 450
 /** A finger that moves further than this is scrolling, not pressing. */
-const slipPixels = 10
+const moveTolerancePixels = 10
 
 /**
  * Handles long presses within `area`.
@@ -19,8 +19,8 @@ export function useLongPress(
   useEffect(() => {
     const { current: element } = area
     if (element === null) return
-    const ending = new AbortController()
-    const { signal } = ending
+    const controller = new AbortController()
+    const { signal } = controller
     let timer: ReturnType<typeof setTimeout> | undefined
     let hasActed = false
     let from = { x: 0, y: 0 }
@@ -39,8 +39,8 @@ export function useLongPress(
     }
     const move = ({ touches: [finger] }: TouchEvent) => {
       if (finger === undefined) return
-      const way = Math.hypot(finger.clientX - from.x, finger.clientY - from.y)
-      if (way > slipPixels) stop()
+      const distance = Math.hypot(finger.clientX - from.x, finger.clientY - from.y)
+      if (distance > moveTolerancePixels) stop()
     }
     // After a long press, neither a tap on the element below nor the browser's context menu may follow.
     const prevent = (event: Event) => {
@@ -54,7 +54,7 @@ export function useLongPress(
     element.addEventListener('contextmenu', prevent, { signal })
     return () => {
       stop()
-      ending.abort()
+      controller.abort()
     }
   }, [area])
 }

@@ -7,11 +7,11 @@ import type { Account } from '../account/account.js'
 import type { MessageFiles } from '../account/message-files.js'
 import { problemText } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { isFileStuck } from './message-state.js'
-import { saidText } from './said-text.js'
-import type { Spot } from './sheet.js'
+import { hasUploadFailed } from './message-state.js'
+import { messageSummary } from './said-text.js'
+import type { AnchorRect } from './sheet.js'
 import type { UnsavedMessage } from './unsaved-messages.js'
-import type { Writing } from './writing.js'
+import type { ComposerState } from './writing.js'
 
 export interface MessageActions {
   readonly account: Account
@@ -32,8 +32,8 @@ export interface MessageActions {
 export interface ShownMenu {
   /** The key of the message. */
   readonly key: string
-  readonly spot: Spot
-  readonly isShort: boolean
+  readonly spot: AnchorRect
+  readonly isReactionsOnly: boolean
 }
 
 interface ActionState {
@@ -46,10 +46,10 @@ interface ActionState {
 
 export function useMessageActions(
   { account, unsent, edits, files }: Session,
-  writing: Writing,
+  writing: ComposerState,
   log: RefObject<HTMLElement | null>,
   unsaved: readonly UnsavedMessage[],
-  answeredBy: (message: Message) => Message | undefined,
+  replyTargetOf: (message: Message) => Message | undefined,
 ): ActionState {
   const menu = useSignal<ShownMenu | undefined>(undefined)
   const problem = useSignal<string | undefined>(undefined)
@@ -66,11 +66,11 @@ export function useMessageActions(
     account,
     files,
     show: ({ key }, pressed, what) => {
-      menu.value = { key, spot: pressed.getBoundingClientRect(), isShort: what === 'reactions' }
+      menu.value = { key, spot: pressed.getBoundingClientRect(), isReactionsOnly: what === 'reactions' }
     },
     reply: (message) => {
       writing.leaveEdit()
-      writing.draft.answered.value = { ...message, text: saidText(message) }
+      writing.draft.answered.value = { ...message, text: messageSummary(message) }
     },
     react: ({ key }, emoji) => void attempt((rookery) => rookery.react(key, emoji)),
     edit: (message) => writing.edit(message),
@@ -83,13 +83,13 @@ export function useMessageActions(
       const text = unsavedOf(message)
       if (text !== undefined) unsent.retry(text.conversation)
       else if (edits.of(message.key) !== undefined) edits.retry()
-      else if (isFileStuck(message)) void attempt(() => files.retry(message.key))
+      else if (hasUploadFailed(message)) void attempt(() => files.retry(message.key))
       else void attempt((rookery) => rookery.retry(message.key))
     },
     takeBack: async (message) => {
       const text = unsavedOf(message)
       if (text === undefined) writing.edit(message)
-      else if (await unsent.takeBack(text)) writing.takeUp(message.text, answeredBy(message))
+      else if (await unsent.takeBack(text)) writing.restoreToDraft(message.text, replyTargetOf(message))
     },
   }
   const actions = useRef(current)

@@ -1,8 +1,8 @@
 import { useEffect } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
 import type { Chat } from '../account/chats.js'
-import { goneBy } from '../account/gone-messages.js'
-import { closeNotificationOf, notify, takeBackRead } from '../notifications.js'
+import { messagesRemovedBy } from '../account/gone-messages.js'
+import { closeNotificationOf, notify, closeReadNotifications } from '../notifications.js'
 import type { Session } from '../page.js'
 import { goTo } from '../route.js'
 import type { NotificationClick } from '../service-worker.js'
@@ -13,7 +13,7 @@ import type { NotificationClick } from '../service-worker.js'
  */
 export function useNotifications({ account, chats, isLocked }: Session): void {
   useEffect(() => {
-    const tell = async (message: Message) => {
+    const notifyIfAccepted = async (message: Message) => {
       // Message requests cause no notifications, because strangers could flood the screen.
       if ((await chats.standingOf(message.conversation)) !== 'open') return
       await notify(message, chats, isLocked.peek())
@@ -24,27 +24,27 @@ export function useNotifications({ account, chats, isLocked }: Session): void {
       previous = previous.then(work).catch(() => {})
     }
     return account.onEvent((event) => {
-      const gone = goneBy(event)
-      if (gone !== undefined) enqueue(() => closeNotificationOf(gone))
+      const removed = messagesRemovedBy(event)
+      if (removed !== undefined) enqueue(() => closeNotificationOf(removed))
       if (event.kind !== 'message' || event.message.direction !== 'in') return
-      if (event.message.kind === 'text') enqueue(() => tell(event.message))
+      if (event.message.kind === 'text') enqueue(() => notifyIfAccepted(event.message))
     })
   }, [account, chats, isLocked])
   const unread = chats.unread.value
   useEffect(() => {
-    void takeBackRead(chats)
+    void closeReadNotifications(chats)
   }, [chats, unread])
   useEffect(() => {
     const { serviceWorker } = navigator
-    const follow = ({ data }: MessageEvent<Partial<NotificationClick>>) => {
+    const handleClick = ({ data }: MessageEvent<Partial<NotificationClick>>) => {
       if (data.kind !== 'notification-click') return
-      const isTold = ({ unread, conversation }: Chat) =>
+      const isNotified = ({ unread, conversation }: Chat) =>
         unread > 0 && !chats.isMuted(conversation.key)
-      const newest = chats.ordered.peek().find(isTold)?.conversation.key
+      const newest = chats.ordered.peek().find(isNotified)?.conversation.key
       if (data.href !== undefined) location.hash = data.href
       else if (newest !== undefined) goTo(newest)
     }
-    serviceWorker?.addEventListener('message', follow)
-    return () => serviceWorker?.removeEventListener('message', follow)
+    serviceWorker?.addEventListener('message', handleClick)
+    return () => serviceWorker?.removeEventListener('message', handleClick)
   }, [chats])
 }

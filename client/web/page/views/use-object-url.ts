@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 
 /** The delay before a URL is revoked, because audio that was just playing may still be reading from it. */
-const keptMs = 10_000
+const revokeDelayMs = 10_000
 
 /**
  * Returns an object URL for a picture or audio while it is shown. The URL is revoked afterwards, because the browser
@@ -11,10 +11,10 @@ export function useObjectUrl(content: Blob | undefined): string | undefined {
   const [url, setUrl] = useState<string | undefined>(undefined)
   useLayoutEffect(() => {
     if (content === undefined) return
-    const made = URL.createObjectURL(content)
-    setUrl(made)
+    const created = URL.createObjectURL(content)
+    setUrl(created)
     return () => {
-      setTimeout(() => URL.revokeObjectURL(made), keptMs)
+      setTimeout(() => URL.revokeObjectURL(created), revokeDelayMs)
       setUrl(undefined)
     }
   }, [content])

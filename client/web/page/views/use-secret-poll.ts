@@ -3,7 +3,7 @@ import { type Signal, signal, useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { CountedPoll, Poll } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
-import { explained, pollWords } from '../i18n/poll-words.js'
+import { withPollErrorText, pollTranslations } from '../i18n/poll-words.js'
 import { type Task, useTask } from './use-task.js'
 
 export interface SecretPoll {
@@ -33,9 +33,9 @@ export function useSecretPoll(
   const task = useTask()
   const poll = useSignal<Poll | undefined>(undefined)
   const run = (work: (account: Account) => Promise<unknown>, refused?: string) =>
-    task.run(() => explained(async () => account && work(account), refused ? { refused } : {}))
+    task.run(() => withPollErrorText(async () => account && work(account), refused ? { refused } : {}))
   /** Reads the vote from the home database without contacting a node. If that fails, the next event delivers it. */
-  const look = async () => {
+  const loadStored = async () => {
     const known = await account
       ?.rookery()
       .then(({ polls }) => polls.list())
@@ -50,7 +50,7 @@ export function useSecretPoll(
   useEffect(() => {
     if (account === undefined || !isShown) return undefined
     const begin = async () => {
-      await look()
+      await loadStored()
       const { own, isOver } = poll.peek() ?? {}
       if (own === undefined || (own.state === 'none' && !isOver)) await open()
     }
@@ -62,7 +62,7 @@ export function useSecretPoll(
   const endsAtMs = poll.value?.isOver ? undefined : poll.value?.endsAtMs
   useEffect(() => {
     if (endsAtMs === undefined) return undefined
-    const timer = setTimeout(look, Math.min(endsAtMs - Date.now(), timerMsMax))
+    const timer = setTimeout(loadStored, Math.min(endsAtMs - Date.now(), timerMsMax))
     return () => clearTimeout(timer)
   }, [endsAtMs])
   return {
@@ -73,11 +73,11 @@ export function useSecretPoll(
     vote: (choice) =>
       run(async (account) => {
         poll.value = await (await account.speaking()).polls.vote(link, choice)
-      }, pollWords.value.noVote),
+      }, pollTranslations.value.noVote),
     count: () =>
       run(async (account) => {
         const counted = await (await account.online()).polls.count(link)
         results.value = new Map([...results.peek(), [link, counted]])
-      }, pollWords.value.notOver),
+      }, pollTranslations.value.notOver),
   }
 }

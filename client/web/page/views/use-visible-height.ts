@@ -6,20 +6,20 @@ import { useEffect } from 'preact/hooks'
  */
 export function useVisibleHeight(): void {
   useEffect(() => {
-    const { visualViewport: seen } = globalThis
+    const { visualViewport: viewport } = globalThis
     const { style } = document.documentElement
-    if (seen === null) return
-    const follow = () => {
+    if (viewport === null) return
+    const handleResize = () => {
       // Zooming also shrinks the visual viewport, and is ignored.
-      const isCovered = seen.scale === 1 && seen.height < innerHeight - 1
-      if (isCovered) style.setProperty('--visible-height', `${seen.height}px`)
+      const isCovered = viewport.scale === 1 && viewport.height < innerHeight - 1
+      if (isCovered) style.setProperty('--visible-height', `${viewport.height}px`)
       else style.removeProperty('--visible-height')
       // Undoes the scrolling by which the browser brought the focused field into view.
       if (isCovered) scrollTo(0, 0)
     }
-    seen.addEventListener('resize', follow)
+    viewport.addEventListener('resize', handleResize)
     return () => {
-      seen.removeEventListener('resize', follow)
+      viewport.removeEventListener('resize', handleResize)
       style.removeProperty('--visible-height')
     }
   }, [])

@@ -1,6 +1,6 @@
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import { Icon } from './icon.js'
-import type { Writing } from './writing.js'
+import type { ComposerState } from './writing.js'
 
 /** If the button is held at least this long, releasing it ends the recording. */
 const holdMs = 600
@@ -9,8 +9,8 @@ export const canRecord =
   typeof MediaRecorder !== 'undefined' && globalThis.navigator?.mediaDevices !== undefined
 
 /** The button that records a voice message. It replaces "Send" while the composer is empty. */
-export function VoiceButton({ writing }: { readonly writing: Writing }) {
-  const { record } = words.value.files
+export function VoiceButton({ writing }: { readonly writing: ComposerState }) {
+  const { record } = translations.value.files
   const { recording } = writing
   const press = ({ button, timeStamp }: PointerEvent) => {
     if (button !== 0 || recording.peek() !== 'off') return

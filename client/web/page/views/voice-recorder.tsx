@@ -2,17 +2,17 @@
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { UnsentFile, UnsentFiles } from '../account/unsent-files.js'
-import { problemText, words } from '../i18n/words.js'
-import { soundOf } from '../sound-types.js'
+import { problemText, translations } from '../i18n/words.js'
+import { audioBlobOf } from '../sound-types.js'
 import { recordVoice, type VoiceRecording } from '../voice-recording.js'
-import { lengthText } from './file-sizes.js'
+import { playTimeText } from './file-sizes.js'
 import { Icon } from './icon.js'
 import { Problem } from './problem.js'
-import { SoundPlayer } from './sound-player.js'
-import type { Writing } from './writing.js'
+import { AudioPlayer } from './sound-player.js'
+import type { ComposerState } from './writing.js'
 
 interface VoiceRecorderProps {
-  readonly writing: Writing
+  readonly writing: ComposerState
   readonly unsentFiles: UnsentFiles
   readonly conversation: string
   /** A finished recording that has not been sent yet. */
@@ -22,13 +22,13 @@ interface VoiceRecorderProps {
 export function VoiceRecorder(props: VoiceRecorderProps) {
   const { writing, held } = props
   if (writing.recording.value !== 'off') return <Recording {...props} />
-  return held === undefined ? null : <HeldRecording key={held.number} {...props} held={held} />
+  return held === undefined ? null : <RecordingReview key={held.number} {...props} held={held} />
 }
 
-const shownEachMs = 250
+const timerRefreshMs = 250
 
 function Recording({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
-  const { files: said, talk } = words.value
+  const { files: labels, talk } = translations.value
   const { recording } = writing
   const lengthMs = useSignal(0)
   const problem = useSignal<string | undefined>(undefined)
@@ -44,31 +44,31 @@ function Recording({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
     }
   }
   useEffect(() => {
-    let isOver = false
+    let isUnmounted = false
     const save = async (content: Uint8Array, durationMs: number) => {
-      const facts = { name: '', text: '', durationMs }
-      number.current = await unsentFiles.hold(conversation, content, facts, number.current)
+      const metadata = { name: '', text: '', durationMs }
+      number.current = await unsentFiles.hold(conversation, content, metadata, number.current)
     }
     const begin = async () => {
       try {
-        const begun = await recordVoice(save)
-        running.current = begun
+        const started = await recordVoice(save)
+        running.current = started
         // The user may have released the button only to grant microphone access, so the recording continues.
         if (recording.peek() === 'ending') recording.value = 'on'
-        if (!isOver) return
+        if (!isUnmounted) return
         // The user left before the recording could start, so it is discarded.
-        await begun.stop()
+        await started.stop()
         if (number.current !== undefined) await unsentFiles.discard({ number: number.current })
       } catch {
-        problem.value = said.noMicrophone
+        problem.value = labels.noMicrophone
       }
     }
     void begin()
     const timer = setInterval(() => {
       lengthMs.value = running.current?.lengthMs() ?? 0
-    }, shownEachMs)
+    }, timerRefreshMs)
     return () => {
-      isOver = true
+      isUnmounted = true
       clearInterval(timer)
       // The recording is kept, so that the user can review it after returning.
       void running.current?.stop().catch(() => {})
@@ -86,50 +86,50 @@ function Recording({ writing, unsentFiles, conversation }: VoiceRecorderProps) {
   }
   return (
     <fieldset class="voice">
-      <legend class="spoken">{said.voice}</legend>
+      <legend class="spoken">{labels.voice}</legend>
       <span class="dot" />
-      <span role="timer">{lengthText(lengthMs.value)}</span>
+      <span role="timer">{playTimeText(lengthMs.value)}</span>
       <Problem text={problem.value} />
       <button type="button" onClick={cancel}>
         {talk.cancel}
       </button>
       <button type="button" class="primary" disabled={lengthMs.value === 0} onClick={finish}>
-        {said.stop}
+        {labels.stop}
       </button>
     </fieldset>
   )
 }
 
-interface HeldRecordingProps extends VoiceRecorderProps {
+interface RecordingReviewProps extends VoiceRecorderProps {
   readonly held: UnsentFile
 }
 
-function HeldRecording({ writing, unsentFiles, held }: HeldRecordingProps) {
-  const { files: said, talk } = words.value
+function RecordingReview({ writing, unsentFiles, held }: RecordingReviewProps) {
+  const { files: labels, talk } = translations.value
   const content = useSignal<Blob | undefined>(undefined)
   useEffect(() => {
     void unsentFiles.contentOf(held).then((bytes) => {
-      content.value = bytes && soundOf([new Uint8Array(bytes)])
+      content.value = bytes && audioBlobOf([new Uint8Array(bytes)])
     })
   }, [unsentFiles, held.number])
   return (
     <fieldset class="voice">
-      <legend class="spoken">{said.voice}</legend>
+      <legend class="spoken">{labels.voice}</legend>
       <button
         type="button"
         class="icon"
-        aria-label={said.deleteVoice}
-        title={said.deleteVoice}
+        aria-label={labels.deleteVoice}
+        title={labels.deleteVoice}
         onClick={() => void unsentFiles.discard(held)}
       >
         <Icon name="delete" />
       </button>
-      <SoundPlayer content={content.value} durationMs={held.durationMs ?? 0} />
+      <AudioPlayer content={content.value} durationMs={held.durationMs ?? 0} />
       <button
         type="button"
         class="primary"
-        aria-label={said.sendVoice}
-        onClick={() => writing.sendHeld(held)}
+        aria-label={labels.sendVoice}
+        onClick={() => writing.sendRecording(held)}
       >
         {talk.send}
       </button>

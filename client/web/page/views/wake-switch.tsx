@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'preact/hooks'
-import { type Waking, WakingError } from '../account/waking.js'
-import { wakingWords } from '../i18n/waking.js'
+import { type PushNotifications, PushSetupError } from '../account/waking.js'
+import { pushSettingTranslations } from '../i18n/waking.js'
 import { language } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
 /** The switch for push notifications, which arrive while the page is closed. */
-export function WakeSwitch({
+export function PushSwitch({
   session,
   isAllowed,
   allow,
@@ -21,24 +21,24 @@ export function WakeSwitch({
    */
   readonly allow: () => Promise<boolean>
 }) {
-  const said = wakingWords[language.value] ?? wakingWords.en
-  const [waking, setWaking] = useState<Waking | undefined>(undefined)
+  const labels = pushSettingTranslations[language.value] ?? pushSettingTranslations.en
+  const [push, setPush] = useState<PushNotifications | undefined>(undefined)
   const task = useTask()
   useEffect(() => {
-    void task.run(async () => setWaking(await session.waking.open()))
+    void task.run(async () => setPush(await session.waking.open()))
   }, [session, task.run])
-  const isOn = waking?.isOn.value
+  const isOn = push?.isOn.value
   useEffect(() => {
-    if (waking !== undefined && isOn === true && !isAllowed) void task.run(() => waking.turnOff())
-  }, [waking, isOn, isAllowed, task.run])
-  if (said === undefined) return null
-  if (!('PushManager' in globalThis)) return isApple ? <p class="hint">{said.install}</p> : null
+    if (push !== undefined && isOn === true && !isAllowed) void task.run(() => push.turnOff())
+  }, [push, isOn, isAllowed, task.run])
+  if (labels === undefined) return null
+  if (!('PushManager' in globalThis)) return isIos ? <p class="hint">{labels.install}</p> : null
   const change = (isWanted: boolean) =>
     task.run(async () => {
-      if (!isWanted) return waking?.turnOff()
+      if (!isWanted) return push?.turnOff()
       if (!(await allow())) return
-      await waking?.turnOn().catch((error: unknown) => {
-        throw error instanceof WakingError ? new Error(said.problems[error.problem]) : error
+      await push?.turnOn().catch((error: unknown) => {
+        throw error instanceof PushSetupError ? new Error(labels.problems[error.problem]) : error
       })
     })
   return (
@@ -56,16 +56,16 @@ export function WakeSwitch({
             void change(isWanted)
           }}
         />
-        {said.label}
+        {labels.label}
       </label>
       <p id="waking" class="hint">
-        {said.text}
+        {labels.text}
       </p>
-      {waking !== undefined && task.isRunning && <p role="status">{said.running}</p>}
+      {push !== undefined && task.isRunning && <p role="status">{labels.running}</p>}
       <Problem text={task.problem} />
     </>
   )
 }
 
 /** Whether this is an iPhone or iPad, where push works only for pages installed on the home screen. */
-const isApple = /iPhone|iPad|Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1
+const isIos = /iPhone|iPad|Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1

@@ -1,4 +1,4 @@
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
 import { Certificate } from './certificate.js'
 import { OwnLink } from './own-link.js'
@@ -7,7 +7,7 @@ import { OwnLink } from './own-link.js'
  * The welcome panel for a new name. It shows the link by which others can reach the user, and the name's certificate.
  */
 export function Welcome({ session }: { readonly session: Session }) {
-  const { welcome } = words.value
+  const { welcome } = translations.value
   const name = session.account.name.value ?? ''
   return (
     <section class="welcome">

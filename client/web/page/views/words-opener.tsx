@@ -1,27 +1,27 @@
 /** The form that recovers a name from its recovery phrase, and makes this browser its only device. */
 import { useSignal } from '@preact/signals'
 import { ClientError } from '../../../library/browser.js'
-import { words } from '../i18n/words.js'
+import { translations } from '../i18n/words.js'
 import type { Session } from '../page.js'
-import { expectPerson, nameIn } from '../typed-names.js'
-import { submitted } from './form.js'
+import { requirePossibleName, parseTypedName } from '../typed-names.js'
+import { submitHandler } from './form.js'
 import { NameField } from './name-field.js'
 import { Problem } from './problem.js'
 import { useTask } from './use-task.js'
 
-interface WordsOpenerProps {
+interface RecoverNameProps {
   readonly session: Session
   /** The name to recover, if it is already known. */
   readonly name: string | undefined
 }
 
-export function WordsOpener({ session: { account, keeping }, name: known }: WordsOpenerProps) {
-  const { recovering } = words.value
+export function RecoverName({ session: { account, reminders: keeping }, name: known }: RecoverNameProps) {
+  const { recovering } = translations.value
   const task = useTask()
   const text = useSignal('')
-  const open = async (typed: string) => {
-    const name = expectPerson(nameIn(typed))
-    const { findWordsFault } = await import('../../../library/browser-words.js')
+  const recover = async (typed: string) => {
+    const name = requirePossibleName(parseTypedName(typed))
+    const { findRecoveryPhraseProblem: findWordsFault } = await import('../../../library/browser-words.js')
     const fault = findWordsFault(text.value)
     if (fault !== undefined) throw new Error(recovering.fault(fault))
     const rookery = await account.online()
@@ -33,11 +33,11 @@ export function WordsOpener({ session: { account, keeping }, name: known }: Word
       if (code === 'superseded') throw new Error(recovering.replaced(name))
       throw error
     }
-    await keeping.keyReplaced()
+    await keeping.recordKeyReplaced()
     account.spoken(name)
   }
   return (
-    <form onSubmit={submitted(({ name }) => task.run(() => open(name ?? '')))}>
+    <form onSubmit={submitHandler(({ name }) => task.run(() => recover(name ?? '')))}>
       <h2>{recovering.title}</h2>
       <p>{recovering.text}</p>
       <NameField account={account} label={recovering.name} name="name" known={known} />

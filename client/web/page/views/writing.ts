@@ -4,12 +4,12 @@
  */
 import { type Signal, signal } from '@preact/signals'
 import type { Message } from '../../../library/browser.js'
-import type { Answered, Draft } from '../account/drafts.js'
+import type { ReplyTarget, Draft } from '../account/drafts.js'
 import type { OpenChat } from '../account/open-chat.js'
-import type { FileFacts, UnsentFile } from '../account/unsent-files.js'
+import type { FileMetadata, UnsentFile } from '../account/unsent-files.js'
 import type { Session } from '../page.js'
 
-export class Writing {
+export class ComposerState {
   readonly draft: Draft
   /** The number of messages sent since the conversation was opened. */
   readonly written: Signal<number> = signal(0)
@@ -39,47 +39,47 @@ export class Writing {
     unsent.add(key, typed, answered.peek()?.id)
     text.value = ''
     answered.value = undefined
-    this.#wrote()
+    this.#afterSend()
   }
 
   /** Sends a message that was composed elsewhere, such as a poll, and leaves the draft unchanged. */
-  sendBeside(text: string): void {
+  sendKeepingDraft(text: string): void {
     this.#session.unsent.add(this.#open.key, text, undefined)
-    this.#wrote()
+    this.#afterSend()
   }
 
   /**
    * Sends a file with the draft as its caption. Resolves once the file is stored durably.
    * @throws DOMException `QuotaExceededError` if storage is full. Nothing has changed in that case.
    */
-  async sendFile(content: Uint8Array, facts: Omit<FileFacts, 'text' | 'replyTo'>): Promise<void> {
+  async sendFile(content: Uint8Array, metadata: Omit<FileMetadata, 'text' | 'replyTo'>): Promise<void> {
     const { unsentFiles } = this.#session
     const { text, answered } = this.draft
     const { key } = this.#open
     const typed = text.peek()
     const replyTo = answered.peek()?.id
     await unsentFiles.add(key, content, {
-      ...facts,
+      ...metadata,
       text: typed.trim(),
       ...(replyTo !== undefined && { replyTo }),
     })
     if (text.peek() === typed) text.value = ''
-    this.#wroteFile()
+    this.#afterSendFile()
   }
 
   /** Sends a voice recording that the user has confirmed. */
-  sendHeld(file: UnsentFile): void {
+  sendRecording(file: UnsentFile): void {
     const replyTo = this.draft.answered.peek()?.id
     this.#session.unsentFiles.release({ ...file, ...(replyTo !== undefined && { replyTo }) })
-    this.#wroteFile()
+    this.#afterSendFile()
   }
 
-  #wroteFile(): void {
+  #afterSendFile(): void {
     this.draft.answered.value = undefined
-    this.#wrote()
+    this.#afterSend()
   }
 
-  #wrote(): void {
+  #afterSend(): void {
     // The chat is shown as accepted at once, although the message is saved only a moment later.
     this.#session.chats.answered(this.#open.key)
     this.written.value += 1
@@ -90,8 +90,8 @@ export class Writing {
    * Puts the text of a failed message back into the draft.
    * @param answered The message that it replied to, if any.
    */
-  takeUp(text: string, answered: Answered | undefined): void {
-    this.draft.takeUp(text)
+  restoreToDraft(text: string, answered: ReplyTarget | undefined): void {
+    this.draft.append(text)
     if (answered !== undefined) this.draft.answered.value = answered
   }
 

@@ -1,16 +1,16 @@
-import { presence, silentSince, status } from '../node-data.js'
+import { presence, unreachableSinceMs, status } from '../node-data.js'
 import { Contested } from './contested.js'
 import { Members } from './members.js'
 import { MixNodeTable } from './mix-node-table.js'
-import { Now } from './now.js'
+import { CurrentFigures } from './now.js'
 import { Plots } from './plots.js'
 import { QualityMatrix } from './quality-matrix.js'
-import { shortKey, timeOf } from './values.js'
+import { shortKey, formatTime } from './values.js'
 
 export function Dashboard() {
   const now = status.value
   const self = presence.value?.nodes.find(({ isSelf }) => isSelf)
-  const silent = silentSince.value
+  const silent = unreachableSinceMs.value
   return (
     <>
       <header>
@@ -26,7 +26,7 @@ export function Dashboard() {
       <main>
         {silent !== undefined && (
           <p role="alert" class="notice">
-            The node has not answered since {timeOf(silent)}. This page shows its last known status.
+            The node has not answered since {formatTime(silent)}. This page shows its last known status.
           </p>
         )}
         {now !== undefined && (
@@ -46,7 +46,7 @@ export function Dashboard() {
             )}
           </>
         )}
-        <Now />
+        <CurrentFigures />
         <Members />
         <Contested />
         <Plots />

@@ -1,6 +1,6 @@
 /** The table of all nodes of the federation that this node knows. */
 import { type Presence, presence } from '../node-data.js'
-import { agoOf, numberOf, shortKey } from './values.js'
+import { formatAgo, formatNumber, shortKey } from './values.js'
 import { WideTable } from './wide-table.js'
 
 type PresentNode = Presence['nodes'][number]
@@ -44,14 +44,14 @@ function Row({ node }: { readonly node: PresentNode }) {
         <code>{shortKey(nodeKey)}</code> {isSelf ? '(this node)' : member === null && '(mirror)'}
       </th>
       <td class={state === 'serving' ? 'good' : 'bad'}>{state}</td>
-      <td>{numberOf(node.names)}</td>
+      <td>{formatNumber(node.names)}</td>
       <td class={agrees === false ? 'bad' : undefined}>
         {agrees === null ? '–' : agrees ? 'yes' : 'no'}
       </td>
-      <td>{isSelf ? '–' : heardMsAgo === null ? 'not recently' : agoOf(heardMsAgo)}</td>
+      <td>{isSelf ? '–' : heardMsAgo === null ? 'not recently' : formatAgo(heardMsAgo)}</td>
       <td>{node.version ?? '–'}</td>
-      <td>{numberOf(node.epoch)}</td>
-      {node.vouched !== undefined && <td>{numberOf(node.vouched)}</td>}
+      <td>{formatNumber(node.epoch)}</td>
+      {node.vouched !== undefined && <td>{formatNumber(node.vouched)}</td>}
     </tr>
   )
 }

@@ -1,6 +1,6 @@
 /** The table of known mix nodes and gateways, with the role, response rate and packet counts of each. */
 import { mixNodes } from '../node-data.js'
-import { numberOf, shortKey } from './values.js'
+import { formatNumber, shortKey } from './values.js'
 import { WideTable } from './wide-table.js'
 
 export function MixNodeTable() {
@@ -28,9 +28,9 @@ export function MixNodeTable() {
               </th>
               <td>{roleOf(role, layer)}</td>
               <td>{answersPercent === null ? '–' : `${answersPercent} %`}</td>
-              <td>{numberOf(received)}</td>
-              <td>{numberOf(sent)}</td>
-              <td>{numberOf(dropped)}</td>
+              <td>{formatNumber(received)}</td>
+              <td>{formatNumber(sent)}</td>
+              <td>{formatNumber(dropped)}</td>
             </tr>
           ))}
         </tbody>

@@ -3,9 +3,9 @@ import { useEffect, useRef } from 'preact/hooks'
 import uPlot from 'uplot'
 import { type Figures, figures } from '../node-data.js'
 import { ratesOf } from '../rates.js'
-import { numberOf, timeOf } from './values.js'
+import { formatNumber, formatTime } from './values.js'
 
-interface PlotFacts {
+interface PlotSpec {
   readonly title: string
   readonly unit: string
   readonly values: (all: readonly Figures[]) => (number | null)[]
@@ -13,7 +13,7 @@ interface PlotFacts {
 
 const times = (factor: number) => (value: number | null) => value && value * factor
 
-const plots: readonly PlotFacts[] = [
+const plots: readonly PlotSpec[] = [
   {
     title: 'Registrations',
     unit: 'a minute',
@@ -44,8 +44,8 @@ export function Plots() {
     <section aria-labelledby="hour">
       <h2 id="hour">The last hour</h2>
       <div class="plots">
-        {plots.map((facts) => (
-          <Plot key={facts.title} {...facts} />
+        {plots.map((spec) => (
+          <Plot key={spec.title} {...spec} />
         ))}
       </div>
     </section>
@@ -54,15 +54,15 @@ export function Plots() {
 
 const height = 110
 /** The minimum width of the time axis, which applies while the node has only just started. */
-const youngSeconds = 600
+const axisSecondsMin = 600
 
-function Plot({ title, unit, values }: PlotFacts) {
-  const place = useRef<HTMLDivElement>(null)
+function Plot({ title, unit, values }: PlotSpec) {
+  const container = useRef<HTMLDivElement>(null)
   const plot = useRef<uPlot | undefined>(undefined)
   const all = figures.value
-  const drawn = values(all)
+  const points = values(all)
   useEffect(() => {
-    const { current } = place
+    const { current } = container
     if (current === null) return
     const made = new uPlot(optionsOf(current), [[], []], current)
     plot.current = made
@@ -73,22 +73,22 @@ function Plot({ title, unit, values }: PlotFacts) {
       made.destroy()
     }
   }, [])
-  useEffect(() => plot.current?.setData([all.map(({ atMs }) => atMs / 1_000), drawn]))
-  const known = drawn.filter((value) => value !== null)
-  const most = known.length === 0 ? undefined : Math.max(...known)
+  useEffect(() => plot.current?.setData([all.map(({ atMs }) => atMs / 1_000), points]))
+  const known = points.filter((value) => value !== null)
+  const peak = known.length === 0 ? undefined : Math.max(...known)
   return (
     <figure>
       <figcaption>
-        {title}: <strong>{numberOf(drawn.at(-1))}</strong> {unit}
-        <span class="quiet">, peak {numberOf(most)}</span>
+        {title}: <strong>{formatNumber(points.at(-1))}</strong> {unit}
+        <span class="quiet">, peak {formatNumber(peak)}</span>
       </figcaption>
-      <div ref={place} aria-hidden="true" />
+      <div ref={container} aria-hidden="true" />
     </figure>
   )
 }
 
-function optionsOf(place: HTMLElement): uPlot.Options {
-  const style = getComputedStyle(place)
+function optionsOf(container: HTMLElement): uPlot.Options {
+  const style = getComputedStyle(container)
   const colour = (name: string) => style.getPropertyValue(name).trim()
   const axis: uPlot.Axis = {
     stroke: colour('--quiet'),
@@ -97,20 +97,20 @@ function optionsOf(place: HTMLElement): uPlot.Options {
     font: '12px system-ui, sans-serif',
   }
   return {
-    width: place.clientWidth,
+    width: container.clientWidth,
     height,
     legend: { show: false },
     cursor: { show: false },
     scales: {
-      x: { range: (_, first, last) => [Math.min(first, last - youngSeconds), last] },
-      y: { range: (_, __, most) => [0, Math.max(most || 0, 1) * 1.1] },
+      x: { range: (_, first, last) => [Math.min(first, last - axisSecondsMin), last] },
+      y: { range: (_, __, peak) => [0, Math.max(peak || 0, 1) * 1.1] },
     },
     axes: [
       {
         ...axis,
         size: 24,
         incrs: [300, 900],
-        values: (_, marks) => marks.map((at) => timeOf(at * 1_000)),
+        values: (_, marks) => marks.map((at) => formatTime(at * 1_000)),
       },
       { ...axis, size: 42 },
     ],

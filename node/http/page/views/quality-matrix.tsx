@@ -1,10 +1,10 @@
 /** The matrix of round-trip times and losses through the mixnet between each pair of members. */
 import { quality } from '../node-data.js'
-import { numberOf, shortKey } from './values.js'
+import { formatNumber, shortKey } from './values.js'
 import { WideTable } from './wide-table.js'
 
 /** The loss above which a cell is marked as bad. A network that is merely busy loses less. */
-const badPercent = 10
+const badLossPercent = 10
 
 interface Measured {
   readonly lostPercent: number
@@ -60,9 +60,9 @@ function Cell({ way }: { readonly way: Measured | undefined }) {
   if (way === undefined) return <td class="quiet">–</td>
   const { lostPercent, roundTripMs } = way
   return (
-    <td class={lostPercent > badPercent ? 'bad' : undefined}>
-      {roundTripMs === null ? 'no answer' : `${numberOf(roundTripMs)} ms`}
-      {lostPercent > 0 && roundTripMs !== null && `, ${numberOf(lostPercent)} % lost`}
+    <td class={lostPercent > badLossPercent ? 'bad' : undefined}>
+      {roundTripMs === null ? 'no answer' : `${formatNumber(roundTripMs)} ms`}
+      {lostPercent > 0 && roundTripMs !== null && `, ${formatNumber(lostPercent)} % lost`}
     </td>
   )
 }

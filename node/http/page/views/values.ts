@@ -2,20 +2,20 @@
 
 export const shortKey = (nodeKey: string): string => nodeKey.slice(0, 8)
 
-export const timeOf = (ms: number): string =>
+export const formatTime = (ms: number): string =>
   new Date(ms).toLocaleTimeString(undefined, { hour: '2-digit', minute: '2-digit' })
 
 const plain = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0 })
 const fine = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 2 })
 
 /** Formats a number, or returns a dash if it is unknown. */
-export function numberOf(value: number | null | undefined): string {
+export function formatNumber(value: number | null | undefined): string {
   if (value === null || value === undefined) return '–'
   return (value !== 0 && Math.abs(value) < 10 ? fine : plain).format(value)
 }
 
 /** Formats an age as "… ago" in seconds, minutes or hours. */
-export function agoOf(ms: number): string {
+export function formatAgo(ms: number): string {
   const seconds = Math.round(ms / 1_000)
   if (seconds < 90) return `${seconds} s ago`
   const minutes = Math.round(seconds / 60)
